@@ -1,5 +1,6 @@
 import './headline.css';
 import { useDeferredValue, useEffect } from 'react';
+import { createWeakCache } from '#base/memoize.ts';
 import { parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { ViolationIcon } from '#picture/svg/icons.tsx';
@@ -31,13 +32,22 @@ import { useAnnouncement } from './use-announcement.ts';
 
 const ReceivedChanges = lazyComponent(() => import('./received-changes.tsx'));
 
+const cacheContent = createWeakCache<AppStore, HeadlineContent>();
+
+function useHeadlineContent(): HeadlineContent {
+  const context = useTextContext();
+  const paced = useDisplayedStep();
+  // Features can modify the headline once they have loaded.
+  const dependencies = [context.texts, paced.timeline, paced.step, useFeatures()];
+  return useAppStateShallow((state) =>
+    cacheContent(state, dependencies, () => buildHeadline(getNarratedState(state), context, paced)),
+  );
+}
+
 /** The main caption, which describes what the picture shows. */
 export function Headline() {
   const context = useTextContext();
-  const paced = useDisplayedStep();
-  // Re-render when the loaded features change, because they can modify the headline.
-  useFeatures();
-  const content = useAppStateShallow((state) => buildHeadline(getNarratedState(state), context, paced));
+  const content = useHeadlineContent();
   const { kind, tag = '', offer } = content;
 
   // The reading column already shows the question above its choices.
@@ -92,7 +102,6 @@ export function Headline() {
         {isFirstVisit && <FirstSteps />}
       </section>
       {!isVisible && changes}
-      <LiveRegion content={content} />
     </>
   );
 }
@@ -129,9 +138,10 @@ function toSelection(light: NonNullable<FocusJson['light']>): Selection {
 
 /**
  * Announces the headline and its answer options to screen readers; during playback only every few seconds. Starts
- * empty, because screen readers announce only changes.
+ * empty, because screen readers announce only changes. For that reason it must also outlast a change of frame.
  */
-function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly content: HeadlineContent }) {
+export function HeadlineAnnouncer() {
+  const { kind, tag, above, main, below } = useHeadlineContent();
   const context = useTextContext();
   const answers = useAppState((state) => describeAnswers(state, context));
   const parts = kind === 'answer' ? [tag, answers, main] : [tag, above, main, below, answers];

@@ -48,17 +48,22 @@ export default function NextButton() {
   const step = findStep();
   return (
     step !== null && (
-      <Button ref={handFocusToAnswers} className="button primary headline-next" onClick={() => void step.open()}>
+      <Button ref={handFocusOn} className="button primary headline-next" onClick={() => void step.open()}>
         {step.label}
       </Button>
     )
   );
 }
 
-/** If the button unmounts with the focus because a question opens, the group of answers gets it, but no answer. */
-function handFocusToAnswers(button: HTMLElement | null): () => void {
+/**
+ * The button unmounts when a question begins or ends. Its focus then goes to the group of answers, but to no answer, or
+ * to the button in the other frame.
+ */
+function handFocusOn(button: HTMLElement | null): () => void {
   return () => {
     if (document.activeElement !== button) return;
-    requestPageFrame(() => document.querySelector<HTMLElement>('fieldset.answers')?.focus({ preventScroll: true }));
+    requestPageFrame(() =>
+      document.querySelector<HTMLElement>('fieldset.answers, .headline-next')?.focus({ preventScroll: true }),
+    );
   };
 }

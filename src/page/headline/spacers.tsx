@@ -23,12 +23,15 @@ import { splitMainText } from './main-text.ts';
 import { keepEquationsWhole } from './sentence.tsx';
 
 /**
- * Invisible copies of all of a scene's headlines and answers. They lie on top of each other, so the browser reserves the
- * height of the tallest, in any language and at any width. Their words are CSS content, which cannot be found or copied.
+ * Invisible copies of the texts through which the picture stands still: those of all ordinary stops, or those of one
+ * question and its answer. They lie on top of each other, so the browser reserves the height of the tallest, in any
+ * language and at any width. Their words are CSS content, which cannot be found or copied.
  */
 
 interface Props {
   readonly survey: SceneSurvey;
+  /** The index of the stop whose question is displayed, if any. */
+  readonly questionIndex: number | undefined;
 }
 
 /** These lists are never reordered, so their items need no keys. */
@@ -66,25 +69,31 @@ function renderHeadline(content: HeadlineContent, world: World, { texts, name }:
 
 type Moment = Pick<AppState, 'cursor' | 'guesses'>;
 
-/** Lists the opening, each stop, each answer, and the stops between a question and its answer. */
-function listMoments({ stops, positions }: SceneSurvey): Moment[] {
-  const moments: Moment[] = [{ cursor: { step: 0, atUs: 0 }, guesses: {} }];
-  for (const [stopIndex, { asked, decided }] of positions.entries()) {
-    if (asked === undefined) continue;
-    moments.push({ cursor: asked, guesses: {} });
-    if (decided === undefined || stops[stopIndex]?.question === undefined) continue;
+/** Lists the opening and each stop without a question. */
+function listOrdinaryMoments({ stops, positions }: SceneSurvey): Moment[] {
+  const ordinary = positions.filter((_, stopIndex) => stops[stopIndex]?.question === undefined);
+  const cursors = [{ step: 0, atUs: 0 }, ...ordinary.flatMap(({ asked }) => asked ?? [])];
+  return cursors.map((cursor) => ({ cursor, guesses: {} }));
+}
 
-    const later = positions.slice(stopIndex + 1).flatMap((position) => position.asked ?? []);
-    for (const cursor of [...later.filter(({ step }) => step < decided.step), decided])
-      moments.push({ cursor, guesses: { [stopIndex]: REVEALED_WITHOUT_GUESS } });
-  }
+/** Lists a question, its answer, and the stops between them. */
+function listQuestionMoments({ positions }: SceneSurvey, stopIndex: number): Moment[] {
+  const { asked, decided } = positions[stopIndex] ?? {};
+  if (asked === undefined) return [];
+
+  const moments: Moment[] = [{ cursor: asked, guesses: {} }];
+  if (decided === undefined) return moments;
+
+  const later = positions.slice(stopIndex + 1).flatMap((position) => position.asked ?? []);
+  for (const cursor of [...later.filter(({ step }) => step < decided.step), decided])
+    moments.push({ cursor, guesses: { [stopIndex]: REVEALED_WITHOUT_GUESS } });
   return moments;
 }
 
 /** The score of homework is not known in advance. */
 const LONGEST_SCORE = { right: 10, corrected: 10, wrong: 10, skipped: 10 };
 
-export const HeadlineSpacer = memo(function HeadlineSpacer({ survey }: Props) {
+export const HeadlineSpacer = memo(function HeadlineSpacer({ survey, questionIndex }: Props) {
   const context = useTextContext();
   // Features and the narrator add to the headlines once they have loaded.
   useFeatures();
@@ -93,7 +102,9 @@ export const HeadlineSpacer = memo(function HeadlineSpacer({ survey }: Props) {
   const { run: timeline } = survey;
   const scene = { ...appStore.getState(), ...withoutWhatIf(appStore.getState()) };
   const paused = { ...scene, branches: [{ ...currentBranch(scene), timeline }], playing: false, dismissedStop: null };
-  const headlines = listMoments(survey).map((moment) => {
+  const moments =
+    questionIndex === undefined ? listOrdinaryMoments(survey) : listQuestionMoments(survey, questionIndex);
+  const headlines = moments.map((moment) => {
     const { step } = moment.cursor;
     const content = buildHeadline({ ...paused, ...moment }, context, { timeline, step });
     const tallest = content.kind === 'result' ? describeHomeworkResult(LONGEST_SCORE, context.texts) : content;
@@ -147,10 +158,8 @@ function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, cont
   return [renderForm(choices, skip), ...answered];
 }
 
-export const AnswersSpacer = memo(function AnswersSpacer({ survey }: Props) {
+export const AnswersSpacer = memo(function AnswersSpacer({ survey, questionIndex }: Props) {
   const context = useTextContext();
-  const questions = survey.stops.filter(({ question }) => question !== undefined);
-  return (
-    <div className="spacer asks-spacer">{join(questions.flatMap((stop) => renderForms(stop, survey, context)))}</div>
-  );
+  const stop = survey.stops[questionIndex ?? -1];
+  return stop && <div className="spacer asks-spacer">{join(renderForms(stop, survey, context))}</div>;
 });

@@ -3,6 +3,13 @@ import type { Size } from '#picture/layout/point.ts';
 
 const ZERO_SIZE: Size = { width: 0, height: 0 };
 
+const measurers = new Set<() => void>();
+
+/** Updates all tracked sizes at once, for a change of layout that must not be painted with the old ones. */
+export function remeasureElements(): void {
+  for (const measure of measurers) measure();
+}
+
 /** Tracks an element's size in whole pixels. Returns `initial` until the element has been measured. */
 export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): readonly [RefObject<E | null>, Size] {
   const ref = useRef<E>(null);
@@ -12,14 +19,23 @@ export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): re
     if (element === null || typeof ResizeObserver === 'undefined') return;
     const update = (width: number, height: number): void =>
       setSize((previous) => (previous.width === width && previous.height === height ? previous : { width, height }));
+    const measure = (): void => {
+      if (element.clientWidth > 0) update(element.clientWidth, element.clientHeight);
+    };
+
     // Measure now: ResizeObserver fires a frame later, and until then the page would invite clicks on unrendered
     // content.
-    if (element.clientWidth > 0) update(element.clientWidth, element.clientHeight);
+    measure();
+    measurers.add(measure);
+
     const observer = new ResizeObserver(([entry]) => {
       if (entry !== undefined) update(Math.floor(entry.contentRect.width), Math.floor(entry.contentRect.height));
     });
     observer.observe(element);
-    return () => observer.disconnect();
+    return () => {
+      measurers.delete(measure);
+      observer.disconnect();
+    };
   }, []);
   return [ref, size];
 }

@@ -18,6 +18,8 @@ export interface SceneFacts {
   readonly isTableAlone: boolean;
   /** Whether that holds for the whole scene, and not only at this stop. */
   readonly isOnlyAboutLogs: boolean;
+  /** Whether a question is open, or its answer is being played or read. */
+  readonly showsQuestion: boolean;
   /** Whether the question is answered by tapping something in the primary pane. */
   readonly asksForTap: boolean;
   /** What the displayed question rests on. Null without a question about Raft. */
@@ -88,6 +90,8 @@ export interface Layout {
   /** Whether panes have toolbars and take the arrow keys, which otherwise belong to the speaker's clicker. */
   readonly hasPaneControls: boolean;
   readonly hasCompactActionBar: boolean;
+  /** Whether one button stands in for the action bar until the user asks for it. */
+  readonly foldsActions: boolean;
   /** Whether the safety status stands beside the action bar. */
   readonly hasSafetyStatus: boolean;
   /** Whether the legend's button stands there too. A small screen has it in the top bar. */
@@ -170,7 +174,8 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const mainSlot = toSlot(main);
   const hasHeadline = needsHeadline(hasDebugger || mainSlot.active === 'code', inputs);
   const activePanes = [mainSlot, ...besideSlots].map(({ active }) => active);
-  const stage = scene.needs === null || hasDebugger ? null : arrangeStage(scene.needs, activePanes, screen);
+  const needs = hasDebugger ? null : scene.needs;
+  const stage = needs && arrangeStage(needs, activePanes, screen, scene.showsQuestion);
   const readingColumn = hasReadingColumn(inputs) && beside.length <= 1 ? 'reading' : null;
 
   return {
@@ -189,15 +194,24 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     isEnlarged: isPresenting,
     hasPaneControls: !isPresenting,
     ...describeFoot(inputs),
+    foldsActions: isQuiz(inputs) && !hasDebugger && !view.areActionsUnfolded,
     hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
     table: describeTable(hasDebugger || open.includes('logs'), inputs),
   };
 }
 
-/** A scene without questions has a sentence or two at each stop, which is not worth a column. */
-function hasReadingColumn({ scene, screen, isPresenting, isFrame }: Inputs): boolean {
-  const isLarge = screen === 'laptop' || screen === 'wide';
-  return isLarge && !isPresenting && !isFrame && (scene.needs?.hasQuestions === true || scene.isExercise);
+function hasRoomForColumn({ screen, isPresenting, isFrame }: Inputs): boolean {
+  return (screen === 'laptop' || screen === 'wide') && !isPresenting && !isFrame;
+}
+
+/** An ordinary stop has a sentence or two, which is not worth a column. */
+function hasReadingColumn(inputs: Inputs): boolean {
+  return hasRoomForColumn(inputs) && (inputs.scene.showsQuestion || inputs.scene.isExercise);
+}
+
+/** Whether a reader goes through a scene with questions on a large screen. */
+function isQuiz(inputs: Inputs): boolean {
+  return hasRoomForColumn(inputs) && inputs.scene.needs?.hasQuestions === true;
 }
 
 function placePremiseNote(main: PaneSlot, { scene, screen }: Inputs): Layout['premiseNote'] {
@@ -320,7 +334,7 @@ function isTableAlone(inputs: Inputs): boolean {
   // On a phone, a script's answer and its logs come first.
   if (scene.isScriptOpen && isSmall && !isVeryTall && !isPresenting) return true;
   // The ring comes with the action bar, because it shows what the actions do.
-  if (hasReadingColumn(inputs)) return scene.isOnlyAboutLogs && !view.areActionsUnfolded;
+  if (isQuiz(inputs)) return scene.isOnlyAboutLogs && !view.areActionsUnfolded;
   return scene.isTableAlone && (screen === 'phone' || screen === 'projector');
 }
 

@@ -23,7 +23,7 @@ export interface Stage {
   readonly tableShare: number;
   /** The width that the table needs, in px. With more, it is scaled up. */
   readonly tableWidth: number;
-  /** Where space is reserved for the answers: below the whole picture, in the column beside the main pane, or nowhere. */
+  /** Where the displayed question has its answers: below the whole picture, or in the column beside the main pane. */
   readonly answers: 'below' | 'beside' | null;
 }
 
@@ -39,8 +39,13 @@ const SIDE_WIDTHS: Readonly<Record<SceneSubject, number>> = { cluster: 280, both
 const COLUMN_WIDTH = 62;
 
 /** `panes` has the active pane of each slot. */
-export function arrangeStage(needs: StageNeeds, panes: readonly PaneId[], screen: ScreenSize): Stage {
-  const { subject, entries, tallyColumns, hasQuestions } = needs;
+export function arrangeStage(
+  needs: StageNeeds,
+  panes: readonly PaneId[],
+  screen: ScreenSize,
+  showsQuestion: boolean,
+): Stage {
+  const { subject, entries, tallyColumns } = needs;
   // If the table shows entries, the first tally replaces the state machine column and needs no extra width.
   const extraColumns = needs.extraColumns + Math.max(0, tallyColumns - Number(entries > 0));
 
@@ -50,7 +55,7 @@ export function arrangeStage(needs: StageNeeds, panes: readonly PaneId[], screen
     hasTallies: tallyColumns > 0,
     tableShare: Math.min(MAX_TABLE_SHARE, TABLE_SHARES[subject] + extraColumns * EXTRA_COLUMN_SHARE),
     tableWidth: SIDE_WIDTHS[subject] + (entries + extraColumns) * COLUMN_WIDTH,
-    answers: hasQuestions ? placeAnswers(subject, panes, screen) : null,
+    answers: showsQuestion ? placeAnswers(subject, panes, screen) : null,
   };
 }
 

@@ -74,6 +74,7 @@ function getPremises(state: AppState, survey: SceneSurvey): SceneFacts['premises
 function getSceneFacts(state: AppState): SceneFacts {
   const protocolPanes = getProtocolPanes(state);
   const survey = getSceneSurvey(state);
+  const question = getDisplayedQuestion(state);
   const presentsLongLogs = isScriptPresented(state) && (survey?.entries ?? 0) > MAX_ENTRIES_BESIDE_CLUSTER;
 
   return {
@@ -85,7 +86,8 @@ function getSceneFacts(state: AppState): SceneFacts {
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs,
     isOnlyAboutLogs: state.scenario.view?.table === 'alone',
-    asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
+    showsQuestion: question !== null,
+    asksForTap: question?.json.tap !== undefined,
     premises: survey === null || protocolPanes !== null ? null : getPremises(state, survey),
     isFreePlay: !hasStops(state) && isStandaloneRun(state),
     isExercise: ['task', 'lab'].includes(state.source.kind),

@@ -37,8 +37,8 @@ import type { ActionMenuName } from '../store/view/view-types.ts';
  * the presentation has no command field, and shows Heal in place of Partition. Every control has a fixed place and width.
  */
 export function ActionBar() {
-  const { hasCompactActionBar: isCompact, isEnlarged, hasImproviseButton, column } = useLayout();
-  const isFolded = useAppState((state) => column === 'reading' && hasStops(state) && !state.areActionsUnfolded);
+  const { hasCompactActionBar: isCompact, isEnlarged, hasImproviseButton, foldsActions } = useLayout();
+  const isFolded = useAppState(hasStops) && foldsActions;
   const { actionBar: text, menus } = useTexts();
   const context = useCommandContext();
   const isResting = usePointerRest(isEnlarged);

@@ -5,7 +5,7 @@ import { navigateByArrowKey } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { GuessFeedback, QuestionAnswers } from '../headline/answers.tsx';
 import { AskedQuestion } from '../headline/asked-question.tsx';
-import { Headline } from '../headline/headline.tsx';
+import { Headline, HeadlineAnnouncer } from '../headline/headline.tsx';
 import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
 import { AnswersSpacer, HeadlineSpacer } from '../headline/spacers.tsx';
@@ -16,6 +16,7 @@ import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { ActionBar } from '../menus/action-bar.tsx';
+import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
 import { scriptRuntime } from '../script/open.ts';
 import { hasStops } from '../store/current-run.ts';
@@ -24,6 +25,7 @@ import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
 import { unfoldTable } from '../store/view/view-actions.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
+import { FrameMotion } from './frame-motion.ts';
 import { countTableRows, FramedPicture } from './framed-picture.tsx';
 import { DebuggerButton, PaneRegion, PaneTabs, ScriptButton } from './panels.tsx';
 
@@ -33,13 +35,53 @@ import { DebuggerButton, PaneRegion, PaneTabs, ScriptButton } from './panels.tsx
  */
 export default function LivePicture({ screen }: { readonly screen?: ScreenSize }) {
   const layout = useLayout(screen);
-  const showsLogAnswer = useShowsLogAnswer(layout);
+  const isComparison = layout.isComparison && layout.column !== 'debugger';
+  return isComparison ? <ComparisonPicture layout={layout} /> : <Run layout={layout} />;
+}
+
+/** One run in one of the two frames. The footer and the announcer stay mounted when the frame changes. */
+function Run({ layout }: { readonly layout: Layout }) {
+  const { screen, column, stage, beside } = layout;
+  const root = useRef<HTMLDivElement>(null);
+  const rows = useAppState((state) => countTableRows(getWorldAtCursor(state)));
+  const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
+  const survey = useAppState(getSceneSurvey);
+  const questionIndex = useAppState((state) => getDisplayedQuestion(state)?.stopIndex);
+  const isWhatIf = !useAppState(hasStops);
 
   // The table of verdicts takes the place of the debugger's tabs too.
-  if (layout.column === 'debugger')
-    return showsLogAnswer ? <StackedRun layout={layout} /> : <FramedRun layout={layout} />;
-  if (layout.isComparison) return <ComparisonPicture layout={layout} />;
-  return layout.column === null ? <StackedRun layout={layout} /> : <FramedRun layout={layout} />;
+  const showsLogAnswer = useShowsLogAnswer(layout);
+  const isFramed = column === 'reading' || (column === 'debugger' && !showsLogAnswer);
+  // On a phone in landscape, all text is beside the picture and cannot move it.
+  const hasSpacers = !isFramed && survey !== null && stage !== null && screen !== 'sideways';
+
+  const framed = {
+    className: `live live-${screen} frame`,
+    'data-column': column,
+    'data-debugging': layout.isDebugging,
+  };
+  const stacked = {
+    className: `live live-${screen}`,
+    'data-slots': beside.length,
+    'data-subject': stage?.subject,
+    'data-answers': stage?.answers,
+    'data-long-logs': stage?.hasLongLogs,
+    'data-small-protocol': isSmallProtocol || undefined,
+    style: { '--rows': rows, '--table-share': stage && `${stage.tableShare}%` } as CSSProperties,
+  };
+
+  return (
+    <div ref={root} {...(isFramed ? framed : stacked)} {...useSwipe()}>
+      {isFramed ? <FramedRun layout={layout} /> : <StackedRun layout={layout} />}
+      <Footer layout={layout} />
+      <ErrorBoundary>
+        <HeadlineAnnouncer />
+        {hasSpacers && <HeadlineSpacer survey={survey} questionIndex={questionIndex} />}
+        {hasSpacers && stage.answers !== null && <AnswersSpacer survey={survey} questionIndex={questionIndex} />}
+      </ErrorBoundary>
+      <FrameMotion root={root} scene={stage && survey} frame={isWhatIf ? 'whatIf' : (questionIndex ?? 'stop')} />
+    </div>
+  );
 }
 
 const PremiseNote = lazyComponent(
@@ -80,36 +122,18 @@ function LogAnswerArea({ layout, asks }: { readonly layout: Layout; readonly ask
   );
 }
 
-function Spacers({ layout: { stage, screen } }: { readonly layout: Layout }) {
-  const survey = useAppState(getSceneSurvey);
-  // On a phone in landscape, all text is beside the picture and cannot move it.
-  if (survey === null || stage === null || screen === 'sideways') return null;
-
-  return (
-    <ErrorBoundary>
-      <HeadlineSpacer survey={survey} />
-      {stage.answers !== null && <AnswersSpacer survey={survey} />}
-    </ErrorBoundary>
-  );
-}
-
 function useShowsLogAnswer({ isComparison }: Layout): boolean {
   return useAppState((state) => !isComparison && scriptRuntime.peek()?.showsLogAnswer(state) === true);
 }
 
 /** Words on the left, and the picture on the right. */
 function FramedRun({ layout }: { readonly layout: Layout }) {
-  const { screen, main, beside, tabs, premiseNote } = layout;
+  const { main, beside, tabs, premiseNote } = layout;
   const showsLogAnswer = useShowsLogAnswer(layout);
   const note = premiseNote === 'main' ? <PremiseNote /> : layout.table.canUnfold && <UnfoldTableButton />;
 
   return (
-    <div
-      className={`live live-${screen} frame`}
-      data-column={layout.column}
-      data-debugging={layout.isDebugging}
-      {...useSwipe()}
-    >
+    <>
       {tabs === null ? (
         <ReadingColumn />
       ) : (
@@ -132,8 +156,7 @@ function FramedRun({ layout }: { readonly layout: Layout }) {
           </>
         )}
       </FramedPicture>
-      <Footer layout={layout} />
-    </div>
+    </>
   );
 }
 
@@ -157,9 +180,7 @@ function ReadingColumn() {
 
 /** The headline above the picture, and the answers below or beside it. */
 function StackedRun({ layout }: { readonly layout: Layout }) {
-  const { screen, main, beside, stage } = layout;
-  const rows = useAppState((state) => countTableRows(getWorldAtCursor(state)));
-  const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
+  const { screen, main, beside } = layout;
   const showsLogAnswer = useShowsLogAnswer(layout);
 
   const hasActions = layout.hasHeadline && !layout.isEnlarged;
@@ -168,16 +189,7 @@ function StackedRun({ layout }: { readonly layout: Layout }) {
   const hasTabs = main.panes.length > 1;
 
   return (
-    <div
-      className={`live live-${screen}`}
-      data-slots={beside.length}
-      data-subject={stage?.subject}
-      data-answers={stage?.answers}
-      data-long-logs={stage?.hasLongLogs}
-      data-small-protocol={isSmallProtocol || undefined}
-      style={{ '--rows': rows, '--table-share': stage && `${stage.tableShare}%` } as CSSProperties}
-      {...useSwipe()}
-    >
+    <>
       <Head isVisible={layout.hasHeadline} hasActions={hasActions && !isSmall} />
       {showsLogAnswer && <LogAnswerArea layout={layout} asks={asks} />}
       {!showsLogAnswer && (
@@ -195,9 +207,7 @@ function StackedRun({ layout }: { readonly layout: Layout }) {
           {hasTabs && <PaneTabs slot={main} isMain />}
         </>
       )}
-      <Footer layout={layout} />
-      <Spacers layout={layout} />
-    </div>
+    </>
   );
 }
 

@@ -93,8 +93,7 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
   const isReady = useDeferredValue(true, appStore.getState().playing || !isRunLong());
   const title = usePaneTitles()[active];
   const close = useTexts().shell.closePane(title);
-  const { isDebugging } = useLayout();
-  const box = useEnterAnimation<HTMLElement>(isMain || isDebugging ? null : 'opened', slideInFromRight);
+  const box = useEnterAnimation<HTMLElement>(isClosable && !isMain ? 'opened' : null, slideInFromRight);
 
   return (
     <section ref={box} className={`region region-${active.replace('list-', '').toLowerCase()}`} aria-label={title}>

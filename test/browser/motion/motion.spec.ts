@@ -1,6 +1,7 @@
 import { en } from '#texts/en/index.ts';
 import { atLevel, sampleSize, thinCases } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
+import { waitUntilIdle } from '../idle.ts';
 import { createMomentLink, defaultScenarioWith } from '../moments.ts';
 import { getCursorPosition, openPage } from '../raftlight.ts';
 import { filmFrames, stopClock } from './camera.ts';
@@ -24,6 +25,31 @@ test('a contested election, a command and a regrouping play without a jump', asy
   expect(listNames(frames).length).toBeGreaterThan(2);
   expect(frames.at(-1)?.['server 4']).not.toEqual(frames[0]?.['server 4']);
 });
+
+for (const [name, viewport, query] of [
+  ['laptop', LAPTOP, ''],
+  ['phone', PHONE, ''],
+  ['projector', LAPTOP, '&m=stage'],
+] as const) {
+  test(`the picture glides into and out of a question on a ${name}`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await openPage(page, `#/scene/consistency-check?stop=2${query}`);
+    await waitUntilIdle(page);
+    await stopClock(page);
+    const frames = await filmFrames(page, 2);
+
+    for (const answers of [1, 0]) {
+      const before = frames.at(-1)?.['server 2'];
+      while ((await page.locator('.answers').count()) !== answers) {
+        if (!(await getCursorPosition(page)).playing) await page.keyboard.press('PageDown');
+        frames.push(...(await filmFrames(page, FRAMES_PER_SECOND)));
+      }
+      frames.push(...(await filmFrames(page, FRAMES_PER_SECOND / 2)));
+      expect(frames.at(-1)?.['server 2']).not.toEqual(before);
+    }
+    expect(listJumps(frames)).toEqual([]);
+  });
+}
 
 test('the arrow keys play a step in both directions', async ({ page }) => {
   await openPage(page, '#/run?at=157ms');

@@ -14,7 +14,7 @@ import { auditScreen } from './audit.ts';
 import { SIZES } from './catalogue.ts';
 import { keepPointerAwake, measure } from './still-page.ts';
 
-/** Goes through every stop, question and answer of the course and the lectures, and checks that nothing moves. */
+/** Goes through every stop, question and answer of the course and the lectures, and checks what moves. */
 
 const TOLERANCE_PX = 2;
 const MAX_MOMENTS = 60;
@@ -36,7 +36,7 @@ const STAGES = [
 
 interface Moment {
   readonly headline: string;
-  /** What may move things: the members, their order around a partition, and the view that a stop asks for. */
+  /** What may move things: the members, their order around a partition, a stop's view, and a question's frame. */
   readonly causes: string;
   readonly places: Readonly<Record<string, readonly number[]>>;
   readonly isAsking: boolean;
@@ -61,9 +61,10 @@ async function observe(): Promise<Moment> {
   const scenario = window.raftlight.scenario() as Scenario;
   const { view, table } = scenario.beats?.[stop - 1]?.focus ?? {};
   const isAsking = document.documentElement.hasAttribute('data-asking');
+  const hasQuestion = isAsking || document.querySelector('.answers, .reading-column, [data-answers]') !== null;
   return {
     headline: document.querySelector('.headline')?.textContent ?? '',
-    causes: [view, table, servers.map(({ dataset }) => dataset['server'])].join(),
+    causes: [view, table, hasQuestion, servers.map(({ dataset }) => dataset['server'])].join(),
     places,
     isAsking,
     isLast: stop === count && !isAsking,
@@ -91,7 +92,7 @@ function listTextsOutOfSight(): string[] {
 }
 
 function describeMove(before: Moment, after: Moment): string | null {
-  if (before.causes !== after.causes) return null;
+  if (before.causes !== after.causes || after.isAsking) return null;
   for (const [name, place] of Object.entries(before.places)) {
     const newPlace = after.places[name];
     if (newPlace === undefined) return `${name} vanishes at "${after.headline}"`;

@@ -2,7 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import { Headline } from '#page/headline/headline.tsx';
+import { Headline, HeadlineAnnouncer } from '#page/headline/headline.tsx';
 import { Sentence } from '#page/headline/sentence.tsx';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -53,7 +53,12 @@ it.each([
 ])('during playback at %i ms, says and announces the current fact', (atMs, sentence) => {
   openDefaultRun({ actions }, atMs);
   act(() => app().play());
-  render(<Headline />);
+  render(
+    <>
+      <Headline />
+      <HeadlineAnnouncer />
+    </>,
+  );
   expect(screen.getByRole('heading')).toHaveTextContent(sentence);
   expect(screen.getByRole('status')).toHaveTextContent(sentence);
 });

@@ -16,6 +16,7 @@ const SCENE: SceneFacts = {
   premises: null,
   isFreePlay: false,
   isExercise: false,
+  showsQuestion: false,
   isFirstVisit: false,
   isComparing: false,
   hasOwnHeadline: false,

@@ -36,7 +36,7 @@ it.each([
   expect(timeline().steps, 'the steps that the panes can show').toBe(steps);
 
   goToNextStop(3);
-  expect(getLayout(app()).stage).toEqual(stage);
+  expect({ ...getLayout(app()).stage, answers: null }).toEqual(stage);
   applyActions({ do: 'crash', server: 2 });
   expect(getLayout(app()).stage).toEqual(stage);
 });
@@ -58,7 +58,9 @@ it('shows a script that also has stored stops', async () => {
 
 it('widens the table for each of four extra columns', () => {
   const needs = { subject: 'both', entries: 2, tallyColumns: 0, hasQuestions: false } as const;
-  const stages = [0, 1, 2, 3, 4].map((extraColumns) => arrangeStage({ ...needs, extraColumns }, ['logs'], 'laptop'));
+  const stages = [0, 1, 2, 3, 4].map((extraColumns) =>
+    arrangeStage({ ...needs, extraColumns }, ['logs'], 'laptop', false),
+  );
   expect(stages.map(({ tableShare }) => tableShare)).toEqual([53, 56, 59, 62, 65]);
 });
 

@@ -44,8 +44,14 @@ it('shows the ring of a scene about logs only once the user wants to act', async
   expect(screen.getByRole('region', { name: en.shell.cluster })).toBeVisible();
 });
 
-it('leaves the whole width to a scene without questions', async () => {
-  await openSceneAt('class-is-the-cluster');
+it('has the column only at a question, and keeps the live region across that change', async () => {
+  await openSceneAt('old-term-trap');
+  goToNextStop(1);
   render(<LivePicture />);
-  expect(document.querySelector('.reading-column')).toBeNull();
+  const announcer = document.querySelector('.live > [role="status"]');
+  expect(document.querySelector('.reading-column, .asks-spacer')).toBeNull();
+
+  goToNextStop(8);
+  await expect.poll(readColumn).toContain('Who votes for S5?');
+  expect(announcer).toBeInTheDocument();
 });

@@ -57,7 +57,7 @@ export interface ViewState {
   readonly dialog: DialogRequest | null;
   readonly menu: MenuRequest | null;
   readonly isLegendOpen: boolean;
-  /** Beside a scene's reading column, the action bar is folded until the user asks for it. */
+  /** In a scene with questions, the action bar is folded until the user asks for it. */
   readonly areActionsUnfolded: boolean;
   /** Counts the jumps along links in the run. Each gets a history entry, so that Back returns. */
   readonly jumpCount: number;
