@@ -9,6 +9,8 @@ const SCENES = 'src/scenes';
 const DEMONSTRATIONS = `${SCENES}/demonstrations`;
 /** Scripts without a broken rule, on which custom rules are tried. */
 const CUSTOM_RULE_SCRIPTS = 'custom-rules';
+/** Further scripts for edited code, about mistakes that no custom rule can make. */
+const EDITED_CODE_SCRIPTS = 'edited-code';
 const SCRIPT_NARRATION = /(?<=^(?:say|note): ).*/gm;
 const REQUIRED_LIBRARY_FIELDS = ['chapter', 'place', 'goal', 'minutes'];
 
@@ -53,6 +55,7 @@ const MODULES = {
       `export const DEMONSTRATIONS = ${JSON.stringify(readDemonstrations())};`,
       `export const DEMONSTRATION_TRANSLATIONS = ${JSON.stringify(Object.fromEntries(translations))};`,
       `export const CUSTOM_RULE_SCRIPTS = ${JSON.stringify(listDemonstrationFiles(CUSTOM_RULE_SCRIPTS).map(readText))};`,
+      `export const EDITED_CODE_SCRIPTS = ${JSON.stringify(listDemonstrationFiles(EDITED_CODE_SCRIPTS).map(readText))};`,
     ].join('\n');
   },
   /**
@@ -76,7 +79,9 @@ const MODULES = {
 };
 
 function readDemonstrations() {
-  const symptoms = listFolders(DEMONSTRATIONS).filter((folder) => folder !== CUSTOM_RULE_SCRIPTS);
+  const symptoms = listFolders(DEMONSTRATIONS).filter(
+    (folder) => folder !== CUSTOM_RULE_SCRIPTS && folder !== EDITED_CODE_SCRIPTS,
+  );
   return symptoms.flatMap((symptom) =>
     listDemonstrationFiles(symptom).map((file) => {
       const rule = basename(file, extname(file));

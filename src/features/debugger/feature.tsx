@@ -1,5 +1,29 @@
+import { Button } from '#page/controls/button.tsx';
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
-import type { Feature } from '#page/store/feature.ts';
+import { lazyModule } from '#page/loading/lazy-module.ts';
+import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
+import { useTexts } from '#page/store/texts.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
+
+const editActions = lazyModule(() => import('./code/editing/edit-actions.ts'));
+
+function tryOwnBug(rule?: RuleName): void {
+  void editActions.load().then((loaded) => loaded.tryOwnBug(rule));
+}
+
+function OwnBugButton({ className, rule, onOpen }: FeatureSlotProps['ownBug']) {
+  const { menus } = useTexts();
+  const open = (): void => {
+    onOpen?.();
+    tryOwnBug(rule);
+  };
+
+  return (
+    <Button className={className} onClick={open}>
+      {menus.editCode}
+    </Button>
+  );
+}
 
 /** The debugger: the story, the code, the details of events and servers, breakpoints, watches and what-ifs. */
 export const debuggerFeature: Feature = {
@@ -14,7 +38,8 @@ export const debuggerFeature: Feature = {
     'list-watches': lazyComponent(() => import('./breakpoints/watches-pane.tsx')),
     'list-whatIfs': lazyComponent(() => import('./what-ifs/what-ifs-pane.tsx')),
   },
-  slots: { cause: lazyComponent(() => import('./code/mistake-diff.tsx'), 'rest') },
+  slots: { cause: lazyComponent(() => import('./code/mistake-diff.tsx'), 'rest'), ownBug: OwnBugButton },
+  commands: ({ kind }, { item }) => (kind === 'cluster' ? [item('editCode', () => tryOwnBug())] : []),
   dialogs: {
     edit: lazyComponent(() => import('./inspector/edit-form.tsx'), 'dialog'),
     branches: lazyComponent(() => import('./what-ifs/branches-dialog.tsx'), 'dialog'),

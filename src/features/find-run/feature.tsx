@@ -6,6 +6,7 @@ import { useAppState } from '#page/store/hooks.ts';
 import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { withTranslations } from '#texts/index.ts';
+import { getExampleRun } from './state/example-store.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 import { ScriptSearchSlot } from './view/script-search-slot.tsx';
@@ -28,6 +29,14 @@ function FoundEventSlot(props: FeatureSlotProps['event']) {
   return hasFoundEvent ? <ShowFoundEventButton {...props} /> : null;
 }
 
+const CodeVerdictPanel = lazyComponent(() => import('./view/code-verdict.tsx'), 'component', renderNothing);
+
+/** Reading Raft's own code loads nothing. An example keeps its way back after its code is restored. */
+function CodeVerdictSlot(props: FeatureSlotProps['codeVerdict']) {
+  const isNeeded = useAppState((state) => state.scenario.code !== undefined || getExampleRun(state) !== undefined);
+  return isNeeded ? <CodeVerdictPanel {...props} /> : null;
+}
+
 const SearchPage = lazyComponent(() => import('./view/search-page.tsx'));
 const DemonstrationPage = lazyComponent(() => import('./view/demonstration-page.tsx'));
 
@@ -42,6 +51,7 @@ function ExperimentSlot({ part }: FeatureSlotProps['experiment']) {
 export const findRunFeature: Feature = {
   slots: {
     experiment: ExperimentSlot,
+    codeVerdict: CodeVerdictSlot,
     event: FoundEventSlot,
     scriptEnd: ScriptSearchSlot,
     rule: lazyComponent(async () => ({ default: (await loadComponents()).FindRunButton }), 'component', renderNothing),

@@ -152,6 +152,10 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
     readonly asksForOutcome: boolean;
     readonly edit: (edit: { readonly text: string; readonly line: number; readonly playFrom?: number }) => void;
   };
+  /** Below edited code. `onShow` is called before another run opens, and `children` are further buttons. */
+  codeVerdict: { readonly runCode: (text: string) => void; readonly onShow: () => void; readonly children?: ReactNode };
+  /** Where somebody's bug may not be on offer, for a button that opens the code editor, at the line of `rule`. */
+  ownBug: { readonly className: string; readonly rule?: RuleName; readonly onOpen?: () => void };
   /** In the share dialog. */
   share: object;
 }

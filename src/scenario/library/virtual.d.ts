@@ -73,6 +73,7 @@ declare module 'virtual:demonstrations' {
   export const DEMONSTRATION_TRANSLATIONS: { readonly [language: string]: Readonly<Record<string, string>> };
   /** Scripts of plain Raft that expose a wrong custom rule which no broken rule resembles. */
   export const CUSTOM_RULE_SCRIPTS: readonly string[];
+  export const EDITED_CODE_SCRIPTS: readonly string[];
 }
 
 declare module 'virtual:sayings/*' {

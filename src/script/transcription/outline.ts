@@ -26,6 +26,8 @@ export interface Setup {
   readonly switchNames: readonly SwitchName[];
   readonly broken: readonly string[];
   readonly rules: NonNullable<Scenario['rules']>;
+  /** The edited code under which the script runs. It is no part of the text. */
+  readonly code: string | undefined;
   /** The lines for the starting logs, the leader and the committed index. */
   readonly state: readonly string[];
 }
@@ -48,6 +50,7 @@ export function deriveSetup(scenario: Scenario, start: World, names: readonly st
     switchNames: listNonDefaultSwitches(switches).filter((name) => !SESSION_SWITCHES.includes(name)),
     broken,
     rules: scenario.rules ?? {},
+    code: scenario.code,
     state: formatStartingState(start, names.slice(0, memberCount)),
   };
 }
@@ -63,6 +66,10 @@ function formatStartingState(start: World, members: readonly string[]): string[]
   const committed = Math.max(...servers.map(({ commitIndex }) => commitIndex));
   if (committed > 0) lines.push(`committed: ${committed}`);
   return lines;
+}
+
+export function getOutlineCode({ opening }: Outline): string | undefined {
+  return typeof opening === 'string' ? undefined : opening.code;
 }
 
 export function formatOpening({ opening, names }: Omit<Outline, 'instructions'>): string[] {

@@ -21,7 +21,7 @@ import { type CommandMapper, EntryNamer } from './entry-namer.ts';
 import { listFaultMoves, listStartingFaults } from './fault-moves.ts';
 import { listLogMoves } from './log-moves.ts';
 import { Detail, type Interventions } from './moves.ts';
-import { deriveSetup, formatOpening, formatOutline, type Outline } from './outline.ts';
+import { deriveSetup, formatOpening, formatOutline, getOutlineCode, type Outline } from './outline.ts';
 import { ReplyFates } from './reply-fates.ts';
 import { serializeMoves } from './serialize.ts';
 import { mergeInstructions } from './tidy.ts';
@@ -73,7 +73,7 @@ export function* openFromStart(scenario: Scenario, timeline: Timeline, lastStep:
 
   for (const names of [labels, servers.map(formatAddress)]) {
     const opening = deriveSetup(scenario, timeline.worldAt(0), names);
-    const script = yield* compileIfValid(formatOpening({ opening, names }).join('\n'));
+    const script = yield* compileIfValid(formatOpening({ opening, names }).join('\n'), opening.code);
     if (script?.memberCount !== opening.memberCount) continue;
 
     const members = typeof script.scenario.servers === 'number' ? undefined : script.scenario.servers;
@@ -94,8 +94,8 @@ export function* openAfterScript(text: string): Work<Opening | null> {
   return { opening: text.trimEnd(), names: script.writtenNames, driver: script.forkDriver() };
 }
 
-export function* compileIfValid(text: string): Work<CompiledScript | null> {
-  const { script, problems } = yield* compileDraft(text);
+export function* compileIfValid(text: string, code?: string): Work<CompiledScript | null> {
+  const { script, problems } = yield* compileDraft(text, code);
   return problems.length === 0 ? script : null;
 }
 
@@ -140,7 +140,7 @@ export interface PlayedOutline {
 /** Plays the text of an outline, as a reader of it would. Null if it has a mistake. */
 export function* playOutline(outline: Outline): Work<PlayedOutline | null> {
   const text = formatOutline(outline);
-  const script = yield* compileIfValid(text);
+  const script = yield* compileIfValid(text, getOutlineCode(outline));
   return script && { text, script, timeline: yield* replayScript(script) };
 }
 

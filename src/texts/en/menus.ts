@@ -69,6 +69,7 @@ export const menus = {
   startAgain: 'Start over',
   settings: 'Cluster settings…',
   code: 'Show Raft’s code',
+  editCode: 'Try your own bug in Raft’s code',
   share: 'Share or save…',
   picture: 'Save a picture or recording…',
   branches: 'All what-ifs…',

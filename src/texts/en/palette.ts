@@ -65,6 +65,7 @@ export const palette = {
     breakpoints: 'stop when condition',
     drawnLogs: 'possible reach state history',
     code: 'pseudocode, figure 2, what to persist, listing, algorithm, Raft on one page, rules overview cheat sheet',
+    editCode: 'edit change remove delete a line, test my mistake, verdict',
     'place.learn': 'course chapters',
     'place.teach': 'playlist lecture class material',
     'place.practise': 'practise practice quiz tasks',

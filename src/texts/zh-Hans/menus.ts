@@ -86,6 +86,7 @@ export const menus: Texts['menus'] = {
   takeNext: '让它成为下一个事件',
   choose: '选择下一个事件…',
   code: '显示 Raft 的代码',
+  editCode: '在 Raft 的代码中试试自己的错误',
   lightCones: '照亮此事件的前因后果',
   stepOver: '跨过其他服务器的事件',
   stepOut: '跳出，到此事件的回音传来之处',

@@ -61,6 +61,7 @@ export const palette: Texts['palette'] = {
     breakpoints: '条件、停止',
     drawnLogs: '可能、状态、历史',
     code: '伪代码、图 2、持久化、算法、规则、概览',
+    editCode: '编辑、修改、删除一行、测试、判定',
     'place.learn': '课程、章节',
     'place.teach': '播放列表、讲座、课堂、材料',
     'place.practise': '题目、测验',

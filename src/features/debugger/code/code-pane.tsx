@@ -24,6 +24,7 @@ import { CodeContext } from './code-context.ts';
 import { openCodeEditor, returnToRaft } from './editing/edit-actions.ts';
 import { EditStatus } from './editing/edit-status.tsx';
 import { allowsEditing, editStore } from './editing/edit-store.ts';
+import { VerdictSlot } from './editing/verdict-slot.tsx';
 import { listBreakpointLineIds } from './line-breakpoints.ts';
 import { ListingView } from './listing-view.tsx';
 import { findLineInSight, moveFocusByArrowKey } from './navigation.ts';
@@ -161,11 +162,9 @@ function RaftCode() {
           )}
         </CodeContext>
       </section>
-      {canEdit && (hasCode || isJustEdited) && (
-        <div className="text-buttons code-changes">
-          <EditStatus />
-          {hasCode && <Button onClick={returnToRaft}>{labels.editing.backToRaft}</Button>}
-        </div>
+      {canEdit && isJustEdited && <EditStatus />}
+      {canEdit && (
+        <VerdictSlot>{hasCode && <Button onClick={returnToRaft}>{labels.editing.backToRaft}</Button>}</VerdictSlot>
       )}
       <div className="text-buttons code-tools">
         <input

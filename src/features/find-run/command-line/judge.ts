@@ -1,6 +1,6 @@
 import { joinLines } from '#base/escape-controls.ts';
 import { omit } from '#base/omit.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion, type Work } from '#base/work.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '#package/cli/io.ts';
 import { formatUnusedMembers, listUnusedMembers } from '#package/cli/source.ts';
@@ -29,7 +29,7 @@ import { writeVerdictScript } from '../model/verdict-script.ts';
 import { findOwnViolation, OWN_RUN } from '../own-run.ts';
 import { englishTexts as en } from '../texts/english.ts';
 
-interface JudgeOptions {
+export interface JudgeOptions {
   readonly seconds: number;
   readonly seed: number;
   readonly triesStoredScripts: boolean;
@@ -63,10 +63,7 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
 
   const { verdict } = result;
   const found = 'step' in verdict ? verdict : null;
-  if (out !== null) {
-    if (found === null) printDiagnostics([`no run was found, so -o ${out} is not written`], io, 'note');
-    else if (!writeOutputFile(formatScenario(found.scenario), out, io)) return ExitCode.badInput;
-  }
+  if (!saveFoundRun(found?.scenario, out, io)) return ExitCode.badInput;
 
   const timed = [...describeVerdict(result, options), ...formatTimedRun(verdict)];
   const script = violation === undefined ? runToCompletion(writeVerdictScript(verdict)) : null;
@@ -89,6 +86,15 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
   return found === null ? ExitCode.ok : ExitCode.unsafe;
 }
 
+/** Writes the file of `-o`, if one is asked for. Returns false if that fails. */
+export function saveFoundRun(found: Scenario | undefined, out: string | null, io: CliIo): boolean {
+  if (out === null) return true;
+  if (found !== undefined) return writeOutputFile(formatScenario(found), out, io);
+
+  printDiagnostics([`no run was found, so -o ${out} is not written`], io, 'note');
+  return true;
+}
+
 /** Returns the members that a verdict adds to the JSON report. A stored script appears there as `script`. */
 function listDetails(verdict: RuleVerdict): object {
   return 'step' in verdict ? omit(verdict, 'kind', 'stored') : omit(verdict, 'kind');
@@ -107,9 +113,17 @@ function formatScript(script: ScriptedCounterexample, verdict: RuleVerdict): str
 }
 
 function judgeWithin(rules: RuleSources, { seed, seconds, triesStoredScripts }: JudgeOptions, io: CliIo): Judgement {
-  const startMs = performance.now();
   const known = triesStoredScripts ? runToCompletion(tryStoredScripts(rules)) : null;
-  const search = judgeRules(rules, { seed, known });
+  return searchWithin(judgeRules(rules, { seed, known }), seconds, io);
+}
+
+/** Runs a search to its end or until time is up, and returns how far it has got. */
+export function searchWithin<Progress extends { readonly events: number }>(
+  search: Work<Progress, () => Progress>,
+  seconds: number,
+  io: CliIo,
+): Progress & { readonly timedOut: boolean } {
+  const startMs = performance.now();
   for (let next = search.next(); ; next = search.next()) {
     if (next.done === true) return { ...next.value, timedOut: false };
     const spent = (performance.now() - startMs) / 1000;

@@ -5,14 +5,7 @@ import { runToCompletion } from '#base/work.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { INVARIANTS, type InvariantName } from '#engine/safety/invariants.ts';
-import {
-  type CliIo,
-  ExitCode,
-  printDiagnostics,
-  printResult,
-  showRunProgress,
-  writeOutputFile,
-} from '#package/cli/io.ts';
+import { type CliIo, ExitCode, printDiagnostics, printResult, showRunProgress } from '#package/cli/io.ts';
 import { chooseMoment, type LinkArgument, type RunLimit } from '#package/cli/link-argument.ts';
 import { readScriptOnce } from '#package/cli/read-script.ts';
 import { formatUnusedMembers, listUnusedMembers } from '#package/cli/source.ts';
@@ -26,7 +19,6 @@ import {
 import { findUnusedInput } from '#scenario/checks/unused-input.ts';
 import { parseClaim } from '#scenario/conditions/compile.ts';
 import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '#scenario/conditions/goal.ts';
-import { formatScenario } from '#scenario/format.ts';
 import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, getStops, type Scenario, serverCount, withStops } from '#scenario/types.ts';
@@ -44,6 +36,7 @@ import { buildNarrationStops, toCounterexample } from '../describe/narration.ts'
 import { formatScriptedCounterexample } from '../describe/scripted-counterexample.ts';
 import { describeDecisiveEvent, describeExhaustiveCoverage, describeFoundScript } from '../describe/search.ts';
 import { continuesScript, writeFoundScript } from '../found-script.ts';
+import { getCodeSubject } from '../model/code/subject.ts';
 import { tellCounterexample } from '../model/counterexample-stories.ts';
 import { affectsLivenessOnly } from '../model/methods.ts';
 import type { PlayedCounterexample } from '../model/played-counterexample.ts';
@@ -62,11 +55,14 @@ import {
 import { searchJob } from '../state/search-job.ts';
 import { type FoundScenario, getScriptServerNames, type SearchProgressReport, type SearchTask } from '../state/task.ts';
 import { englishTexts as en } from '../texts/english.ts';
-import { runJudgeCommand } from './judge.ts';
+import { runJudgeCommand, saveFoundRun } from './judge.ts';
+import { runJudgeCodeCommand } from './judge-code.ts';
 
 const messages = en.findRun;
 
 const DEFAULT_SECONDS = '30';
+/** Code needs a scenario only for its switches. */
+const BASIC_RAFT_LINK = '#/run?servers=3';
 
 /** What `raftlight search` looks for, where it starts, and how long it may take. */
 interface SearchArguments {
@@ -88,6 +84,7 @@ export const searchCliCommand: Subcommand = {
   name: 'search',
   help: `raftlight search FILE                  looks for a run that breaks a safety rule, and shortens it
     --break NAME     breaks this rule of Raft on purpose
+    --code FILE      judges this edited copy of Raft's code; without a scenario, as basic Raft
     --rule NAME      looks for a run that breaks this safety rule, and stops there
     --property TEXT  looks for a run that breaks "always ...", or shows "sometimes ..."
     --at 2s          starts from this time in the scenario (default: the beginning)
@@ -101,6 +98,7 @@ export const searchCliCommand: Subcommand = {
       argv,
       {
         break: { type: 'string' },
+        code: { type: 'string' },
         rule: { type: 'string' },
         property: { type: 'string' },
         at: { type: 'string' },
@@ -113,7 +111,8 @@ export const searchCliCommand: Subcommand = {
       note,
     );
 
-    const file = getFileArgument(positionals);
+    const hasOnlyCode = values.code !== undefined && positionals.length === 0;
+    const file = hasOnlyCode ? BASIC_RAFT_LINK : getFileArgument(positionals);
     const {
       seconds = DEFAULT_SECONDS,
       seed = String(DEFAULT_SEARCH_SEED),
@@ -139,10 +138,14 @@ export const searchCliCommand: Subcommand = {
     return {
       file,
       strict,
+      codeFile: values.code,
       linkParts,
       execute: (io, scenario, link) => {
-        if (scenario.code !== undefined) {
-          printDiagnostics(['search cannot run edited code; test it with "check FILE --seeds 1..100"'], io);
+        const subject = getCodeSubject(scenario);
+        if (subject !== null) {
+          if (!asksOwnQuestion && options.atUs === null) return runJudgeCodeCommand(scenario, subject, options, io);
+
+          printDiagnostics(['edited code is judged as a whole; leave out --at, --break, --rule and --property'], io);
           return ExitCode.badInput;
         }
 
@@ -302,9 +305,7 @@ function printOutcome(
   const best = searched ?? ownRun;
   const found = best && formatFoundRun(task, best, goal, searched !== null);
 
-  if (found !== null && out !== null && !writeOutputFile(formatScenario(found.scenario), out, io))
-    return ExitCode.badInput;
-  if (found === null && out !== null) printDiagnostics([`no run was found, so -o ${out} is not written`], io, 'note');
+  if (!saveFoundRun(found?.scenario, out, io)) return ExitCode.badInput;
 
   const text = found === null ? joinLines(describeNothingFound(task, goal, reports)) : runText(found);
   const { unused, reason } = findUnusedMembers(scenario, task);

@@ -6,7 +6,7 @@ import type { Scenario } from '#scenario/types.ts';
 import { compileDraft } from '#script/compile.ts';
 import type { CommandMapper } from '#script/transcription/entry-namer.ts';
 import { Detail } from '#script/transcription/moves.ts';
-import { formatOpening, formatOutline, type Outline } from '#script/transcription/outline.ts';
+import { formatOpening, formatOutline, getOutlineCode, type Outline } from '#script/transcription/outline.ts';
 import { mergeInstructions } from '#script/transcription/tidy.ts';
 import {
   compileIfValid,
@@ -61,7 +61,8 @@ export function* writeCounterexample(found: FoundViolation): Work<ScriptedCounte
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const prefix = continuesScript ? (scenario.script?.text ?? '') : '';
   const firstStep = continuesScript ? findLastScriptedStep(timeline.spec) + 1 : 1;
-  if (!isWritableKind(timeline) || step - firstStep > MAX_STEPS) return null;
+  const isWritable = isWritableKind(timeline) || (scenario.code !== undefined && !continuesScript);
+  if (!isWritable || step - firstStep > MAX_STEPS) return null;
 
   timeline.extendTo({ steps: step });
   const opening = yield* continuesScript ? openAfterScript(prefix) : openFromStart(scenario, timeline, step);
@@ -112,7 +113,10 @@ function* cutAfterHarm(outline: Outline, invariant: InvariantName): Work<Outline
   let { instructions } = outline;
 
   for (let deleted = 0; deleted <= MAX_DEPENDENT_LINES; deleted++) {
-    const { script, problems } = yield* compileDraft(formatOutline({ ...outline, instructions }));
+    const { script, problems } = yield* compileDraft(
+      formatOutline({ ...outline, instructions }),
+      getOutlineCode(outline),
+    );
     if (script === null) return null;
 
     const last = script.lines.at(-1);
@@ -178,7 +182,7 @@ function* mergeLines(outline: Outline): Work<Outline> {
 }
 
 function* openDriver(outline: Outline): Work<Opening['driver'] | null> {
-  const script = yield* compileIfValid(formatOpening(outline).join('\n'));
+  const script = yield* compileIfValid(formatOpening(outline).join('\n'), getOutlineCode(outline));
   // The setup alone does not have the servers that join later.
   return script?.names.length === outline.names.length ? script.forkDriver() : null;
 }
@@ -193,8 +197,10 @@ function* finish(shortest: Outline, invariant: InvariantName): Work<ScriptedCoun
   const harm = played && findHarm(played.timeline, invariant, openingLines);
   if (played === null || harm === null) return null;
 
+  const { scenario } = played.script;
   const checked = [played.text, ...listChecks(harm.violation, played.timeline, outline.names)].join('\n');
-  const holds = (yield* compileIfValid(checked))?.lines.every(({ status }) => status !== 'refused') === true;
+  const holds =
+    (yield* compileIfValid(checked, scenario.code))?.lines.every(({ status }) => status !== 'refused') === true;
   return { text: holds ? checked : played.text, invariant, firstLine: openingLines + 1, harmLine: harm.line };
 }
 

@@ -1,5 +1,6 @@
 import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
 import { at } from '#base/assert.ts';
+import { omit } from '#base/omit.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
@@ -29,25 +30,29 @@ export const THOROUGH_STALL_CHECK: Effort = { tries: 16, timeouts: 100 };
  * Detects that a broken rule has permanently stalled the cluster or excluded servers, although all servers are up and
  * connected and a client sends commands. Null unless every trial ends the same way while correct Raft always recovers,
  * both from this state and after the same faults. Otherwise the cause would be bad luck, not the rule. A custom rule
- * must also cope with servers that stay down, as far as Raft does.
+ * or edited code must also cope with servers that stay down, as far as Raft does.
  */
 export function detectPermanentStall(spec: ClusterSpec, world: World, { tries, timeouts }: Effort): LastingHarm | null {
   const isDown = world.hosts.some(({ up }) => !up);
-  if ((isDown && spec.rules === undefined) || world.links.some(({ cut }) => cut)) return null;
+  const isCustom = spec.rules !== undefined || spec.code !== undefined;
+  if ((isDown && !isCustom) || world.links.some(({ cut }) => cut)) return null;
   const harm = classifyTrial(runTrial(spec, world, 0, timeouts));
   if (harm === null) return null;
   const all = Array.from({ length: tries }, (_, index) => index);
   const endsAlike = (trialIndex: number): boolean =>
     JSON.stringify(classifyTrial(runTrial(spec, world, trialIndex, timeouts))) === JSON.stringify(harm);
   if (!all.slice(1).every(endsAlike)) return null;
-  const { rules: _, ...correctSpec } = { ...spec, broken: [] };
+  const correctSpec = { ...omit(spec, 'rules', 'code'), broken: [] };
   const correctRun = openClusterRun(correctSpec);
   while (correctRun.step < world.step && correctRun.advance());
   const recovers = (start: World): boolean =>
     all.every(
       (trialIndex) => runTrial(correctSpec, start, trialIndex, 2 * RECOVERY_LIMIT_IN_TIMEOUTS).behind?.length === 0,
     );
-  return recovers(world) && recovers(correctRun.world()) ? harm : null;
+
+  // Edited code can leave a state that Raft never has to recover from, such as a follower without a timer.
+  const recoversFromHere = spec.code !== undefined || recovers(world);
+  return recoversFromHere && recovers(correctRun.world()) ? harm : null;
 }
 
 /** A cheap first test: whether one trial from this state leaves the cluster or a server behind. */
@@ -125,19 +130,19 @@ function findFirstAcknowledged(run: ClusterRun, requestsBefore: number): Finishe
   return state.finished.toArray().find(({ request, outcome }) => request > requestsBefore && outcome === 'ok') ?? null;
 }
 
-/** With a custom rule for how far followers commit, storing the entry is not enough: they must also commit it. */
+/** Where the user decides how far followers commit, storing the entry is not enough: they must also commit it. */
 function listServersMissingEntry(
   run: ClusterRun,
   { index, term }: FinishedOperation,
-  { rules }: ClusterSpec,
+  { rules, code }: ClusterSpec,
 ): readonly ServerId[] {
   const members = membersOf(findMostCommittedServer(run).configuration);
+  const mustCommit = rules?.followerCommit !== undefined || code !== undefined;
   return listRaftStates(run)
     .filter(({ id }) => members.includes(id) && run.host(id).up)
     .filter(
       ({ log, commitIndex }) =>
-        (log.baseIndex < index && log.termAt(index) !== term) ||
-        (rules?.followerCommit !== undefined && commitIndex < index),
+        (log.baseIndex < index && log.termAt(index) !== term) || (mustCommit && commitIndex < index),
     )
     .map(({ id }) => id);
 }

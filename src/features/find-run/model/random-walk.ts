@@ -88,11 +88,12 @@ export class RandomEventWalk {
     if (spec.raft.membership === 'off') without.add('change');
     if (!spec.raft.leadershipTransfer) without.add('transfer');
     if (spec.raft.clockDriftPercent === 0) without.add('clock');
+    if (spec.code !== undefined) without.add('snapshot');
     const kinds = (Object.keys(EVENT_WEIGHTS) as EventKind[]).filter((kind) => !without.has(kind));
     const weights = { ...EVENT_WEIGHTS, command: dice.pick([8, 24]), timer: dice.pick([3, 14]) };
     this.weights = kinds.map((kind) => [weights[kind], kind]);
     this.readWeight = dice.pick([4, 20]);
-    this.readMode = dice.pick(READ_MODES);
+    this.readMode = spec.code === undefined ? dice.pick(READ_MODES) : 'log';
     this.anyAgePercent = dice.pick([5, 20, 60]);
     this.latestPercent = dice.pick([0, 40, 80]);
     this.prefersSoonest = dice.chance(40);

@@ -14,7 +14,7 @@ import {
 } from './moves.ts';
 import type { IncrementalSearch, SearchProgress } from './search.ts';
 import { type FoundRunWithStart, RunMinimizer } from './shorten.ts';
-import { listStartPointsForBrokenRule, withServerCount } from './starts.ts';
+import { listSlowDiskFaults, listStartPointsForBrokenRule, withServerCount } from './starts.ts';
 
 /** Creates a search that looks for the goal in random runs from this starting point. */
 export function createRandomSearch(start: SearchStartPoint, wanted: SearchGoalPredicate, seed: number): RandomSearch {
@@ -43,23 +43,34 @@ export function createBrokenRuleSearch(
 }
 
 /**
- * Creates a random search for the custom rules of `ordinary`, in clusters of three to five servers: a wrong quorum may
- * show only in an even or a larger one. A no-op makes each election write an entry, which shortens the runs.
+ * Creates a random search for the custom rules or the code of `ordinary`, in clusters of three to five servers: a wrong
+ * quorum may show only in an even or a larger one.
  */
-export function createCustomRuleSearch(
+export function createVerdictSearch(
   ordinary: ClusterSpec,
-  plan: Pick<RandomSearchPlan, 'seed' | 'wanted' | 'finish' | 'cost'>,
+  plan: Pick<RandomSearchPlan, 'seed' | 'wanted' | 'finish' | 'cost'> & { readonly more?: ExtraEffort },
 ): RandomSearch {
-  const sources = [3, 4, 5].flatMap((servers): RunGeneratorConfig[] => {
-    const spec = withServerCount(ordinary, servers);
-    const withNoOp = { ...spec, raft: { ...spec.raft, noOpOnElection: true } };
-    return [
-      [CoverageGuidedExplorer, { spec: servers === 3 ? withNoOp : spec, step: 0 }],
-      [LeaderSuccessionGenerator, { spec, step: 0 }],
-      ...(servers === 3 ? [[CoverageGuidedExplorer, { spec, step: 0 }] as const] : []),
-    ];
-  });
-  return new RandomSearch({ ...plan, sources, ordinary, more: { events: 60_000, runs: 10 } });
+  const startWith = (servers: number): SearchStartPoint => ({ spec: withServerCount(ordinary, servers), step: 0 });
+  const sources: RunGeneratorConfig[] = [
+    [CoverageGuidedExplorer, varyStart(startWith(3))],
+    [LeaderSuccessionGenerator, startWith(3)],
+    [CoverageGuidedExplorer, startWith(3)],
+    [CoverageGuidedExplorer, startWith(4)],
+    [LeaderSuccessionGenerator, startWith(4)],
+    [CoverageGuidedExplorer, startWith(5)],
+    [LeaderSuccessionGenerator, startWith(5)],
+  ];
+  return new RandomSearch({ more: { events: 60_000, runs: 10 }, ...plan, sources, ordinary });
+}
+
+/**
+ * Under custom rules, a no-op makes each election write an entry, which shortens the runs. Edited code follows no
+ * switch, but decides when to wait for its disk, so it gets slow disks.
+ */
+function varyStart(start: SearchStartPoint): SearchStartPoint {
+  const { spec } = start;
+  if (spec.code !== undefined) return { ...start, faults: listSlowDiskFaults(spec) };
+  return { ...start, spec: { ...spec, raft: { ...spec.raft, noOpOnElection: true } } };
 }
 
 /** A generator of random runs and its starting point. */

@@ -7,10 +7,11 @@ import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { RuleSources } from '#story/custom-rules.ts';
 import { breaksGuarantee, isGuaranteeViolation } from '#timeline/guarantees.ts';
+import { alternateSearches } from './alternate-searches.ts';
 import type { ScriptedCounterexample } from './counterexample-script.ts';
 import type { Counterexample } from './counterexample-stories.ts';
 import type { ClientVisibleHarm, FoundRun } from './moves.ts';
-import { createCustomRuleSearch } from './random.ts';
+import { createVerdictSearch } from './random.ts';
 import { measureReadingCost, replaceNoOps } from './readable.ts';
 import { findRuleDifference, type RuleDifference } from './rule-difference.ts';
 import { ClusterStallSearch } from './stall-search.ts';
@@ -47,11 +48,7 @@ export interface RuleSearchOptions {
 export const SEARCHED_CLUSTER_SIZES = [3, 4, 5] as const;
 /** Without a counterexample, the search gives up after this many events. */
 export const RULE_SEARCH_EVENTS = 2_000_000;
-/** A rule that gets stuck may also be unsafe, which matters more. That is searched for this much longer. */
-const EVENTS_AFTER_STALL = 150_000;
-const EVENTS_PER_BATCH = 200;
-/** Stalls are easier to find than violations, so they get a third of the events. */
-const SAFETY_SHARE = 2;
+const BUDGET = { events: RULE_SEARCH_EVENTS, eventsAfterStall: 150_000 };
 
 type RuleSearch = Work<RuleSearchProgress, () => RuleSearchProgress>;
 
@@ -75,7 +72,7 @@ export function listRuleDifferences(rules: RuleSources): RuleDifference[] {
 function* searchRandomRuns(rules: RuleSources, seed: number, known: RuleVerdict): RuleSearch {
   const base: Scenario = { raftlight: 1, servers: SEARCHED_CLUSTER_SIZES[0], rules };
   const spec = scenarioToSpec(base);
-  const safety = createCustomRuleSearch(spec, {
+  const safety = createVerdictSearch(spec, {
     seed,
     wanted: breaksGuarantee,
     finish: ({ foundRun }) => replaceNoOps(foundRun, breaksGuarantee),
@@ -87,21 +84,8 @@ function* searchRandomRuns(rules: RuleSources, seed: number, known: RuleVerdict)
     verdict: toUnsafeVerdict(base, safety.progress.foundRun) ?? toStuckVerdict(base, stalls.progress.foundRun) ?? known,
   });
 
-  const isKnownStuck = known.kind === 'stuck';
-  let limit = isKnownStuck ? EVENTS_AFTER_STALL : RULE_SEARCH_EVENTS;
-  for (;;) {
-    const { events, foundRun, isComplete } = safety.progress;
-    const stalled = stalls.progress;
-    if (stalled.foundRun !== null) limit = Math.min(limit, events + stalled.events + EVENTS_AFTER_STALL);
-    if (foundRun === null && events + stalled.events >= limit) return report();
-
-    if (foundRun !== null && isComplete) return report();
-
-    const seeksStall = !isKnownStuck && foundRun === null && stalled.foundRun === null;
-    const isStallsTurn = seeksStall && SAFETY_SHARE * stalled.events < events;
-    (isStallsTurn ? stalls : safety).advance(EVENTS_PER_BATCH);
-    yield report;
-  }
+  for (const _ of alternateSearches(safety, known.kind === 'stuck' ? null : stalls, BUDGET)) yield report;
+  return report();
 }
 
 function toUnsafeVerdict(base: Scenario, run: FoundRun | null): RuleVerdict | null {

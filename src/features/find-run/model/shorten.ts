@@ -1,3 +1,4 @@
+import { omit } from '#base/omit.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '#raft/switches.ts';
 import {
@@ -119,7 +120,7 @@ function simplifySettings(
   let found: FoundRunWithStart = { start, foundRun };
   const attempt = (simplify: (spec: ClusterSpec) => ClusterSpec): void => {
     const spec = simplify(found.start.spec);
-    if (JSON.stringify(spec) === JSON.stringify(found.start.spec)) return;
+    if (JSON.stringify(omit(spec, 'code')) === JSON.stringify(omit(found.start.spec, 'code'))) return;
     const simpler: SearchStartPoint = { ...found.start, spec };
     const played = replayMovesUntilGoal(new SearchStartCheckpoint(simpler), found.foundRun.moves, wanted);
     if (played !== null) found = { start: simpler, foundRun: played };
@@ -132,6 +133,9 @@ function simplifySettings(
   attempt((spec) => ({ ...spec, links, newcomer }));
   attempt((spec) => ({ ...spec, electionTimeout, clientTimeoutUs }));
   attempt((spec) => ({ ...spec, configuration }));
+
+  // The switches of edited code are written into its text.
+  if (ordinary.code !== undefined) return found;
   attempt((spec) => ({ ...spec, raft: DEFAULT_SWITCHES }));
 
   const withoutSwitch = (name: SwitchName): void =>

@@ -29,10 +29,13 @@ export function listStartPointsForBrokenRule(
 }
 
 /** Returns the faults with which each run begins. Some rules matter only with slow disks or a slow leader clock. */
-function getRequiredFaults(broken: BrokenRuleName, { configuration }: ClusterSpec): readonly ClusterAction[] {
-  if (broken in BROKEN_DISK_RULES)
-    return configuration.map((server) => ({ do: 'setDisk', server, speed: SLOW_DISK_LATENCY }));
+function getRequiredFaults(broken: BrokenRuleName, spec: ClusterSpec): readonly ClusterAction[] {
+  if (broken in BROKEN_DISK_RULES) return listSlowDiskFaults(spec);
   return getBrokenRule(broken).breaks === 'leaseRule' ? [{ do: 'setClock', server: 1, ratePpm: SLOW_CLOCK_PPM }] : [];
+}
+
+export function listSlowDiskFaults({ configuration }: ClusterSpec): ClusterAction[] {
+  return configuration.map((server) => ({ do: 'setDisk', server, speed: SLOW_DISK_LATENCY }));
 }
 
 function isAboutLeases(broken: BrokenRuleName): boolean {

@@ -26,15 +26,21 @@ export function* tryStoredScripts(rules: RuleSources): Work<RuleVerdict | null> 
   return (yield* findViolation(rules)) ?? (yield* findStall(rules));
 }
 
+/** Lists the demonstrations of these symptoms that are scripts, and the scripts for custom rules. */
+export function listStoredScripts(symptoms: readonly Symptom[]): string[] {
+  const demonstrations = DEMONSTRATIONS.filter(({ symptom }) => symptoms.includes(symptom));
+  return [...demonstrations.flatMap(({ script }) => script ?? []), ...CUSTOM_RULE_SCRIPTS];
+}
+
+export function sortByLineCount(texts: readonly string[]): string[] {
+  return texts.toSorted((a, b) => a.split('\n').length - b.split('\n').length);
+}
+
 /** Returns the shortest stored script in which the rules break a guarantee. A test shows that Raft breaks none there. */
 function* findViolation(rules: RuleSources): Work<RuleVerdict | null> {
-  const demonstrations = DEMONSTRATIONS.flatMap(({ symptom, script }) =>
-    script !== null && UNSAFE_SYMPTOMS.includes(symptom) ? script : [],
-  );
-  const texts = [...demonstrations, ...CUSTOM_RULE_SCRIPTS].map((source) => withRules(source, rules));
-  const countLines = (text: string): number => text.split('\n').length;
+  const texts = listStoredScripts(UNSAFE_SYMPTOMS).map((source) => withRules(source, rules));
 
-  for (const text of texts.toSorted((a, b) => countLines(a) - countLines(b))) {
+  for (const text of sortByLineCount(texts)) {
     const { script } = yield* compileDraft(text);
     const found = script !== null && isBasicRaft(script.scenario) ? yield* cutAfterViolation(script) : null;
     if (found !== null) return found;

@@ -4,7 +4,7 @@ import type { Scenario } from '#scenario/types.ts';
 import type { RuleSources } from '#story/custom-rules.ts';
 import { breaksGuarantee } from '#timeline/guarantees.ts';
 import { type ScriptedCounterexample, writeCounterexample } from './counterexample-script.ts';
-import { createCustomRuleSearch } from './random.ts';
+import { createVerdictSearch } from './random.ts';
 import { replaceNoOps } from './readable.ts';
 import { type RuleVerdict, SEARCHED_CLUSTER_SIZES } from './rule-verdict.ts';
 
@@ -27,7 +27,7 @@ function* writeOtherRun(rules: RuleSources): Work<ScriptedCounterexample | null>
   let eventsLeft = MAX_EVENTS;
 
   for (let seed = 1; seed <= MAX_RUNS; seed++) {
-    const search = createCustomRuleSearch(scenarioToSpec(base), {
+    const search = createVerdictSearch(scenarioToSpec(base), {
       seed,
       wanted: breaksGuarantee,
       finish: ({ foundRun }) => replaceNoOps(foundRun, breaksGuarantee),

@@ -1,4 +1,5 @@
 import { groupBy } from '#base/arrays.ts';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useLibrarySearch } from '#page/search/use-search.ts';
 import { UnknownPageNotice } from '#page/sharing/unknown-page-notice.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
@@ -20,12 +21,12 @@ export function SymptomsPage({ part }: { readonly part: string }) {
   const results = useLibrarySearch(query, 'cause');
   const chosen = isBrowsing ? SYMPTOMS.find((symptom) => toSymptomPart(symptom) === part) : undefined;
 
+  const isWeak = results?.lacksWords === true && !isKnownFailure(query);
+  const isUnmatched = isWeak || results?.entries.length === 0;
+
   const { title, about } = chosen === undefined ? symptoms : symptoms.kinds[chosen];
   let status = isBrowsing ? about : palette.searching;
-  if (results !== null) {
-    const isWeak = results.lacksWords && !isKnownFailure(query);
-    status = isWeak ? symptoms.weakMatch : symptoms.found(results.entries.length);
-  }
+  if (results !== null) status = isWeak ? symptoms.weakMatch : symptoms.found(results.entries.length);
 
   return (
     <div className="learn-symptoms">
@@ -40,6 +41,11 @@ export function SymptomsPage({ part }: { readonly part: string }) {
           onChange={(event) => setRouteQuery(event.target.value)}
         />
       </RoutePageHeader>
+      {isUnmatched && (
+        <div className="place-actions">
+          <FeatureSlot at="ownBug" className="button" />
+        </div>
+      )}
       {results !== null && <CauseList causes={listFoundCauses(results.entries)} />}
       {chosen === undefined ? <SymptomList /> : <CausesByFeature symptom={chosen} />}
       <p className="window-note">{symptoms.limits}</p>

@@ -1,6 +1,8 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
 import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
+import type { RuleSearchTask, VerdictUpdate } from '#features/find-run/state/verdict-job.ts';
+import { startVerdictSearch } from '#features/find-run/state/verdict-search.ts';
 import { toggleDebugger } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { takeWindowSyncLead } from '#page/scene/audience.ts';
@@ -17,7 +19,7 @@ import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { updateOverlay } from '#page/store/view/presentation-overlay.ts';
 import { closeRoute, openRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
+import type { BackgroundJobHandle } from '#scheduler/background-job.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { EXERCISES, NAIVE_RULES } from '../model/exercises.ts';
@@ -25,7 +27,6 @@ import { getRuleTexts } from '../texts/index.ts';
 import { getRuleEditor, type RuleEditorState, type RuleTrial } from './editor-store.ts';
 import { solvedRules } from './solved-rules.ts';
 import { getSettledVerdict, getShownCounterexample, getShownRows, toClassQuestion } from './trial.ts';
-import type { VerdictUpdate } from './verdict-job.ts';
 
 const background = pageState<{ job: BackgroundJobHandle | null }>(() => ({ job: null }));
 
@@ -105,7 +106,7 @@ export function closeEditor(): void {
   if (lecture !== null) appStore.getState().openSession({ ...lecture, view: appStore.getState().view });
 }
 
-function discardEditor(): void {
+export function discardEditor(): void {
   background().job?.stop();
   setEditor(undefined);
 }
@@ -170,15 +171,11 @@ function startSearch(name: CustomRuleName, trial: RuleTrial): void {
   const rules = { [name]: trial.source };
   void runWork(tryStoredScripts(rules), { signal: controller.signal }).then((known) => {
     if (known === undefined) return;
-    const loadJob = async () => (await import('./verdict-job.ts')).verdictJob;
-    const task = { rules, seed: trial.seed, known };
-    background().job = startBackgroundJob(import('./worker.ts?worker&inline'), loadJob, task, (news) =>
-      receiveUpdate(trial, news),
-    );
+    background().job = startVerdictSearch({ rules, seed: trial.seed, known }, (news) => receiveUpdate(trial, news));
   });
 }
 
-function receiveUpdate(started: RuleTrial, { events, verdict, isDone }: VerdictUpdate): void {
+function receiveUpdate(started: RuleTrial, { events, verdict, isDone }: VerdictUpdate<RuleSearchTask>): void {
   const editor = getEditor();
   // The other window of a lecture may have ended the search, or begun another.
   const isCurrent = editor?.trial?.progress === 'running' && editor.trial.source === started.source;

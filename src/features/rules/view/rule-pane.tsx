@@ -5,6 +5,7 @@ import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '#engine/cust
 import { Button } from '#page/controls/button.tsx';
 import { QueryEditor } from '#page/controls/query-editor.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useFollowUp } from '#page/scene/follow-up.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -16,7 +17,15 @@ import { relabelHost } from '#texts/host-namer.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { formatInput, formatInputs } from '../describe.ts';
 import { EXERCISES, isClauseMissing, listDecidingInputs, NAIVE_RULES } from '../model/exercises.ts';
-import { applyRuleToRun, closeEditor, openExercise, setSource, showFullEditor, tryRule } from '../state/editor.ts';
+import {
+  applyRuleToRun,
+  closeEditor,
+  discardEditor,
+  openExercise,
+  setSource,
+  showFullEditor,
+  tryRule,
+} from '../state/editor.ts';
 import { getRuleEditor, type RuleEditorState } from '../state/editor-store.ts';
 import { getShownCounterexample } from '../state/trial.ts';
 import { getRuleTexts } from '../texts/index.ts';
@@ -126,6 +135,11 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
       {trial !== null && <TrialResult editor={editor} trial={trial} wrong={wrong} />}
       {trial === null && <Instructions editor={editor} />}
       {hasTable && <InputTable editor={editor} asked={asked} />}
+      {!isLecture && !hasStory && (
+        <div className="rule-buttons">
+          <FeatureSlot at="ownBug" className="button" rule={CUSTOM_RULES[name].decides} onOpen={discardEditor} />
+        </div>
+      )}
     </aside>
   );
 }

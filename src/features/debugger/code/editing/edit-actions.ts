@@ -1,14 +1,19 @@
 import { listGaps } from '#code/coverage.ts';
 import type { Change } from '#code/language/lines.ts';
+import { getListing } from '#code/listing.ts';
 import { compileProgram } from '#code/program.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
+import { endFirstVisit } from '#page/store/view/page-actions.ts';
+import { closeRoute } from '#page/store/view/route.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { describeGaps } from '#texts/describe/code-lines.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { findRow, getProgramText, getRaftText, isSameText, removeLine, restoreChange } from '../../model/text-edits.ts';
-import { editStore, setDraft } from './edit-store.ts';
+import { findLineOfRule } from '../find-lines.ts';
+import { allowsEditing, editStore, setDraft } from './edit-store.ts';
 import { findUneditedBranch } from './edited-branch.ts';
 import { cancelPendingRun, runCode } from './run-code.ts';
 
@@ -62,10 +67,28 @@ export function openCodeEditor(lineId: string): void {
   setDraft({ text, row: findRow(getSpec(), lineId), running: text });
 }
 
+/** Opens the editor from anywhere, at a rule's line. A run that cannot be edited gives way to basic Raft. */
+export function tryOwnBug(rule: RuleName = 'voteRule'): void {
+  endFirstVisit();
+  closeRoute();
+  if (allowsEditing(appStore.getState()) && listGaps(getSpec()).length === 0) openPane('code');
+  else openBasicRaft();
+
+  const spec = getSpec();
+  const isEditing = editStore.getState().draft?.running === getProgramText(spec);
+  if (!isEditing) openCodeEditor(findLineOfRule(getListing(spec.raft, spec), rule)?.id ?? 'vote');
+}
+
 /** Closes the editor, and keeps the last valid program. */
 export function discardDraft(): void {
   cancelPendingRun();
   setDraft(null);
+}
+
+/** Closes the editor, unless that would lose text that is not running yet. */
+export function closeEditorIfSaved(): void {
+  const { draft } = editStore.getState();
+  if (draft !== null && draft.text === draft.running) discardDraft();
 }
 
 /** Closes the editor, and runs what was typed last. It stays open if that is invalid. */

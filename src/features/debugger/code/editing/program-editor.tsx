@@ -15,6 +15,7 @@ import { EditStatus } from './edit-status.tsx';
 import { editStore, updateDraft } from './edit-store.ts';
 import { createProgramExtensions, findRange } from './program-extensions.ts';
 import { cancelPendingRun, runCode } from './run-code.ts';
+import { VerdictSlot } from './verdict-slot.tsx';
 
 /** A text is checked and run once typing has paused for this long. */
 const TYPING_PAUSE_MS = 500;
@@ -92,6 +93,7 @@ export default function ProgramEditor() {
           <Button onClick={showProblem}>{editing.atLine(problem.line, problem.message)}</Button>
         )}
       </p>
+      <VerdictSlot />
       <div className="text-buttons code-tools">
         {isInvalid ? <span className="code-status">{editing.lastValidRuns}</span> : <EditStatus />}
         {isInvalid && <Button onClick={discardDraft}>{editing.discard}</Button>}

@@ -1,3 +1,4 @@
+import { codeVerdict } from './code-verdict.ts';
 import { findRun } from './find-run.ts';
 
-export const messages = { findRun };
+export const messages = { findRun, codeVerdict };

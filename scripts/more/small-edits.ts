@@ -1,0 +1,99 @@
+/**
+ * Judges every small edit of Raft's code, or those whose name matches a pattern, and prints the verdicts with their
+ * counts. Times are processor seconds. With `--no-search`, only the tests and the stored scripts are tried.
+ */
+import { parseArgs } from 'node:util';
+import { groupBy } from '#base/arrays.ts';
+import { runToCompletion } from '#base/work.ts';
+import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
+import { searchCode } from '#features/find-run/model/code/search-code.ts';
+import { simplifyFinding } from '#features/find-run/model/code/simplify.ts';
+import { tryStoredRuns } from '#features/find-run/model/code/stored-runs.ts';
+import { DEFAULT_SWITCHES } from '#raft/switches.ts';
+import { loadInterpreter } from '#scenario/code.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { buildStory } from '#story/story.ts';
+import { Timeline } from '#timeline/timeline.ts';
+import { listSmallEdits } from '../../test/code/programs.ts';
+
+const { values, positionals } = parseArgs({ options: { 'no-search': { type: 'boolean' } }, allowPositionals: true });
+const pattern = new RegExp(positionals[0] ?? '');
+
+interface Judgement {
+  readonly finding: CodeFinding | null;
+  /** The time until the first finding, and until the end. */
+  readonly firstSeconds: number;
+  readonly seconds: number;
+}
+
+function judge(code: string): Judgement {
+  const subject = { code, raft: DEFAULT_SWITCHES };
+  const start = process.cpuUsage();
+  const getSeconds = (): number => process.cpuUsage(start).user / 1e6;
+
+  let firstSeconds = Infinity;
+  const record = ({ finding }: Pick<Judgement, 'finding'>): CodeFinding | null => {
+    if (finding !== null) firstSeconds = Math.min(firstSeconds, getSeconds());
+    return finding;
+  };
+
+  let finding = record(runToCompletion(tryStoredRuns(subject, { report: record })));
+  if (values['no-search'] !== true) {
+    for (const report of searchCode({ subject, seed: 1, known: finding })) finding = record(report());
+  }
+
+  finding &&= runToCompletion(simplifyFinding(finding));
+  return { finding, firstSeconds, seconds: getSeconds() };
+}
+
+/** Counts a script's steps, or the rows of a timed run's story up to the harm. */
+function measureLength({ scenario, step }: CodeFinding): number {
+  if (scenario.script !== undefined) return scenario.script.lines.length;
+
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  timeline.extendTo({ steps: step });
+  return buildStory(timeline, { firstStep: 1, lastStep: step }).items.length;
+}
+
+function formatHarm(finding: CodeFinding): string {
+  switch (finding.kind) {
+    case 'unsafe':
+      return finding.violation.invariant;
+    case 'crashes':
+      return finding.failure.kind;
+    case 'stuck':
+      return finding.symptom;
+    case 'slower':
+      return `${finding.measure} ${finding.own} against ${finding.raft}`;
+  }
+}
+
+function percentile(numbers: readonly number[], share: number): number {
+  return numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length * share)] ?? Number.NaN;
+}
+
+await loadInterpreter();
+
+const verdicts: string[] = [];
+const waits: number[] = [];
+const lengths: number[] = [];
+
+for (const { name, text } of listSmallEdits().filter((edit) => pattern.test(edit.name))) {
+  const { finding, firstSeconds, seconds } = judge(text);
+  const verdict = finding?.kind ?? 'nothingFound';
+  const cells = [name, verdict, `${seconds.toFixed(1)} s`];
+  verdicts.push(verdict);
+
+  if (finding !== null) {
+    const source = finding.test ?? (finding.scenario.script === undefined ? 'timed run' : 'script');
+    const length = measureLength(finding);
+    waits.push(firstSeconds);
+    lengths.push(length);
+    cells.push(formatHarm(finding), source, `length ${length}`);
+  }
+  console.log(cells.join('\t'));
+}
+
+for (const group of groupBy(verdicts, (verdict) => verdict)) console.log(`${group[0]}: ${group.length}`);
+console.log(`first verdict: median ${percentile(waits, 0.5).toFixed(2)} s, 90% ${percentile(waits, 0.9).toFixed(2)} s`);
+console.log(`median length of a counterexample: ${percentile(lengths, 0.5)}`);

@@ -1,0 +1,40 @@
+import { EDITED_CODE_SCRIPTS } from 'virtual:demonstrations';
+import type { Work } from '#base/work.ts';
+import { SYMPTOMS } from '#scenario/library/demonstrations.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { compileDraft } from '#script/compile.ts';
+import { compileIfValid } from '#script/transcription/transcribe.ts';
+import { formatRuleLines, listNonDefaultSwitches } from '#script/writing/rule-lines.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
+import { listStoredScripts, sortByLineCount } from '../stored-scripts.ts';
+import { type CodeFinding, findFailure, pickWorse } from './finding.ts';
+import type { CodeSubject } from './subject.ts';
+
+/** A refused line is no finding: a correct program need not follow a script that was written for our Raft. */
+export function* tryScripts(subject: CodeSubject): Work<CodeFinding | null> {
+  const sources = [...listStoredScripts(SYMPTOMS), ...EDITED_CODE_SCRIPTS];
+  let worst: CodeFinding | null = null;
+
+  for (const text of sortByLineCount(sources.map((source) => adaptScript(source, subject)))) {
+    worst = pickWorse(worst, yield* tryScript(text, subject.code));
+    if (worst?.kind === 'unsafe') break;
+  }
+  return worst;
+}
+
+/** Keeps a script's servers and steps, under the subject's switches. Its sentences and questions are about another bug. */
+function adaptScript(source: string, { raft }: CodeSubject): string {
+  const lines = source.split('\n').filter((line) => !/^(?:#|(?:say|with|break):|$)|\?$/.test(line));
+  return [...formatRuleLines(raft, listNonDefaultSwitches(raft), [], {}).with, ...lines].join('\n');
+}
+
+/** Returns a script's failure, in a run that ends with the line of that failure. */
+export function* tryScript(text: string, code: string): Work<CodeFinding | null> {
+  const { script } = yield* compileDraft(text, code);
+  const failure = script && (yield* findFailure(script.scenario, script.world.step));
+  const line = failure && findScriptLine(scenarioToSpec(failure.scenario), failure.step);
+  if (line === null) return null;
+
+  const shortened = yield* compileIfValid(text.split('\n').slice(0, line).join('\n'), code);
+  return shortened && (yield* findFailure(shortened.scenario, shortened.world.step));
+}

@@ -1,0 +1,177 @@
+import './code-verdict.css';
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '#page/controls/button.tsx';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { describeFinding } from '../describe/code-finding.ts';
+import { type CodeFinding, isAtLeast } from '../model/code/finding.ts';
+import type { CodeTestResult } from '../model/code/run-test.ts';
+import { CODE_SEARCH_BUDGET } from '../model/code/search-code.ts';
+import { CODE_TEST_NAMES } from '../model/code/tests.ts';
+import { type CodeVerdict, codeVerdictStore, isVerdictOn, requestCodeVerdict } from '../state/code-verdict-store.ts';
+import { leaveExample, showFinding, showPassedTest } from '../state/example-run.ts';
+import { getExampleRun } from '../state/example-store.ts';
+import { getSearchTexts } from '../texts/index.ts';
+
+/** The verdict on the current run's code, its tests, and the ways to a counterexample and back. */
+export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureSlotProps['codeVerdict']) {
+  const words = useFeatureTexts(getSearchTexts).codeVerdict;
+  const scenario = useAppState((state) => state.scenario);
+  const isExample = useAppState((state) => getExampleRun(state) !== undefined);
+  const verdict = useStore(codeVerdictStore, (latest) => (isVerdictOn(latest, scenario) ? latest : null));
+  const [showsTests, setShowsTests] = useState(false);
+  const hasCode = scenario.code !== undefined;
+
+  useEffect(() => {
+    if (scenario.code !== undefined) requestCodeVerdict();
+  }, [scenario]);
+
+  const openTest = ({ name, finding }: CodeTestResult): void => {
+    onShow();
+    setShowsTests(false);
+    if (finding !== null) showFinding(finding);
+    else if (verdict !== null) showPassedTest(name, verdict.subject);
+  };
+
+  const passed = verdict?.tests.filter(({ finding }) => !isAtLeast(finding, 'stuck')).length ?? 0;
+  return (
+    <section className="code-verdict" aria-label={words.name}>
+      {verdict !== null && verdict.phase !== 'done' && (
+        <progress aria-label={words.progress} value={measureProgress(verdict)} />
+      )}
+      {hasCode ? (
+        <Summary verdict={verdict} onShow={onShow} />
+      ) : (
+        <p className="code-verdict-summary">{words.underRaft}</p>
+      )}
+      {showsTests && verdict !== null && <TestList tests={verdict.tests} onOpen={openTest} />}
+      <div className="text-buttons">
+        {hasCode && (
+          <Button aria-expanded={showsTests} onClick={() => setShowsTests(!showsTests)}>
+            {words.passed(passed, CODE_TEST_NAMES.length)}
+          </Button>
+        )}
+        {isExample && <Button onClick={() => leaveExample(runCode)}>{words.backToRun}</Button>}
+        {children}
+      </div>
+    </section>
+  );
+}
+
+/** The part of the progress bar that the tests fill. */
+const SHARE_OF_TESTS = 0.2;
+
+function measureProgress({ tests, finding, searchedEvents }: CodeVerdict): number {
+  const budget = isAtLeast(finding, 'stuck') ? CODE_SEARCH_BUDGET.eventsAfterStall : CODE_SEARCH_BUDGET.events;
+  const searched = Math.min(1, searchedEvents / budget);
+  return (SHARE_OF_TESTS * tests.length) / CODE_TEST_NAMES.length + (1 - SHARE_OF_TESTS) * searched;
+}
+
+interface SummaryProps {
+  readonly verdict: CodeVerdict | null;
+  readonly onShow: () => void;
+}
+
+/** While the run of a finding is open, the summary is about that one, and a worse one gets a line of its own. */
+function Summary({ verdict, onShow }: SummaryProps) {
+  const texts = useFeatureTexts(getSearchTexts);
+  const words = texts.codeVerdict;
+  const example = useAppState(getExampleRun);
+  const isUnchanged = useAppState((state) => currentTimeline(state) === example?.timeline);
+  const open = isUnchanged ? (example?.finding ?? null) : null;
+  const worst = verdict?.finding ?? null;
+  const offered = worst !== null && !isAtLeast(open, worst.kind) ? worst : null;
+
+  const show = (finding: CodeFinding): void => {
+    onShow();
+    showFinding(finding);
+  };
+
+  return (
+    <div role="status">
+      {open !== null && (
+        <div className="code-verdict-summary">
+          <FindingText finding={open} />
+          <HarmButton causeStep={example?.causeStep ?? 0} harmStep={open.step} />
+        </div>
+      )}
+      {offered !== null && (
+        <div className="code-verdict-summary">
+          <FindingText finding={offered} />
+          <Button className="button primary" onClick={() => show(offered)}>
+            {words.showMe}
+          </Button>
+        </div>
+      )}
+      {open === null && offered === null && (
+        <div className="code-verdict-summary">
+          {verdict?.phase === 'done' ? (
+            <p>
+              <b>{words.kinds.nothingFound}</b> {words.tried(verdict.tests.length, verdict.searchedEvents)}
+            </p>
+          ) : (
+            <p>{words[verdict?.phase ?? 'testing']}</p>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function FindingText({ finding }: { readonly finding: CodeFinding }) {
+  const texts = useFeatureTexts(getSearchTexts);
+  return (
+    <p>
+      <b data-verdict={finding.kind}>{texts.codeVerdict.kinds[finding.kind]}</b> {describeFinding(finding, texts)}
+    </p>
+  );
+}
+
+/** Moves between the first difference from Raft and the harm. It takes over the focus that *Show me* has lost. */
+function HarmButton({ causeStep, harmStep }: { readonly causeStep: number; readonly harmStep: number }) {
+  const words = useFeatureTexts(getSearchTexts).codeVerdict;
+  const isAtHarm = useAppState(({ cursor }) => cursor.step === harmStep);
+  if (isAtHarm && causeStep === harmStep) return null;
+
+  const seek = (): void => {
+    const { pause, seekStep } = appStore.getState();
+    pause();
+    seekStep(isAtHarm ? causeStep : harmStep);
+  };
+
+  return (
+    <Button ref={takeLostFocus} className={isAtHarm ? 'button' : 'button primary'} onClick={seek}>
+      {isAtHarm ? words.goToCause : words.goToHarm}
+    </Button>
+  );
+}
+
+function takeLostFocus(button: HTMLButtonElement | null): void {
+  if (document.activeElement === document.body) button?.focus({ preventScroll: true });
+}
+
+interface TestListProps {
+  readonly tests: readonly CodeTestResult[];
+  readonly onOpen: (test: CodeTestResult) => void;
+}
+
+function TestList({ tests, onOpen }: TestListProps) {
+  const words = useFeatureTexts(getSearchTexts).codeVerdict;
+  return (
+    <ul className="code-verdict-tests">
+      {tests.map((test) => (
+        <li key={test.name}>
+          <Button onClick={() => onOpen(test)}>
+            {words.tests[test.name]}{' '}
+            <small data-verdict={test.finding?.kind}>
+              {test.finding === null ? words.passes : words.kinds[test.finding.kind]}
+            </small>
+          </Button>
+        </li>
+      ))}
+    </ul>
+  );
+}
