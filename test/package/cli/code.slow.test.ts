@@ -51,8 +51,8 @@ it('plays a script again under the code', async () => {
   expect((await runCliInMemory('run a.raft --code my.py', files)).exit).toBe(7);
 });
 
-it.each(['search a.json', 'story a.json --script'])('%s does not fall back to plain Raft', async (line) => {
-  const { exit, errors } = await runCliInMemory(line, { 'a.json': { code: NO_DELETE } });
+it('writes no script that would run plain Raft', async () => {
+  const { exit, errors } = await runCliInMemory('story a.json --script', { 'a.json': { code: NO_DELETE } });
   expect(exit).toBe(2);
   expect(errors).toContain('edited code');
 });

@@ -1,0 +1,85 @@
+import type { Page } from '@playwright/test';
+import { codeVerdict as words } from '#features/find-run/texts/en/code-verdict.ts';
+import { findAxeViolations } from '../../browser/axe.ts';
+import { expect, test } from '../../browser/fixture.ts';
+import { waitUntilIdle } from '../../browser/idle.ts';
+import { openScenePage } from '../../browser/raftlight.ts';
+import { en } from '../../english.ts';
+
+const { editing } = en.listing;
+const SEARCH = { timeout: 60_000 };
+
+const getVerdict = (page: Page) => page.getByRole('region', { name: words.name });
+const getHash = (page: Page) => page.evaluate(() => window.raftlight?.stateHash());
+const press = (page: Page, name: string | RegExp) => getVerdict(page).getByRole('button', { name }).click();
+
+async function openCode(page: Page): Promise<void> {
+  await openScenePage(page, '#/run?do=set-x-1@400ms&at=300ms');
+  await page.keyboard.press('s');
+}
+
+async function remove(page: Page, id: string): Promise<void> {
+  await page.locator(`[data-row="${id}"] > .code-text`).last().click();
+  await page.locator('.code-card').getByRole('button', { name: editing.remove, exact: true }).click();
+}
+
+test('Show me leads from the removed line to the harm, to Raft in the same run, and back', async ({ page, context }) => {
+  await openCode(page);
+  await remove(page, 'vote.persist');
+  await expect(getVerdict(page)).toContainText(words.harms.electionSafety, SEARCH);
+  const ownHash = await getHash(page);
+
+  await press(page, words.showMe);
+  await expect(page.locator('.code-path [data-row="-vote.persist"]')).toBeInViewport();
+  await press(page, words.goToHarm);
+  await expect(page.locator('.code-fault').first()).toContainText('term 1');
+  await waitUntilIdle(page);
+  expect(await findAxeViolations(page)).toEqual([]);
+
+  const recipient = await context.newPage();
+  await recipient.goto(page.url());
+  await expect(recipient.locator('.code-fault').first()).toContainText('term 1');
+  expect(await getHash(recipient)).toBe(await getHash(page));
+  await recipient.close();
+
+  await press(page, editing.backToRaft);
+  await expect(getVerdict(page)).toContainText(words.underRaft);
+  await press(page, words.backToRun);
+  await expect.poll(() => getHash(page)).toBe(ownHash);
+});
+
+test('the next edit ends the search in the worker, which finds what no test does', async ({ page }) => {
+  await openCode(page);
+  const starting = page.waitForEvent('worker', SEARCH);
+  await remove(page, 'start.role');
+  const closing = (await starting).waitForEvent('close', SEARCH);
+  await expect(getVerdict(page).getByRole('progressbar')).toBeVisible();
+
+  await remove(page, 'command.redirect');
+  await closing;
+  await expect(getVerdict(page)).toContainText(words.kinds.unsafe, SEARCH);
+
+  await press(page, /tests passed/);
+  await press(page, words.tests.splitVote);
+  await expect(page).toHaveTitle(new RegExp(words.tests.splitVote));
+});
+
+test('a symptom without a match leads to the editor', async ({ page }) => {
+  await openScenePage(page, '#/learn/bugs');
+  await page.getByRole('searchbox').fill('zebra xylophone');
+  await page.getByRole('button', { name: en.menus.editCode }).click();
+  await expect(page.getByLabel(editing.editor)).toBeFocused();
+});
+
+test('Ctrl K leads to the editor, also by way of Write a rule', async ({ page }) => {
+  await openScenePage(page, '#/run?preset=etcd');
+  for (const query of ['write a rule', 'my own bug']) {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill(query);
+    await page.keyboard.press('Enter');
+    if (query === 'write a rule') await page.getByRole('button', { name: en.menus.editCode }).click();
+
+    await expect(page.getByLabel(editing.editor)).toBeVisible();
+    await page.getByRole('button', { name: editing.done, exact: true }).click();
+  }
+});
