@@ -29,7 +29,9 @@ function FoundEventSlot(props: FeatureSlotProps['event']) {
   return hasFoundEvent ? <ShowFoundEventButton {...props} /> : null;
 }
 
-const CodeVerdictPanel = lazyComponent(() => import('./view/code-verdict.tsx'), 'component', renderNothing);
+/** Takes the panel's height while that loads, so that the code above it scrolls to its line only once. */
+const CodeVerdictPlaceholder = () => <div style={{ flex: '0 0 calc(2 * var(--target) + var(--space-3))' }} />;
+const CodeVerdictPanel = lazyComponent(() => import('./view/code-verdict.tsx'), 'component', CodeVerdictPlaceholder);
 
 /** Reading Raft's own code loads nothing. An example keeps its way back after its code is restored. */
 function CodeVerdictSlot(props: FeatureSlotProps['codeVerdict']) {

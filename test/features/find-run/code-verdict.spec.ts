@@ -23,7 +23,10 @@ async function remove(page: Page, id: string): Promise<void> {
   await page.locator('.code-card').getByRole('button', { name: editing.remove, exact: true }).click();
 }
 
-test('Show me leads from the removed line to the harm, to Raft in the same run, and back', async ({ page, context }) => {
+test('Show me leads from the removed line to the harm, to Raft in the same run, and back', async ({
+  page,
+  context,
+}) => {
   await openCode(page);
   await remove(page, 'vote.persist');
   await expect(getVerdict(page)).toContainText(words.harms.electionSafety, SEARCH);

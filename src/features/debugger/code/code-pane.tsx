@@ -162,7 +162,6 @@ function RaftCode() {
           )}
         </CodeContext>
       </section>
-      {canEdit && isJustEdited && <EditStatus />}
       {canEdit && (
         <VerdictSlot>{hasCode && <Button onClick={returnToRaft}>{labels.editing.backToRaft}</Button>}</VerdictSlot>
       )}
@@ -180,7 +179,10 @@ function RaftCode() {
             {labels.editing.edit}
           </Button>
         )}
-        {concealment === null && lineIds.length === 0 && <span className="insp-note">{labels.hint}</span>}
+        {canEdit && isJustEdited && <EditStatus />}
+        {concealment === null && lineIds.length === 0 && !isJustEdited && (
+          <span className="insp-note">{labels.hint}</span>
+        )}
         {concealment === null && lineIds.length > 0 && (
           <>
             <Button onClick={() => runToBreakpointHit(-1)}>{labels.previousHit}</Button>

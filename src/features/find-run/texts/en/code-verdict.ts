@@ -36,13 +36,13 @@ export const codeVerdict = {
     settleMs: (own: number, raft: number) => `The servers need ${own} ms to finish. Raft needs ${raft} ms.`,
     messages: (own: number, raft: number) => `It takes ${own} messages. Raft needs ${raft}.`,
   },
-  inTest: (test: string, sentence: string) => `${test}: ${sentence}`,
+  inTest: (test: string, sentence: string) => `Test “${test}”: ${sentence}`,
   tried: (tests: number, events: number) =>
     `No harm in ${tests} tests, the runs of known bugs and ${events.toLocaleString('en')} random events. This is not a proof.`,
   testing: 'Testing your code…',
   searching: 'No harm so far. Trying random runs…',
   progress: 'Progress of the tests and the search',
-  passed: (passed: number, all: number) => `${passed} of ${all} tests passed`,
+  passed: (passed: number, all: number) => `${passed} of ${all} basic tests passed`,
   passes: 'Passed',
   tests: {
     firstElection: 'First election',

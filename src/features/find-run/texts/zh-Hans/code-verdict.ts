@@ -30,13 +30,13 @@ export const codeVerdict: typeof english = {
     settleMs: (own, raft) => `服务器需要 ${own} ms 才能完成，而 Raft 需要 ${raft} ms。`,
     messages: (own, raft) => `需要 ${own} 条消息，而 Raft 需要 ${raft} 条。`,
   },
-  inTest: (test, sentence) => `${test}：${sentence}`,
+  inTest: (test, sentence) => `测试“${test}”：${sentence}`,
   tried: (tests, events) =>
     `在 ${tests} 项测试、已知错误的运行和 ${events.toLocaleString('en')} 个随机事件中都没有出现危害，但这不是证明。`,
   testing: '正在测试您的代码…',
   searching: '目前没有出现危害。正在尝试随机运行…',
   progress: '测试和搜索的进度',
-  passed: (passed, all) => `${all} 项测试通过了 ${passed} 项`,
+  passed: (passed, all) => `${all} 项基本测试通过了 ${passed} 项`,
   passes: '通过',
   tests: {
     firstElection: '首次选举',
