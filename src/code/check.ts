@@ -15,7 +15,7 @@ import {
 import type { Listing } from './listing.ts';
 import { listWrittenNames, PROVIDED_FUNCTIONS, PROVIDED_VALUES } from './runtime/builtins.ts';
 import { HANDLER_PARAMETERS } from './runtime/messages.ts';
-import { RAFT_VARIABLES } from './runtime/variables.ts';
+import { getEngineVariables } from './runtime/variables.ts';
 
 /** The first problems usually explain the rest. */
 const MAX_PROBLEMS = 20;
@@ -84,7 +84,7 @@ class Checker {
 
     for (const { name, at } of statement.provided ?? []) {
       const field = name.split('.')[1] ?? '';
-      const isField = FIELD_NAMES.includes(field) || RAFT_VARIABLES.has(field);
+      const isField = FIELD_NAMES.includes(field) || getEngineVariables(this.listing).has(field);
       const isProvided = isField || PROVIDED_FUNCTIONS.has(name) || this.providedValues.includes(name);
       if (!isProvided) this.report('notProvided', { name }, at);
     }
@@ -140,7 +140,7 @@ class Checker {
 
       // Neither a variable of Raft whose declaration was removed, nor `count = count + 1`, creates a local variable.
       const { name, at } = statement;
-      if (RAFT_VARIABLES.has(name)) this.report('unknownName', { name }, at);
+      if (getEngineVariables(this.listing).has(name)) this.report('unknownName', { name }, at);
       else if (PROVIDED_OBJECTS.includes(name)) this.report('duplicate', { name }, at);
       else if (!listReadNames([statement]).includes(name) || PROVIDED_VALUES.has(name)) locals.push(name);
     }

@@ -1,8 +1,10 @@
-import { type ClusterAction, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
+import { omit } from '#base/omit.ts';
+import { type ClusterAction, type ClusterSpec, isClientOrder, type ServerProgram } from '#engine/cluster/types.ts';
 import { DEFAULT_SWITCHES, pickSwitches, SWITCH_NAMES, type Switches, type SwitchName } from '#raft/switches.ts';
 import { GAP_NAMES, NAMED_GAPS } from './gap-names.ts';
 import { getListing } from './listing.ts';
 import { unpackMessage } from './runtime/messages.ts';
+import { givesOrOrdersSnapshot } from './snapshot-use.ts';
 import { LISTED_SWITCHES } from './source/switches.ts';
 
 /** Something that a run uses, and that the listing has no lines for. Such a run cannot have edited code. */
@@ -19,33 +21,53 @@ const ADJUSTABLE_SWITCHES: readonly SwitchName[] = [
   'sessionTimeoutMs',
 ];
 
+/** Pipelining has lines only so that its events have paths. */
+const EDITABLE_SWITCHES = LISTED_SWITCHES.filter((name) => name !== 'pipelining');
+
+/** Without edited code, the listing gets the lines for snapshots as soon as a run needs them. */
+function coversSnapshots(code: ServerProgram | undefined): boolean {
+  return code === undefined || code.hasSnapshots;
+}
+
+function listAdjustableSwitches(code: ServerProgram | undefined): readonly SwitchName[] {
+  return coversSnapshots(code) ? [...ADJUSTABLE_SWITCHES, 'snapshotEntries', 'snapshotFactor'] : ADJUSTABLE_SWITCHES;
+}
+
 /** Lists each gap once. A broken rule with a diff is none, since it can become part of the text. */
 export function listGaps(spec: ClusterSpec): Gap[] {
   if (spec.smallProtocol !== undefined || spec.recorded !== undefined) return [{ kind: 'otherProgram' }];
   if (spec.secret === true) return [{ kind: 'hiddenRules' }];
 
   const gaps: Gap[] = [];
-  const covered: readonly SwitchName[] = [...LISTED_SWITCHES, ...ADJUSTABLE_SWITCHES];
+  const covered: readonly string[] = [...EDITABLE_SWITCHES, ...listAdjustableSwitches(spec.code)];
   for (const name of SWITCH_NAMES) {
     if (!covered.includes(name) && spec.raft[name] !== DEFAULT_SWITCHES[name]) gaps.push({ kind: 'switch', name });
   }
   // Unlike real sessions, this search is a part of the leader's handler.
   if (spec.raft.sessions === 'scanLog') gaps.push({ kind: 'switch', name: 'sessions=scanLog' });
 
-  for (const { name } of getListing(spec.raft, { broken: spec.broken }).unwrittenBugs)
+  for (const { name } of getListing(spec.raft, omit(spec, 'rules', 'code')).unwrittenBugs)
     gaps.push({ kind: 'brokenRule', name });
   for (const name of Object.keys(spec.rules ?? {})) gaps.push({ kind: 'customRule', name });
 
-  const kinds = new Set([...listStartGaps(spec), ...spec.actions.map(({ action }) => findActionGap(action))]);
+  const kinds = new Set([
+    ...listStartGaps(spec),
+    ...spec.actions.map(({ action }) => findActionGap(action, spec.code)),
+  ]);
   for (const kind of kinds) if (kind !== null) gaps.push({ kind });
   return gaps;
 }
 
 /** Lists the changed switches that edited code would not follow: their lines are in its text, or they have none. */
-export function listFixedSwitchChanges(before: Partial<Switches>, after: Partial<Switches>): SwitchName[] {
+export function listFixedSwitchChanges(
+  before: Partial<Switches>,
+  after: Partial<Switches>,
+  code: ServerProgram | undefined,
+): SwitchName[] {
   const old = pickSwitches(before);
   const changed = pickSwitches(after);
-  const isFixed = (name: SwitchName): boolean => !ADJUSTABLE_SWITCHES.includes(name) || changed[name] === 'scanLog';
+  const adjustable = listAdjustableSwitches(code);
+  const isFixed = (name: SwitchName): boolean => !adjustable.includes(name) || changed[name] === 'scanLog';
   return SWITCH_NAMES.filter((name) => old[name] !== changed[name] && isFixed(name));
 }
 
@@ -53,14 +75,14 @@ export function formatGap(gap: Gap): string {
   return 'name' in gap ? NAMED_GAPS[gap.kind](gap.name) : GAP_NAMES[gap.kind];
 }
 
-function listStartGaps({ serverFlags, configuration, servers, initial, messages }: ClusterSpec): UnnamedGap[] {
+function listStartGaps({ serverFlags, configuration, servers, initial, messages, code }: ClusterSpec): UnnamedGap[] {
   const gaps: UnnamedGap[] = [];
   if (serverFlags?.some((flags) => flags !== null) === true) gaps.push('serverSwitches');
 
   const entries = initial.flatMap((server) => server?.log ?? []);
   if (configuration.length < servers || entries.some(({ command }) => command.kind === 'configuration'))
     gaps.push('membership');
-  if (initial.some((server) => server?.snapshot)) gaps.push('snapshots');
+  if (!coversSnapshots(code) && givesOrOrdersSnapshot({ initial, messages })) gaps.push('snapshots');
 
   for (const { message } of messages) {
     if (unpackMessage(message) === null) gaps.push(message.type === 'TimeoutNowRequest' ? 'transfer' : 'snapshots');
@@ -69,7 +91,7 @@ function listStartGaps({ serverFlags, configuration, servers, initial, messages 
 }
 
 /** Returns null for an action that works under edited code. */
-export function findActionGap(action: ClusterAction): UnnamedGap | null {
+export function findActionGap(action: ClusterAction, code: ServerProgram | undefined): UnnamedGap | null {
   if (action.do === 'join') return 'membership';
   if (action.do === 'setSwitches') return 'serverSwitches';
   if (action.do === 'decide') return 'overrides';
@@ -84,7 +106,7 @@ export function findActionGap(action: ClusterAction): UnnamedGap | null {
     case 'TransferLeadership':
       return 'transfer';
     case 'TakeSnapshot':
-      return 'snapshots';
+      return coversSnapshots(code) ? null : 'snapshots';
     case 'Decide':
       return 'overrides';
     case 'Act':

@@ -12,9 +12,11 @@ import {
 } from './language/lines.ts';
 import type { CodeProblem } from './language/problems.ts';
 import { type Assignment, listExpressions } from './language/syntax.ts';
-import { BUG_PATCHES, BUG_PLACES } from './source/bugs.ts';
+import { givesOrOrdersSnapshot, hasSnapshotHandler, type SnapshotSources } from './snapshot-use.ts';
+import { BUG_PATCHES, BUG_PATCHES_WITH_SNAPSHOTS, BUG_PLACES } from './source/bugs.ts';
 import { CUSTOM_RULE_LINES } from './source/custom-rules.ts';
 import { RAFT_SOURCE } from './source/raft.ts';
+import { SNAPSHOT_PATCHES_BY_SWITCH } from './source/snapshots.ts';
 import { LISTED_SWITCHES, type ListedSwitch, SWITCH_PATCHES } from './source/switches.ts';
 
 /** The program that the servers of a run follow. */
@@ -29,6 +31,9 @@ export interface Listing {
   readonly persistentNames: readonly string[];
   /** Whether it calls `hasRecentContact()`, so that a server must record when it hears from others. */
   readonly readsContact: boolean;
+  readonly hasSnapshots: boolean;
+  /** Never true of edited code. */
+  readonly hasPipelining: boolean;
   readonly unwrittenBugs: readonly UnwrittenBug[];
 }
 
@@ -48,16 +53,18 @@ export interface UnwrittenBug {
   readonly places: readonly string[];
 }
 
-export type ListingSwitches = { readonly [Name in ListedSwitch]?: boolean };
-type ListingRules = Pick<ClusterSpec, 'broken' | 'rules' | 'code'>;
+export type ListingSwitches = { readonly [Name in ListedSwitch]?: boolean } & { readonly snapshotEntries?: number };
+type ListingRules = Pick<ClusterSpec, 'broken' | 'rules' | 'code'> & SnapshotSources;
 
 const cache = new Map<string, Listing>();
 
 /** Returns the listing for these switches, with a diff for each broken or custom rule that has one, or for edited code. */
-export function getListing(switches: ListingSwitches, { broken, rules, code }: ListingRules = { broken: [] }): Listing {
+export function getListing(switches: ListingSwitches, run: ListingRules = { broken: [] }): Listing {
+  const { broken, rules, code } = run;
   if (code !== undefined) return (code as Program).listing;
 
-  const enabled = LISTED_SWITCHES.filter((name) => switches[name] === true);
+  const hasSnapshots = switches.snapshots ?? ((switches.snapshotEntries ?? 0) > 0 || givesOrOrdersSnapshot(run));
+  const enabled = LISTED_SWITCHES.filter((name) => (name === 'snapshots' ? hasSnapshots : switches[name] === true));
   const custom = CUSTOM_RULE_NAMES.filter((name) => rules?.[name] !== undefined);
   const key = [...enabled, ...broken, ...custom].join();
 
@@ -73,19 +80,27 @@ function buildListing(
 ): Listing {
   let lines = parseLines(RAFT_SOURCE);
   for (const name of switches) {
+    const patches: string[] = [SWITCH_PATCHES[name]];
+    if (name === 'snapshots') patches.push(...switches.map((other) => SNAPSHOT_PATCHES_BY_SWITCH[other] ?? ''));
+
     // What a switch replaces was not wrong, so it is dropped instead of struck out.
-    const patched = applyPatch(lines, SWITCH_PATCHES[name], { kind: 'switch', name });
+    const patched = applyPatch(lines, patches.join(''), { kind: 'switch', name });
     lines = patched.filter(({ removedBy }) => removedBy === undefined);
   }
 
   const unwrittenBugs = broken.flatMap((name) => findUnwrittenBug(name, lines, broken, custom) ?? []);
   for (const name of broken) {
     const isWritten = !unwrittenBugs.some((bug) => bug.name === name);
-    if (isWritten) lines = applyPatch(lines, BUG_PATCHES[name] ?? '', { kind: 'bug', name });
+    if (isWritten) lines = applyPatch(lines, getBugPatch(name, lines) ?? '', { kind: 'bug', name });
   }
 
   for (const name of custom) lines = lines.flatMap((line) => applyCustomRule(line, name));
   return assembleListing(lines, unwrittenBugs);
+}
+
+function getBugPatch(name: BrokenRuleName, lines: readonly Line[]): string | undefined {
+  const variant = hasSnapshotHandler(lines) ? BUG_PATCHES_WITH_SNAPSHOTS[name] : undefined;
+  return variant ?? BUG_PATCHES[name];
 }
 
 /** Returns null if the rule's patch can be applied: its lines exist, and no other rule touches them. */
@@ -96,14 +111,14 @@ function findUnwrittenBug(
   custom: readonly CustomRuleName[],
 ): UnwrittenBug | null {
   const exists = (id: string): boolean => lines.some((line) => line.id === id);
-  const patch = BUG_PATCHES[name];
+  const patch = getBugPatch(name, lines);
   if (patch === undefined) return { name, places: (BUG_PLACES[name] ?? []).filter(exists) };
 
   const places = listPatchedIds(patch);
   if (!places.every(exists)) return { name, places: [] };
 
   const touchedByOthers = [
-    ...broken.filter((other) => other !== name).flatMap((other) => listPatchedIds(BUG_PATCHES[other] ?? '')),
+    ...broken.filter((other) => other !== name).flatMap((other) => listPatchedIds(getBugPatch(other, lines) ?? '')),
     ...custom.flatMap((rule) => Object.keys(CUSTOM_RULE_LINES[rule])),
   ];
   return places.some((id) => touchedByOthers.includes(id)) ? { name, places } : null;
@@ -145,7 +160,20 @@ export function assembleListing(lines: readonly Line[], unwrittenBugs: readonly 
 
   const expressions = kept.flatMap(({ statement }) => listExpressions(statement));
   const readsContact = expressions.some((each) => each.kind === 'call' && each.name === 'hasRecentContact');
-  return { lines, blocks, handlers, functions, variables, persistentNames, readsContact, unwrittenBugs };
+  const hasSnapshots = hasSnapshotHandler(kept);
+  const hasPipelining = kept.some(({ addedBy }) => addedBy?.kind === 'switch' && addedBy.name === 'pipelining');
+  return {
+    lines,
+    blocks,
+    handlers,
+    functions,
+    variables,
+    persistentNames,
+    readsContact,
+    hasSnapshots,
+    hasPipelining,
+    unwrittenBugs,
+  };
 }
 
 /** Lists the lines that differ from Raft's as plain text, such as `− RequestVote: persist()`. */

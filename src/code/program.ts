@@ -5,6 +5,7 @@ import { CodeError, type CodeProblem } from './language/problems.ts';
 import { parseSourceText, type SourceLine } from './language/source-text.ts';
 import { assembleListing, getListing, type Listing, type ListingSwitches, type Program } from './listing.ts';
 import { stepProgram } from './runtime/step.ts';
+import { hasSnapshotHandler } from './snapshot-use.ts';
 
 type Compiled = Result<Program, readonly CodeProblem[]>;
 
@@ -18,13 +19,13 @@ export function compileProgram(text: string, switches: ListingSwitches): Compile
   const cached = recent.find((each) => each.raft === raft && each.text === text);
   if (cached !== undefined) return cached.compiled;
 
-  const compiled = compile(text, raft);
+  const compiled = compile(text, switches);
   recent.unshift({ text, raft, compiled });
   recent.splice(CACHE_SIZE);
   return compiled;
 }
 
-function compile(text: string, raft: Listing): Compiled {
+function compile(text: string, switches: ListingSwitches): Compiled {
   let lines: SourceLine[];
   try {
     lines = parseSourceText(text);
@@ -33,9 +34,11 @@ function compile(text: string, raft: Listing): Compiled {
     throw error;
   }
 
+  const hasSnapshots = hasSnapshotHandler(lines);
+  const raft = getListing({ ...switches, snapshots: hasSnapshots, pipelining: false });
   const listing = assembleListing(alignLines(raft.lines, lines));
   const { errors, warnings } = checkListing(listing);
   if (errors.length > 0) return fail(errors);
 
-  return ok({ text, listing, warnings, step: (task) => stepProgram(listing, task) });
+  return ok({ text, listing, warnings, hasSnapshots, step: (task) => stepProgram(listing, task) });
 }

@@ -102,7 +102,7 @@ export function* compileDraft(written: string, code?: string): Work<CompiledDraf
       continue;
     }
 
-    const uncovered = code === undefined ? undefined : findUncoveredLine(read.value);
+    const uncovered = code === undefined ? undefined : findUncoveredLine(read.value, code);
     if (uncovered !== undefined) {
       problems.unshift({ key: 'notInCode', line: uncovered.line, column: uncovered.column });
       continue;
@@ -129,13 +129,12 @@ export function isAnsweredByLogs({ lines, reachability }: CompiledScript, line: 
 }
 
 /** Returns a line that needs a setting which edited code has no lines for. The driver refuses such actions. */
-function findUncoveredLine({
-  setup,
-  switches,
-  instructions,
-}: ReadScript): Pick<SourceLine, 'line' | 'column'> | undefined {
+function findUncoveredLine(
+  { setup, switches, instructions }: ReadScript,
+  code: string,
+): Pick<SourceLine, 'line' | 'column'> | undefined {
   const hasGaps = (lines: readonly ParsedLine[]): boolean => {
-    const spec = scenarioToSpec({ raftlight: 1, servers: 1, raft: adaptSwitches(switches, lines) });
+    const spec = scenarioToSpec({ raftlight: 1, servers: 1, raft: adaptSwitches(switches, lines), code });
     return getInterpreter().listGaps(spec).length > 0;
   };
 

@@ -31,6 +31,7 @@ const COMPARISONS: readonly Comparison[] = [
   compareRoles,
   compareAnswers,
   compareVariables(({ votedFor }) => [{ name: 'votedFor', value: { server: votedFor } }]),
+  compareVariables(listSnapshotValues),
   compareEntries,
   compareDisks,
   compareVariables((server) => [...listPeerValues(server, 'matchIndex'), ...listPeerValues(server, 'nextIndex')]),
@@ -74,6 +75,15 @@ function listPeerValues(server: Server, name: 'matchIndex' | 'nextIndex' | 'awai
   if (server.role !== 'leader') return [];
   const values = name === 'awaited' ? server.awaiting : server[name];
   return peersOf(server).map((peer) => ({ name, peer, value: values[peer] ?? 0 }));
+}
+
+function listSnapshotValues({ snapshot, log }: Server): Variable[] {
+  return [
+    { name: 'snapshot.lastIndex', value: snapshot?.lastIndex ?? 0 },
+    { name: 'snapshot.lastTerm', value: snapshot?.lastTerm ?? 0 },
+    { name: 'log.baseIndex', value: log.baseIndex },
+    { name: 'log.baseTerm', value: log.baseTerm },
+  ];
 }
 
 function listBookkeeping(server: Server): Variable[] {
@@ -125,7 +135,7 @@ function compareEntries(own: Ending, raft: Ending, was: Server): Difference | nu
 }
 
 function compareDisks(own: Ending, raft: Ending): Difference | null {
-  const { currentTerm, votedFor, log } = own.member.raft;
+  const { currentTerm, votedFor, log, snapshot } = own.member.raft;
   const isOnlySavedByRaft = (isSaved: (disk: Durable) => boolean): boolean =>
     !isSaved(getLatestDisk(own)) && isSaved(getLatestDisk(raft));
   const hasLog = (disk: Durable): boolean => {
@@ -135,6 +145,8 @@ function compareDisks(own: Ending, raft: Ending): Difference | null {
 
   if (isOnlySavedByRaft((disk) => disk.currentTerm === currentTerm)) return { kind: 'unsaved', what: 'term' };
   if (isOnlySavedByRaft((disk) => disk.votedFor === votedFor)) return { kind: 'unsaved', what: 'vote' };
+  if (isOnlySavedByRaft((disk) => disk.snapshot?.lastIndex === snapshot?.lastIndex))
+    return { kind: 'unsaved', what: 'snapshot' };
   return isOnlySavedByRaft(hasLog) ? { kind: 'unsaved', what: 'log' } : null;
 }
 
@@ -179,6 +191,12 @@ function getFields(message: WireMessage): Readonly<Record<string, DifferingValue
       const { term, success, matchIndex, prevLogIndex } = message;
       return { term, success, index: success ? matchIndex : prevLogIndex };
     }
+    case 'InstallSnapshotRequest': {
+      const { term, leaderId, lastIndex, lastTerm } = message;
+      return { term, leaderId: { server: leaderId }, lastIncludedIndex: lastIndex, lastIncludedTerm: lastTerm };
+    }
+    case 'InstallSnapshotResponse':
+      return { term: message.term, index: message.matchIndex };
     case 'ClientResponse':
       return { status: message.status, leader: { server: message.status === 'redirect' ? message.leaderHint : null } };
     default:

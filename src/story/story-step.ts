@@ -65,7 +65,7 @@ interface Differences {
   /** `term` is that of the first entry. */
   adds: { entries: EntrySpan; term: number };
   lacks: { entries: EntrySpan };
-  unsaved: { what: 'term' | 'vote' | 'log' };
+  unsaved: { what: 'term' | 'vote' | 'log' | 'snapshot' };
   machine: { key: string; own: DifferingValue; raft: DifferingValue };
   message: { change: 'missing' | 'fewer' | 'extra' | 'further' | 'early' | 'held'; to: Address; message: WireMessage };
   field: { to: Address; message: WireMessage; name: string; own: DifferingValue; raft: DifferingValue };

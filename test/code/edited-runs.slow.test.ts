@@ -12,10 +12,13 @@ import { listSmallEdits, RAFT_CODE, withCode } from './programs.ts';
 /** Every sixteenth seed has none of the listed switches. */
 const getBasicSpec = (index: number) => getRandomSpec(16 * (1 + (index % 8)));
 
-it.each(sampleCases(listSmallEdits(), 6, 'release'))(
+const EDITS = [listSmallEdits(), listSmallEdits({ snapshots: true })];
+
+it.each(EDITS.flatMap((edits) => sampleCases(edits, 6, 'release')))(
   '$name has the same hashes when rewound or explained',
   ({ name, text }) => {
-    const spec = withCode(getBasicSpec(name.length), text);
+    const basic = withCode(getBasicSpec(name.length), text);
+    const spec = { ...basic, raft: { ...basic.raft, snapshotEntries: basic.code?.hasSnapshots === true ? 2 : 0 } };
     const timeline = runTimeline(spec, { steps: 900 });
 
     const explained = openClusterRun(spec, null, true);

@@ -45,20 +45,22 @@ const SLIPS: [RegExp | string, string][] = [
   ['disk.lastIndex', 'log.lastIndex'],
 ];
 
-/** Lists every program that differs from basic Raft by one removed statement or one slip. */
-export function listSmallEdits() {
-  const { lines, variables } = getListing({});
+/** Lists every program that differs from Raft by one removed statement or one slip. With switches, only in their lines. */
+export function listSmallEdits(switches?: ListingSwitches) {
+  const { lines, variables } = getListing(switches ?? {});
   const edits: { id: string; name: string; text: string }[] = [];
 
-  for (const { id, depth, code, statement } of lines) {
+  for (const { id, depth, code, statement, addedBy } of lines) {
+    if (switches !== undefined && addedBy === undefined) continue;
     if (depth === 0 || statement.kind === 'declaration') continue;
 
     const definesLocal = statement.kind === 'assignment' && !variables.some(({ name }) => name === statement.name);
-    if (!code.endsWith(':') && !definesLocal) edits.push({ id, name: `${id} removed`, text: editCode({ [id]: null }) });
+    if (!code.endsWith(':') && !definesLocal)
+      edits.push({ id, name: `${id} removed`, text: editCode({ [id]: null }, switches) });
 
     for (const [pattern, replacement] of SLIPS) {
       const changed = code.replace(pattern, replacement);
-      if (changed !== code) edits.push({ id, name: `${id}: ${changed}`, text: editCode({ [id]: changed }) });
+      if (changed !== code) edits.push({ id, name: `${id}: ${changed}`, text: editCode({ [id]: changed }, switches) });
     }
   }
   return edits;

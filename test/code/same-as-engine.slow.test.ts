@@ -64,6 +64,12 @@ it.each(sampleSeeds([15, 16], 96))('the unchanged listing runs as the engine doe
   expectSameRun(seed % 3 === 0 ? { ...spec, raft: sessions } : spec, 1000, `seed ${seed}`);
 });
 
+it.each(sampleSeeds([3, 14], 96))('the lines for snapshots run as the engine does under faults, seed %i', (seed) => {
+  const spec = getRandomSpec(seed);
+  const sessions = seed % 2 === 0 ? 'sessions' : 'off';
+  expectSameRun({ ...spec, raft: { ...spec.raft, sessions, snapshotEntries: 1 + (seed % 3) } }, 1000, `seed ${seed}`);
+});
+
 it('the unchanged listing runs as the engine does in every scene that can be edited', async () => {
   let editable = 0;
 

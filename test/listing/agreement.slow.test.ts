@@ -6,7 +6,7 @@ import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { traceInput } from '#listing/path/path.ts';
 import type { HandledInput } from '#listing/path/replay.ts';
 import { firstSeed, sampleSeeds, sampleSize } from '../level.ts';
-import { createRandomRun, listInputs } from './random-inputs.ts';
+import { createRandomRun, listInputs, sampleExtensions } from './random-inputs.ts';
 
 const trace = (handled: HandledInput) => traceInput(getListing(handled.context.config, handled.spec), handled);
 const toKey = ({ id, code }: Line) => `${id} ${code}`;
@@ -22,12 +22,15 @@ function requirePath(handled: HandledInput, seed: number) {
 /** A seed has about 670 inputs, and 16 consecutive ones cover all combinations of the switches. */
 const SEEDS = Array.from({ length: sampleSize(64, 320) }, (_, index) => firstSeed() + index);
 
-it('agrees with the engine on every line, and would not with any condition negated', () => {
+it.each([
+  ['basic Raft', () => ({})],
+  ['Raft with snapshots or pipelining', sampleExtensions],
+])('%s agrees with the engine on every line, and would not with any condition negated', (_, getSwitches) => {
   const unreached = new Set<string>();
   const inputsByLine = new Map<string, HandledInput[]>();
 
   for (const seed of SEEDS) {
-    const timeline = createRandomRun(seed);
+    const timeline = createRandomRun(seed, {}, getSwitches(seed));
     const { lines } = getListing(timeline.spec.raft);
     const keys = new Map(lines.map((line) => [line.id, toKey(line)]));
     for (const line of lines) if (line.statement.kind !== 'declaration') unreached.add(toKey(line));
@@ -77,7 +80,8 @@ it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])(
     let hasMattered = false;
 
     for (let seed = 1; seed <= minSeeds || (!hasMattered && seed <= MAX_SEEDS); seed++) {
-      for (const handled of listInputs(createRandomRun(seed, { broken: [name] }, NEEDED_SWITCHES[name]))) {
+      const switches = { snapshotEntries: seed % 3, ...NEEDED_SWITCHES[name] };
+      for (const handled of listInputs(createRandomRun(seed, { broken: [name] }, switches))) {
         requirePath(handled, seed);
         hasMattered ||= 'reason' in traceInput(getListing(handled.context.config), handled);
       }

@@ -66,7 +66,8 @@ it.each(VARIANTS)('the listing of %s declares every name that it uses', (_, list
 
   const undeclared = statements.flatMap(listExpressions).filter((each) => {
     if (!('name' in each)) return false;
-    if (each.kind === 'field') return !declared.includes(`entry.${each.name}`);
+    if (each.kind === 'field')
+      return !['entry', 'snapshot'].some((owner) => declared.includes(`${owner}.${each.name}`));
     const isProvided = PROVIDED_FUNCTIONS.has(each.name) || PROVIDED_VALUES.has(each.name) || each.name.includes('.');
     return isProvided && !declared.includes(each.name);
   });
@@ -103,11 +104,12 @@ it('raises a nextIndex that was lowered by hand, as the engine does', () => {
   ]);
 });
 
-it.each([
-  ['A removes C', 'membership'],
-  ['A takes a snapshot', 'snapshot'],
-])('names the extension that “%s” lacks a path for', (line, reason) => {
-  expect(listReasons('A commits k=1', line)[0]).toBe(reason);
+it('has the lines for a snapshot that is only ordered', () => {
+  expect(listReasons('A commits k=1 with B', 'A takes a snapshot', 'A sends its snapshot to C')).toEqual([]);
+});
+
+it('names the extension that an order lacks a path for', () => {
+  expect(listReasons('A commits k=1', 'A removes C')[0]).toBe('membership');
 });
 
 it('claims no diff and no path where two broken rules collide', () => {

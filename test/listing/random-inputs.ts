@@ -1,9 +1,10 @@
-import { LISTED_SWITCHES } from '#code/source/switches.ts';
 import { type ClusterPlacedAction, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { replayInputs } from '#listing/path/replay.ts';
 import { DEFAULT_SWITCHES, type Switches } from '#raft/switches.ts';
 import { Timeline } from '#timeline/timeline.ts';
+
+export const EDITABLE_FLAGS = ['noOpOnElection', 'conflictHint', 'preVote', 'checkQuorum'];
 
 /** The swarm also orders transfers, and reads that bypass the log. Neither is part of basic Raft. */
 function isBasic({ action }: ClusterPlacedAction) {
@@ -12,7 +13,7 @@ function isBasic({ action }: ClusterPlacedAction) {
 
 /** The low bits of the seed choose the listed switches, and all others are off. */
 function sampleSpec(seed: number): ClusterSpec {
-  const switches = Object.fromEntries(LISTED_SWITCHES.map((name, bit) => [name, ((seed >> bit) & 1) === 1]));
+  const switches = Object.fromEntries(EDITABLE_FLAGS.map((name, bit) => [name, ((seed >> bit) & 1) === 1]));
   const { spec } = runSwarm(seed, ({ serverFlags: _, ...sampled }) => ({
     ...sampled,
     configuration: Array.from({ length: sampled.servers }, (_, index) => index + 1),
@@ -34,6 +35,14 @@ export function createRandomRun(seed: number, changes: Partial<ClusterSpec> = {}
   const timeline = Timeline.of({ ...spec, ...changes, raft: { ...spec.raft, ...switches } });
   timeline.extendTo({ steps: 1000 });
   return timeline;
+}
+
+/** Frequent snapshots, a short pipeline, or both. */
+export function sampleExtensions(seed: number): Partial<Switches> {
+  const snapshots = { snapshotEntries: 1 + (seed % 3) };
+  const pipelining = { pipelining: true, maxInFlight: 1 + (seed % 7) };
+  if (seed % 5 === 0) return pipelining;
+  return seed % 5 === 1 ? { ...snapshots, ...pipelining } : snapshots;
 }
 
 export function listInputs(timeline: Timeline) {

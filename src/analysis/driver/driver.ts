@@ -172,7 +172,8 @@ export class ScriptDriver extends RunDriver {
 
   /** An election timer runs from a pause until it is reset. It is then frozen at once, with a whole timeout left. */
   override perform(action: ClusterAction): void {
-    const isUncovered = this.engine.spec.code !== undefined && getInterpreter().findActionGap(action) !== null;
+    const { code } = this.engine.spec;
+    const isUncovered = code !== undefined && getInterpreter().findActionGap(action, code) !== null;
     if (isUncovered) throw new InstructionError({ key: 'notInCode' });
 
     const overrulesRaft = action.do === 'tell' && (isDecideOrder(action.order) || isEditOrder(action.order));

@@ -53,6 +53,8 @@ const EXAMPLES = {
   log: 'disk.log',
   message: 'RequestVote(…)',
   command: 'noOp',
+  snapshot: 'Snapshot(lastIndex, lastTerm, data)',
+  data: 'stateMachine.save()',
   hint: 'Hint(term, index)',
   result: 'stateMachine.apply(entry)',
 };

@@ -40,6 +40,8 @@ export interface Environment {
   /** The server's variables. Assigning to any other name creates a local variable. */
   readonly variables: Variables;
   readonly budget: Budget;
+  /** How long a list in a table may be. */
+  readonly maxNestedItems: number;
   /** The line that is running. The interpreter sets it. */
   line: Line | null;
   write(name: string, value: Value): void;
@@ -230,7 +232,7 @@ export class Interpreter {
 
     const { items } = this.draft;
     if (item === null && collection.fallback === null) items.delete(key);
-    else items.set(key, checkItem(item, 'table'));
+    else items.set(key, checkItem(item, 'table', this.environment.maxNestedItems));
     budget.checkSize(items.size);
     return this.draft;
   }

@@ -95,6 +95,8 @@ export function applyPatch(original: readonly Line[], patch: string, change: Cha
 
     const id = getPatchedId(row);
     position = lines.findIndex((line) => line.id === id && line.addedBy !== change);
+    // A patch may also go on after a line of its own.
+    if (position < 0) position = lines.findIndex((line) => line.id === id);
     assert(position >= 0, `a patch names the unknown line "${id}"`);
     if (row.startsWith('-')) lines[position] = { ...at(lines, position), removedBy: change };
   }

@@ -16,7 +16,7 @@ export function isTruthy(value: Value): boolean {
 export function getLength(value: Value): number | null {
   if (isList(value)) return value.length;
   if (hasType(value, 'table')) return value.items.size;
-  return hasType(value, 'log') ? value.log.lastIndex : null;
+  return hasType(value, 'log') ? value.log.lastIndex - value.log.baseIndex : null;
 }
 
 /** The number of items that an operation on this value may have to visit. */
@@ -28,6 +28,13 @@ export function countItems(value: Value): number {
 
 function failOperation(left: Value, operator: string, right: Value): never {
   throw new CodeError('operands', { operation: `${quoteValue(left)} ${operator} ${quoteValue(right)}` });
+}
+
+const BULKY_TYPES = ['log', 'message', 'snapshot', 'data'] as const;
+
+/** The budget does not count what is inside these values, so they can be neither compared nor collected. */
+function isBulky(value: Value): boolean {
+  return BULKY_TYPES.some((type) => hasType(value, type));
 }
 
 /** Comparing different kinds, as in `votedFor == -1`, fails instead of being false forever. Anything may be `none`. */
@@ -46,7 +53,7 @@ function isEqual(left: Value, right: Value): boolean {
       right.items.has(key) && isEqual(item, readTable(right, key));
     return left.items.size === right.items.size && [...left.items].every(isShared);
   }
-  if (left.type === 'log' || left.type === 'message') failOperation(left, '==', right);
+  if (isBulky(left)) failOperation(left, '==', right);
   return left.type !== 'host' && isDeepEqual(left, right);
 }
 
@@ -116,7 +123,7 @@ function calculate(operator: Arithmetic, left: number, right: number): number {
   }
 }
 
-export const FIELD_NAMES: readonly string[] = ['term', 'index', 'command', 'lastIndex', 'lastTerm'];
+export const FIELD_NAMES: readonly string[] = ['term', 'index', 'command', 'lastIndex', 'lastTerm', 'data'];
 
 export function readField(target: Value, name: string): Value {
   if (hasType(target, 'entry') || hasType(target, 'hint')) {
@@ -124,6 +131,10 @@ export function readField(target: Value, name: string): Value {
     if (name === 'command' && target.type === 'entry') return { type: 'command', command: target.command };
   }
   if (hasType(target, 'log') && (name === 'lastIndex' || name === 'lastTerm')) return target.log[name];
+  if (hasType(target, 'snapshot')) {
+    if (name === 'lastIndex' || name === 'lastTerm') return target.snapshot[name];
+    if (name === 'data') return { type: 'data', data: target.snapshot.data };
+  }
   throw new CodeError('noField', { value: quoteValue(target), name });
 }
 
@@ -137,10 +148,10 @@ export function readElement(target: Value, key: Value): Value {
 }
 
 /** Without this limit, `x = [x, x]` would double the cost of hashing a state each time that it runs. */
-export function checkItem(item: Value, container: 'list' | 'table'): Value {
+export function checkItem(item: Value, container: 'list' | 'table', limit: number = LIMITS.nestedItems): Value {
   const isAllowed = isList(item)
-    ? container === 'table' && item.length <= LIMITS.nestedItems
-    : getLength(item) === null && !hasType(item, 'message');
-  if (!isAllowed) throw new CodeError('nestedCollection', { limit: LIMITS.nestedItems });
+    ? container === 'table' && item.length <= limit
+    : getLength(item) === null && !isBulky(item);
+  if (!isAllowed) throw new CodeError('nestedCollection', { limit });
   return item;
 }

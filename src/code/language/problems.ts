@@ -55,7 +55,7 @@ const MESSAGES = {
   noElement: '{value} has no element {key}.',
   noEntry: 'The log has no entry {index}.',
   nestedCollection:
-    'Lists and tables cannot hold tables, logs or messages. Only a table can hold lists, of up to {limit} items.',
+    'Lists and tables cannot hold tables, logs, snapshots or messages. Only a table can hold lists, of up to {limit} items.',
   noRequest: 'This event is not a request from a server, so there is nothing to reply to.',
   sendsToItself: 'A server cannot send a message to itself.',
   tooManySteps: 'The event took more than {limit} steps. A loop may never end.',

@@ -3,6 +3,7 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import type { CommandResult } from '#engine/cluster/sessions.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Command, RequestTag } from '#raft/command.ts';
+import type { Snapshot, SnapshotData } from '#raft/extensions/state.ts';
 import type { Log } from '#raft/log.ts';
 import type { ConflictHint, Message } from '#raft/messages.ts';
 
@@ -32,6 +33,9 @@ type TaggedValue =
   | EntryValue
   | Table
   | { readonly type: 'log'; readonly log: Log }
+  | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
+  /** A saved state machine. */
+  | { readonly type: 'data'; readonly data: SnapshotData }
   /** A client, as the sender of one request. */
   | { readonly type: 'client'; readonly tag: RequestTag }
   | { readonly type: 'message'; readonly message: Message }

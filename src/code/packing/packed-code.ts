@@ -2,11 +2,15 @@ import { diffArrays } from 'diff';
 import * as v from 'valibot';
 import { fail, ok, type Result } from '#base/result.ts';
 import { LISTING_1 } from './listing-1.ts';
+import { LISTING_2_EDITS } from './listing-2.ts';
 
 /** A program as its difference from a frozen listing (docs/reference/links.md). The text comes back exactly. */
 
+const ROWS_1 = LISTING_1.trim().split('\n');
+const ROWS_2 = applyEdits(ROWS_1, LISTING_2_EDITS) ?? [];
+
 /** A listing's number is its position here, counting from 1. */
-const FROZEN_LISTINGS = [LISTING_1];
+const FROZEN_LISTINGS = [ROWS_1, ROWS_2];
 
 /** The letters of `noOpOnElection`, `conflictHint`, `preVote` and `checkQuorum`. */
 const SWITCH_LETTERS = ['n', 'h', 'p', 'q'];
@@ -21,10 +25,10 @@ const packedCodeSchema = v.tupleWithRest([integer, v.string()], v.union([integer
 /** A diff takes quadratic time in the number of changed rows. A text with more than these is stored whole. */
 const MAX_CHANGED_ROWS = 1000;
 
-function listRows(listing: string, switches: string): string[] {
+function listRows(listing: readonly string[], switches: string): string[] {
   const rows: string[] = [];
 
-  for (const annotated of listing.trim().split('\n')) {
+  for (const annotated of listing) {
     const [row = '', condition] = annotated.split(' @');
     if (condition !== undefined && condition.startsWith('+') !== switches.includes(condition.slice(1))) continue;
 
@@ -34,14 +38,19 @@ function listRows(listing: string, switches: string): string[] {
   return [...rows, ''];
 }
 
+/** Uses the listing that gives the shortest result. */
 export function packCode(text: string): PackedCode {
+  const candidates = FROZEN_LISTINGS.map((listing, position) => packAgainst(listing, position + 1, text));
+  return candidates.reduce((best, each) => (JSON.stringify(each).length < JSON.stringify(best).length ? each : best));
+}
+
+function packAgainst(listing: readonly string[], number: number, text: string): PackedCode {
   const rows = text.split('\n');
-  const listing = FROZEN_LISTINGS.at(-1) ?? '';
   const switches = findSwitches(listing, new Set(rows));
   const base = listRows(listing, switches);
 
   const changes = diffArrays(base, rows, { maxEditLength: MAX_CHANGED_ROWS });
-  if (changes === undefined) return [FROZEN_LISTINGS.length, switches, -base.length, text];
+  if (changes === undefined) return [number, switches, -base.length, text];
 
   const edits: RowEdit[] = [];
   for (const [position, { added, removed, value }] of changes.entries()) {
@@ -49,11 +58,11 @@ export function packCode(text: string): PackedCode {
     else if (removed) edits.push(-value.length);
     else if (position < changes.length - 1) edits.push(value.length);
   }
-  return [FROZEN_LISTINGS.length, switches, ...edits];
+  return [number, switches, ...edits];
 }
 
 /** Returns the letters of the switches of which the text has at least half of the distinctive rows. */
-function findSwitches(listing: string, rows: ReadonlySet<string>): string {
+function findSwitches(listing: readonly string[], rows: ReadonlySet<string>): string {
   const basic = new Set(listRows(listing, ''));
 
   const present = SWITCH_LETTERS.filter((letter) => {
@@ -72,13 +81,19 @@ export function unpackCode(packed: unknown): Result<string, 'newer' | 'foreign'>
   const listing = FROZEN_LISTINGS[number - 1];
   if (listing === undefined) return fail(number > 0 ? 'newer' : 'foreign');
 
-  const remaining = listRows(listing, switches);
+  const rows = applyEdits(listRows(listing, switches), edits);
+  return rows === null ? fail('foreign') : ok(rows.join('\n'));
+}
+
+/** Returns null if the edits reach beyond the last row. */
+function applyEdits(base: readonly string[], edits: readonly RowEdit[]): string[] | null {
+  const remaining = [...base];
   const rows: string[] = [];
   for (const edit of edits) {
     if (typeof edit === 'string') rows.push(edit);
-    else if (Math.abs(edit) > remaining.length) return fail('foreign');
+    else if (Math.abs(edit) > remaining.length) return null;
     else if (edit < 0) remaining.splice(0, -edit);
     else rows.push(...remaining.splice(0, edit));
   }
-  return ok([...rows, ...remaining].join('\n'));
+  return [...rows, ...remaining];
 }

@@ -12,6 +12,7 @@ import type { Log } from '#raft/log.ts';
 import { hasType, isList, readTable, toHost, type Value } from '../language/values.ts';
 import { isInLog, toEntries, unpackMessage } from './messages.ts';
 import type { ServerTurn } from './server-turn.ts';
+import { asOptionalSnapshot, isSameSnapshot } from './snapshots.ts';
 import { toVariables } from './variables.ts';
 
 /**
@@ -20,7 +21,7 @@ import { toVariables } from './variables.ts';
  */
 export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expected: ServerOutcome): string | null {
   const me = toHost(turn.raft.id);
-  for (const [name, value] of toVariables(expected.state)) {
+  for (const [name, value] of toVariables(expected.state, turn.listing)) {
     const agrees = hasType(value, 'log') ? hasSameLog(turn, value.log) : isSame(turn.get(name), value, me);
     if (!agrees) return name;
   }
@@ -33,6 +34,7 @@ export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expe
 
 /** Lists of servers are compared in any order, and tables without the server's own element. */
 function isSame(own: Value, expected: Value, me: Value): boolean {
+  if (hasType(expected, 'snapshot')) return isSameSnapshot(asOptionalSnapshot(own), asOptionalSnapshot(expected));
   if (isList(own) && isList(expected))
     return own.length === expected.length && expected.every((item) => own.includes(item));
   if (!hasType(own, 'table') || !hasType(expected, 'table')) return own === expected;
@@ -45,12 +47,15 @@ function isSame(own: Value, expected: Value, me: Value): boolean {
 function hasSameLog({ log, raft, replacedFrom }: ServerTurn, expected: Log): boolean {
   if (log === expected) return true;
   if (log.baseIndex !== expected.baseIndex || log.lastIndex !== expected.lastIndex) return false;
+  if (log.baseTerm !== expected.baseTerm) return false;
 
   const from = Math.max(log.baseIndex + 1, Math.min(replacedFrom, firstChangedLogIndex(raft.log, expected)));
   return isDeepEqual(toEntries(log.range(from, Infinity)), toEntries(expected.range(from, Infinity)));
 }
 
-function hasSameApplied({ applied, raft, log }: ServerTurn, { state }: ServerOutcome): boolean {
+function hasSameApplied({ applied, raft, log, loadedMachine }: ServerTurn, { state }: ServerOutcome): boolean {
+  if (loadedMachine !== null) return applied.length === 0 && loadedMachine === state.machine;
+
   const isInOrder = applied.every((entry, offset) => isInLog(entry, log, raft.lastApplied + 1 + offset));
   return isInOrder && applied.length === state.raft.lastApplied - raft.lastApplied;
 }
@@ -73,8 +78,9 @@ function hasSameTimer({ timers, drawnUs, task }: ServerTurn, { effects }: Server
 
 /** The engine writes every change of the persistent state, so the program must have written its final values. */
 function hasSameWrite(turn: ServerTurn, disk: ServerDisk | null, { state }: ServerOutcome): boolean {
-  const { currentTerm, votedFor, log } = disk ?? turn.raft;
+  const { currentTerm, votedFor, log, snapshot } = disk ?? turn.raft;
   const hasLog = log === turn.log || log.lastIndex + turn.log.lastIndex === 0;
   if (disk === null && turn.task.input.type === 'Started') return true;
+  if (!isSameSnapshot(snapshot, state.raft.snapshot)) return false;
   return hasLog && currentTerm === state.raft.currentTerm && votedFor === state.raft.votedFor;
 }

@@ -1,8 +1,10 @@
 import { US_PER_MS } from '#base/time.ts';
+import { machineFromSnapshotData, machineToSnapshotData } from '#engine/cluster/machine.ts';
 import { ELECTION_TIMER, HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { NO_OP } from '#raft/command.ts';
 import { isQuorum, quorumIndex } from '#raft/configuration.ts';
+import { type Entry, entriesOf, Log } from '#raft/log.ts';
 import type { Message } from '#raft/messages.ts';
 import { followersOf, peersOf } from '#raft/server.ts';
 import { asClient, asInteger, asList, asNumber, asServer, asServers, asType } from '../language/conversions.ts';
@@ -17,12 +19,15 @@ import {
   asTerm,
   HANDLER_PARAMETERS,
   packAppendEntries,
+  packInstallSnapshot,
   packReply,
   packResponse,
+  packSnapshot,
   packVoteRequest,
   toEntries,
 } from './messages.ts';
 import type { ServerTurn } from './server-turn.ts';
+import { asSnapshotData } from './snapshots.ts';
 
 /** What a program uses without defining it. Nothing here may decide one of Raft's rules. */
 
@@ -37,7 +42,10 @@ export const PROVIDED_VALUES: ReadonlyMap<string, ProvidedValue> = new Map<strin
   ['peers', ({ raft }) => (raft.role === 'leader' ? followersOf(raft) : peersOf(raft)).map(toHost)],
   ['sender', getSender],
   ['log.lastIndex', ({ log }) => log.lastIndex],
-  ['log.lastTerm', ({ log }) => log.lastTerm],
+  ['log.lastTerm', ({ log }) => log.entryAt(log.lastIndex)?.term ?? 0],
+  ['log.baseIndex', ({ log }) => log.baseIndex],
+  ['log.baseTerm', ({ log }) => log.baseTerm],
+  ['maxInFlight', ({ task }) => task.context.config.maxInFlight],
   ['disk.lastIndex', ({ durableIndex }) => durableIndex],
   ['heartbeatInterval', ({ task }) => task.spec.heartbeatUs / US_PER_MS],
   ['firstTimeout', ({ task }) => task.getTimeoutUs(1) / US_PER_MS],
@@ -94,13 +102,25 @@ export const PROVIDED_FUNCTIONS: ReadonlyMap<string, ProvidedFunction> = new Map
   provide('log.termAt(index)', ({ log }, [index]) => log.termAt(asInteger(index, 'index'))),
   provide('log.startOfTermAt(index)', findStartOfTerm),
   provide('log.from(index)', ({ log, task }, [index]) =>
-    toEntries(log.range(asInteger(index, 'index', 1), task.context.config.maxEntriesPerAppend)),
+    toEntries(log.range(asInteger(index, 'index', log.baseIndex + 1), task.context.config.maxEntriesPerAppend)),
   ),
   provide('log.at(index)', getEntry),
   provide('log.append(entry)', append),
   provide('log.deleteFrom(index)', deleteFrom),
   provide('stateMachine.apply(entry)', (turn, [entry]) => turn.apply(asType(entry, 'entry', 'entry'))),
 
+  provide('Snapshot(lastIndex, lastTerm, data)', ({ raft }, fields) => ({
+    type: 'snapshot',
+    snapshot: packSnapshot(fields, raft.configuration),
+  })),
+  provide('log.discardTo(index, term)', discardTo),
+  provide('log.reset(index, term)', (turn, [index, term]) => replaceLog(turn, asIndex(index), asTerm(term), [])),
+  provide('stateMachine.save()', saveMachine),
+  provide('stateMachine.load(data)', (turn, [data]): undefined => {
+    turn.loadMachine(machineFromSnapshotData(asSnapshotData(data)));
+  }),
+
+  provideMessage('InstallSnapshot', (fields, { raft }) => packInstallSnapshot(fields, raft.configuration)),
   provideMessage('RequestVote', (fields) => ({
     type: 'RequestVoteRequest',
     ...packVoteRequest(fields),
@@ -204,12 +224,38 @@ function append(turn: ServerTurn, [value]: Arguments): undefined {
 function deleteFrom(turn: ServerTurn, [value]: Arguments): undefined {
   const { log } = turn;
   const index = Math.max(1, asInteger(value, 'index', 0));
+  if (index <= log.baseIndex) throw new CodeError('noEntry', { index });
   if (log.entryAt(index) === undefined) return;
 
   turn.budget.spend(log.lastIndex - index);
   turn.setLog(log.truncateFrom(index));
   turn.replacedFrom = Math.min(turn.replacedFrom, index);
   turn.details?.push({ kind: 'deleted', value: toEntries(log.range(index, Infinity)) });
+}
+
+function discardTo(turn: ServerTurn, args: Arguments): undefined {
+  const { log } = turn;
+  const index = asInteger(args[0], 'index', log.baseIndex);
+  const term = asTerm(args[1]);
+  turn.budget.spend(Math.max(0, log.lastIndex - index));
+
+  if (log.termAt(index) !== term) {
+    // The kept entries get another predecessor, so they must be new objects, as in `append`.
+    const kept = entriesOf(log.range(index + 1, Infinity)).map((entry) => ({ ...entry }));
+    replaceLog(turn, index, term, kept);
+  } else if (index > log.baseIndex) turn.setLog(log.discardTo(index));
+}
+
+function replaceLog(turn: ServerTurn, baseIndex: number, baseTerm: number, entries: readonly Entry[]): undefined {
+  turn.setLog(Log.after(baseIndex, baseIndex === 0 ? 0 : baseTerm, entries));
+  turn.replacedFrom = Math.min(turn.replacedFrom, baseIndex + 1);
+  turn.hasReplacedLog = true;
+}
+
+function saveMachine(turn: ServerTurn): Value {
+  const data = machineToSnapshotData(turn.finishMachine());
+  turn.budget.spend(data.size);
+  return { type: 'data', data };
 }
 
 function send(turn: ServerTurn, [to, message]: Arguments): undefined {
@@ -221,7 +267,7 @@ function send(turn: ServerTurn, [to, message]: Arguments): undefined {
 function reply(turn: ServerTurn, fields: Arguments): undefined {
   const { input } = turn.task;
   if (input.type !== 'Received') throw new CodeError('noRequest');
-  turn.send(input.from, packReply(input.message, fields));
+  turn.send(input.from, packReply(input.message, fields, turn.changedAt.has('snapshot')));
 }
 
 function respond(turn: ServerTurn, [to, answer]: Arguments): undefined {

@@ -1,11 +1,20 @@
 import { isRequestFromClient, requestToCommand } from '#engine/cluster/client-requests.ts';
-import { type ClientResponse, ELECTION_TIMER, type ServerTask, type WireMessage } from '#engine/cluster/types.ts';
+import {
+  type ClientResponse,
+  ELECTION_TIMER,
+  isClientOrder,
+  type ServerTask,
+  type WireMessage,
+} from '#engine/cluster/types.ts';
+import type { Configuration } from '#raft/configuration.ts';
+import type { Snapshot } from '#raft/extensions/state.ts';
 import { type EntryRange, entriesOf, Log } from '#raft/log.ts';
 import type { ConflictHint, Message, PreVoteRequest } from '#raft/messages.ts';
 import { asBoolean, asInteger, asList, asServer, asType } from '../language/conversions.ts';
 import { LIMITS } from '../language/limits.ts';
 import { CodeError } from '../language/problems.ts';
 import { type EntryValue, toHost, type Value } from '../language/values.ts';
+import { asSnapshotData } from './snapshots.ts';
 
 /** Translates between the engine's inputs and messages and a program's values. */
 
@@ -23,6 +32,9 @@ export const HANDLER_PARAMETERS: ReadonlyMap<string, readonly string[]> = new Ma
   ['AppendEntriesReply', ['term', 'success', 'index', 'hint']],
   ['PreVote', VOTE_REQUEST_FIELDS],
   ['PreVoteReply', ['term', 'voteGranted']],
+  ['snapshotDue', []],
+  ['InstallSnapshot', ['term', 'leaderId', 'lastIncludedIndex', 'lastIncludedTerm', 'data']],
+  ['InstallSnapshotReply', ['term', 'index']],
 ]);
 
 /** An input or a message, as the name of its handler and the arguments. */
@@ -68,6 +80,19 @@ export function unpackMessage(message: WireMessage): HandlerCall | null {
       if (conflict !== null) fields.push({ type: 'hint', ...conflict });
       return createCall('AppendEntriesReply', ...fields);
     }
+    case 'InstallSnapshotRequest': {
+      const { term, leaderId, lastIndex, lastTerm, offset, done, data } = message;
+      const isChunk = offset > 0 || !done;
+      if (isChunk) return null;
+      return createCall('InstallSnapshot', term, toHost(leaderId), lastIndex, lastTerm, {
+        type: 'data',
+        data: data.data,
+      });
+    }
+    case 'InstallSnapshotResponse': {
+      const asksForChunk = message.matchIndex === 0 && message.offset !== message.received;
+      return asksForChunk ? null : createCall('InstallSnapshotReply', message.term, message.matchIndex);
+    }
     case 'ClientResponse':
       return createCall('response', message.status === 'redirect' ? toHost(message.leaderHint) : message.status);
     default:
@@ -85,7 +110,7 @@ export function toHandlerCall({ input, context }: ServerTask): HandlerCall | nul
     case 'Written':
       return createCall('written', input.disk?.currentTerm ?? null);
     case 'OrderReceived':
-      return null;
+      return !isClientOrder(input.order) && input.order.type === 'TakeSnapshot' ? createCall('snapshotDue') : null;
     case 'Received': {
       const { message, from, localUs } = input;
       if (message.type === 'ClientResponse' || !isRequestFromClient(message)) return unpackMessage(message);
@@ -143,18 +168,53 @@ export function packAppendEntries(fields: readonly Value[], log: Log): Message {
   };
 }
 
+export function packSnapshot(fields: readonly Value[], configuration: Configuration): Snapshot {
+  const [lastIndex = null, lastTerm = null, data = null] = fields;
+  return {
+    lastIndex: asIndex(lastIndex, 'lastIndex'),
+    lastTerm: asTerm(lastTerm, 'lastTerm'),
+    configuration,
+    data: asSnapshotData(data),
+  };
+}
+
+export function packInstallSnapshot(fields: readonly Value[], configuration: Configuration): Message {
+  const [term = null, leaderId = null, ...snapshotFields] = fields;
+  const { lastIndex, lastTerm, data } = packSnapshot(snapshotFields, configuration);
+
+  return {
+    type: 'InstallSnapshotRequest',
+    term: asTerm(term),
+    leaderId: asServer(leaderId, 'leaderId'),
+    lastIndex,
+    lastTerm,
+    lastConfig: configuration,
+    offset: 0,
+    data: { data, offset: 0, count: data.size },
+    done: true,
+  };
+}
+
 export function isInLog({ term, command }: EntryValue, log: Log, index: number): boolean {
   const stored = log.entryAt(index);
   return stored?.term === term && stored.command === command;
 }
 
-export function packReply(request: WireMessage, fields: readonly Value[]): Message {
+export function packReply(request: WireMessage, fields: readonly Value[], hasNewSnapshot: boolean): Message {
   const [term = null, answer = null, index = null, hint = null] = fields;
 
   if (request.type === 'RequestVoteRequest' || request.type === 'PreVoteRequest') {
     if (fields.length !== 2) throw new CodeError('arguments', { signature: 'reply(term, voteGranted)' });
     const type = request.type === 'PreVoteRequest' ? 'PreVoteResponse' : 'RequestVoteResponse';
     return { type, term: asTerm(term), voteGranted: asBoolean(answer, 'voteGranted') };
+  }
+
+  if (request.type === 'InstallSnapshotRequest') {
+    if (fields.length !== 2) throw new CodeError('arguments', { signature: 'reply(term, index)' });
+    const { lastIndex, offset, data } = request;
+    const matchIndex = asIndex(answer);
+    const received = hasNewSnapshot && matchIndex > 0 ? data.count : 0;
+    return { type: 'InstallSnapshotResponse', term: asTerm(term), lastIndex, offset, received, matchIndex };
   }
 
   if (request.type !== 'AppendEntriesRequest') throw new CodeError('noRequest');

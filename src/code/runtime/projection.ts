@@ -21,14 +21,15 @@ import { CodeError } from '../language/problems.ts';
 import { quoteValue, readTable, toHost, type Value } from '../language/values.ts';
 import { asIndex, asTerm } from './messages.ts';
 import type { ServerTurn } from './server-turn.ts';
-import { PEER_TABLES, RAFT_VARIABLES } from './variables.ts';
+import { asOptionalSnapshot, EMPTY_SNAPSHOT } from './snapshots.ts';
+import { getEngineVariables, PEER_TABLES } from './variables.ts';
 
 /**
  * Derives the engine's server, which views and invariants read, from a program's variables. It throws for a value that
  * a server cannot have. That is checked only here, after the handler, so a program may overshoot and correct itself.
  */
 export function projectServer(turn: ServerTurn): Server {
-  const hasChanged = [...turn.changedAt.keys()].some((name) => RAFT_VARIABLES.has(name));
+  const hasChanged = [...turn.changedAt.keys()].some((name) => getEngineVariables(turn.listing).has(name));
   return withContact(turn, hasChanged ? withRole(turn, projectCommonState(turn)) : turn.raft);
 }
 
@@ -45,6 +46,7 @@ function projectCommonState(turn: ServerTurn): Follower {
   next.currentTerm = asTerm(inspect(turn, 'currentTerm'), 'currentTerm');
   next.votedFor = asOptionalServer(inspect(turn, 'votedFor'), 'votedFor');
   next.leaderId = asOptionalServer(inspect(turn, 'currentLeader'), 'currentLeader');
+  if (turn.listing.hasSnapshots) next.snapshot = asOptionalSnapshot(inspect(turn, 'snapshot'));
 
   // An index that the log has shrunk away from may stay. The invariants report that.
   const maxCommitIndex = Math.max(raft.commitIndex, log.lastIndex + LIMITS.indexBeyondLog);
@@ -58,6 +60,7 @@ function projectCommonState(turn: ServerTurn): Follower {
 
   next.log = log.lastIndex + raft.log.lastIndex === 0 ? raft.log : log;
   next.durableIndex = turn.durableIndex;
+  if (turn.hasReplacedLog) next.superseded = supersededFrom(next, raft.log.baseIndex + 1);
   if (turn.replacedFrom < Infinity) next.superseded = supersededFrom(next, turn.replacedFrom);
 
   const hasForgottenLeader = next.leaderId === null && raft.leaderId !== null;
@@ -116,7 +119,22 @@ function projectLeader(turn: ServerTurn, common: Follower): Server {
       leader[field] = replacedAt(leader[field], peer, index);
     }
   }
+
+  if (turn.listing.hasSnapshots && (!wasLeader || turn.changedAt.has('installing'))) projectInstalling(turn, leader);
   return leader;
+}
+
+function projectInstalling(turn: ServerTurn, leader: MutableLeader): void {
+  const table = asType(inspect(turn, 'installing'), 'table', 'installing');
+  const latest = leader.snapshot ?? EMPTY_SNAPSHOT;
+
+  for (const peer of peersOf(leader)) {
+    const lastIndex = asIndex(readTable(table, toHost(peer)), `installing[${formatAddress(peer)}]`);
+    if (lastIndex === (leader.installing[peer]?.snapshot.lastIndex ?? 0)) continue;
+
+    const snapshot = lastIndex === latest.lastIndex ? latest : { ...latest, lastIndex };
+    leader.installing = replacedAt(leader.installing, peer, lastIndex === 0 ? null : { snapshot, offset: 0 });
+  }
 }
 
 function tracksAnswers({ listing, task }: ServerTurn): boolean {
@@ -129,14 +147,16 @@ function withContact(turn: ServerTurn, server: Server): Server {
   if (input.type !== 'Received' || !tracksAnswers(turn)) return server;
 
   const { message, from, localUs } = input;
-  if (message.type === 'AppendEntriesResponse' && message.term === server.currentTerm && server.role === 'leader') {
+  const isAnswer = message.type === 'AppendEntriesResponse' || message.type === 'InstallSnapshotResponse';
+  if (isAnswer && message.term === server.currentTerm && server.role === 'leader') {
     const leader = cloneServer(server);
     leader.heardUs = replacedAt(server.heardUs, from, localUs);
     return leader;
   }
 
   const tracksLeader = context.config.preVote || !context.config.checkQuorum || turn.listing.handlers.has('PreVote');
-  const isFromLeader = message.type === 'AppendEntriesRequest' && message.term === server.currentTerm;
+  const isRequest = message.type === 'AppendEntriesRequest' || message.type === 'InstallSnapshotRequest';
+  const isFromLeader = isRequest && message.term === server.currentTerm;
   if (!tracksLeader || !isFromLeader || server.role === 'leader') return server;
 
   const follower = cloneServer(server);

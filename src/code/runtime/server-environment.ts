@@ -1,7 +1,10 @@
 import { assert } from '#base/assert.ts';
+import { EMPTY_STATE_MACHINE } from '#engine/cluster/machine.ts';
 import { HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
+import { rules } from '#raft/rules.ts';
 import { asList } from '../language/conversions.ts';
 import { type Environment, Interpreter, type Trace } from '../language/interpreter.ts';
+import { LIMITS } from '../language/limits.ts';
 import { checkItem, countItems } from '../language/operators.ts';
 import type { Call } from '../language/syntax.ts';
 import { createTable, type Detail, type Value } from '../language/values.ts';
@@ -9,12 +12,16 @@ import { type Arguments, PROVIDED_FUNCTIONS, PROVIDED_VALUES } from './builtins.
 import { readFromDisk } from './disk.ts';
 import type { HandlerCall } from './messages.ts';
 import { ServerTurn } from './server-turn.ts';
-import { RAFT_VARIABLES, withGivenState } from './variables.ts';
+import { getEngineVariables, withGivenState } from './variables.ts';
 
 const DISK_PREFIX = 'disk.';
 
 /** Runs a listing on a server, both to decide a run and to show an event's path. Its methods may throw a `CodeError`. */
 export class ServerEnvironment extends ServerTurn implements Environment {
+  get maxNestedItems(): number {
+    return this.listing.hasPipelining ? this.task.context.config.maxInFlight : LIMITS.nestedItems;
+  }
+
   /** A program ignores an input for which it has no handler. */
   handle({ name, fields }: HandlerCall, trace?: Trace): void {
     const interpreter = new Interpreter(this.listing.functions, this, trace);
@@ -26,10 +33,38 @@ export class ServerEnvironment extends ServerTurn implements Environment {
 
     const { spec, input } = this.task;
     if (isStart && input.step === 0 && spec.initial[this.raft.id - 1]) this.adoptGivenState();
+    this.offerSnapshot(trace);
+  }
+
+  /** Calls `snapshotDue()` if this input has applied entries, the last snapshot is done and the log is long enough. */
+  offerSnapshot(trace?: Trace): void {
+    const handler = this.listing.handlers.get('snapshotDue');
+    const lastApplied = this.applied.at(-1)?.index;
+    if (handler === undefined || lastApplied === undefined) return;
+
+    const { log, snapshot } = this.raft;
+    if (snapshot !== null && snapshot.lastIndex > log.baseIndex) return;
+
+    const { snapshotEntries, snapshotFactor } = this.task.context.config;
+    const applied = lastApplied - log.baseIndex;
+    const isDue = rules.snapshotSizeRule({
+      applied,
+      snapshotEntries,
+      snapshotFactor,
+      previousSize: snapshot?.data.size ?? 0,
+    });
+    if (!isDue) return;
+
+    const hadWritten = this.written !== null;
+    const sentCount = this.sent.length;
+    new Interpreter(this.listing.functions, this, trace).run(handler, []);
+    this.writesLast = !hadWritten && this.sent.length === sentCount;
   }
 
   private declareVariables(interpreter: Interpreter): void {
-    this.variables = RAFT_VARIABLES;
+    this.variables = getEngineVariables(this.listing);
+    // The engine has already restored the snapshot, which is the program's job.
+    if (this.listing.hasSnapshots) this.loadMachine(EMPTY_STATE_MACHINE);
     this.write('log', []);
 
     for (const { line, name, key, value } of this.listing.variables) {
@@ -56,9 +91,12 @@ export class ServerEnvironment extends ServerTurn implements Environment {
   /** The state that a scenario gives a server overrides what `start()` has set. */
   private adoptGivenState(): void {
     const { before, spec } = this.task;
-    this.variables = withGivenState(this.variables, before);
+    this.variables = withGivenState(this.variables, before, this.listing);
     this.replacedFrom = Infinity;
     this.written = null;
+    this.hasReplacedLog = false;
+    if (this.listing.hasSnapshots) this.loadMachine(before.machine);
+    this.loadedMachine = null;
 
     if (before.raft.role === 'leader') {
       this.drawnUs = [];

@@ -1,4 +1,4 @@
-import { StateMachineDraft } from '#engine/cluster/machine.ts';
+import { type StateMachine, StateMachineDraft } from '#engine/cluster/machine.ts';
 import type { ClusterEffect, ClusterNote, ProgramState, ServerTask, WireMessage } from '#engine/cluster/types.ts';
 import { firstChangedLogIndex } from '#engine/safety/change.ts';
 import type { Address } from '#engine/simulation/types.ts';
@@ -14,7 +14,7 @@ import { CodeError } from '../language/problems.ts';
 import { type Detail, type EntryValue, isList, type Value, type Variables } from '../language/values.ts';
 import type { Listing } from '../listing.ts';
 import { asEntries, unpackMessage } from './messages.ts';
-import { RAFT_VARIABLES, withGivenState } from './variables.ts';
+import { getEngineVariables, withGivenState } from './variables.ts';
 
 /** What the inputs of one event have used so far. */
 interface Usage {
@@ -62,6 +62,8 @@ export class ServerTurn {
   readonly changedAt = new Map<string, Line | null>();
   /** The lowest index at which an entry was removed or replaced. */
   replacedFrom = Infinity;
+  /** Whether the log got a base that it did not contain, so that no pending write covers any of it. */
+  hasReplacedLog = false;
 
   readonly sent: SentMessage[] = [];
   timers: Extract<ClusterEffect, { type: 'StartTimer' | 'StopTimer' }>[] = [];
@@ -70,8 +72,11 @@ export class ServerTurn {
   /** The last `disk.write`. */
   written: { readonly values: Variables; readonly line: Line | null } | null = null;
   holdsMessages = false;
+  /** Whether only `snapshotDue()` can have written, after all messages were sent. */
+  writesLast = false;
   readonly applied: EntryValue[] = [];
-  machine: StateMachineDraft | null = null;
+  /** The last state machine that replaced the server's own. */
+  loadedMachine: StateMachine | null = null;
   /** The state machine's trace events. */
   readonly notes: ClusterEffect[] = [];
 
@@ -79,6 +84,8 @@ export class ServerTurn {
   /** The details of the line that is calling, if the input is traced. */
   details: Detail[] | undefined;
   private readonly maxLogLength: number;
+  private machine: StateMachine;
+  private machineDraft: StateMachineDraft | null = null;
   private ownCopy: Map<string, Value> | null = null;
 
   constructor(listing: Listing, task: ServerTask) {
@@ -87,14 +94,16 @@ export class ServerTurn {
     this.listing = listing;
     this.task = task;
     this.memory = memory;
+    this.machine = before.machine;
     this.raft = countCompletedWrite(task);
 
     const isInSync = memory?.raft === before.raft;
-    this.variables = isInSync ? memory.variables : withGivenState(memory?.variables ?? RAFT_VARIABLES, before);
-    this.firstValues = memory?.firstValues ?? RAFT_VARIABLES;
+    this.variables = isInSync
+      ? memory.variables
+      : withGivenState(memory?.variables ?? getEngineVariables(listing), before, listing);
+    this.firstValues = memory?.firstValues ?? getEngineVariables(listing);
 
-    const hasEntries = input.type === 'Received' && input.message.type === 'AppendEntriesRequest';
-    const entryCount = before.raft.log.lastIndex + (hasEntries ? input.message.entries.count : 0);
+    const entryCount = before.raft.log.lastIndex + countReceivedEntries(task);
     this.earlierUsage = memory?.usage?.step === input.step ? memory.usage : NO_USAGE;
     this.budget = new Budget(entryCount, this.earlierUsage.steps);
     this.maxLogLength = Math.min(LIMITS.logLength, entryCount + LIMITS.newEntries);
@@ -155,20 +164,42 @@ export class ServerTurn {
     this.sent.push({ to, message, isHeld: this.holdsMessages });
   }
 
+  /** Returns the state machine with everything that was applied so far. */
+  finishMachine(): StateMachine {
+    this.machine = this.machineDraft?.finish() ?? this.machine;
+    this.machineDraft = null;
+    return this.machine;
+  }
+
+  loadMachine(machine: StateMachine): void {
+    this.machine = machine;
+    this.machineDraft = null;
+    this.loadedMachine = machine;
+  }
+
   apply(entry: EntryValue): Value {
-    const { before, context, input } = this.task;
+    const { context, input } = this.task;
     const { index, term, command } = entry;
     const addNote = (note: ClusterNote): void => void this.notes.push({ type: 'Note', note, causes: [] });
     const onNote = context.config.explain ? addNote : null;
 
-    this.machine ??= new StateMachineDraft(before.machine, context.machineRules, input.localUs, onNote);
-    const result = this.machine.apply(index, command);
+    this.machineDraft ??= new StateMachineDraft(this.machine, context.machineRules, input.localUs, onNote);
+    const result = this.machineDraft.apply(index, command);
     onNote?.({ type: 'Applied', index, term, command, result });
 
     this.applied.push(entry);
     this.details?.push({ kind: 'value', value: entry });
     return { type: 'result', result, index, term };
   }
+}
+
+/** A snapshot counts as the entries that it covers. */
+function countReceivedEntries({ input }: ServerTask): number {
+  if (input.type !== 'Received') return 0;
+
+  const { message } = input;
+  if (message.type === 'InstallSnapshotRequest') return message.lastIndex;
+  return message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
 }
 
 /** `disk.lastIndex` is provided, so the engine's rule decides how much of the log a completed write covers. */

@@ -68,6 +68,7 @@ function applyEdit(listing: Listing, task: ServerTask, edit: ServerEdit): Server
   const server = new ServerEnvironment(listing, { ...task, before: edited.state });
   return crashOnError(server, () => {
     if (editAffectsMajority(edit)) server.actOnMajority();
+    server.offerSnapshot();
     const { state, effects, disk } = finishTurn(server);
 
     const editEffects: ClusterEffect[] = edited.effects.filter(({ type }) => type !== 'Persist');
@@ -86,16 +87,22 @@ function finishTurn(turn: ServerTurn): ServerOutcome & { readonly disk: ServerDi
   const disk = findDiskChange(turn, getLatestDisk(task));
 
   const effects: ClusterEffect[] = [];
-  if (disk !== null) effects.push({ type: 'Persist', disk });
+  const writesFirst = disk !== null && !turn.writesLast;
+  if (writesFirst) effects.push({ type: 'Persist', disk });
   if (turn.drawnUs.length > 0)
     effects.push({ type: 'ConsumeDelays', timer: ELECTION_TIMER, count: turn.drawnUs.length });
   for (const timer of turn.timers) effects.push(timer);
 
   // Until the program holds its messages again, they wait only for the write at which it last did so.
-  const ignoredWrites = Math.min(memory?.ignoredWrites ?? 0, task.host.writes.length) + (disk === null ? 0 : 1);
+  let ignoredWrites = Math.min(memory?.ignoredWrites ?? 0, task.host.writes.length) + (writesFirst ? 1 : 0);
   for (const { to, message, isHeld } of turn.sent) {
     if (isHeld || ignoredWrites === 0) effects.push({ type: 'Send', to, message });
     else effects.push({ type: 'Send', to, message, leaves: { ignoredWrites } });
+  }
+
+  if (disk !== null && turn.writesLast) {
+    effects.push({ type: 'Persist', disk });
+    ignoredWrites++;
   }
 
   const state = withMemory(member, turn, turn.holdsMessages ? 0 : ignoredWrites, disk !== null);
@@ -106,7 +113,7 @@ function projectMember(turn: ServerTurn): ServerMember {
   const { before, input, context } = turn.task;
   const member = withRaftState(before, projectServer(turn), input, context);
   const requests = projectRequests(turn);
-  const machine = turn.machine?.finish() ?? before.machine;
+  const machine = turn.finishMachine();
   return requests === before.requests && machine === before.machine ? member : { ...member, requests, machine };
 }
 
@@ -132,13 +139,14 @@ function encodeMemory(this: Memory): Json {
 
 /**
  * Inserts Raft's trace events among the program's effects, so that each message and timer follows the decision that
- * caused it. The write stays first, and the messages and each timer's orders keep their order, so the run cannot change.
+ * caused it. The write keeps its place, and the messages and each timer's orders keep their order, so the run cannot change.
  */
 function borrowNotes(own: readonly ClusterEffect[], raft: readonly ClusterEffect[]): ClusterEffect[] {
-  const isLeading = ({ type }: ClusterEffect): boolean => type === 'Persist' || type === 'ConsumeDelays';
+  const isLeading = ({ type }: ClusterEffect, position: number): boolean =>
+    (type === 'Persist' && position === 0) || type === 'ConsumeDelays';
   const getChannel = (effect: ClusterEffect): string | number => ('timer' in effect ? effect.timer : effect.type);
   const merged = own.filter(isLeading);
-  const pending = own.filter((effect) => !isLeading(effect));
+  const pending = own.filter((effect, position) => !isLeading(effect, position));
 
   for (const effect of raft) {
     if (effect.type === 'Note') {
@@ -146,7 +154,8 @@ function borrowNotes(own: readonly ClusterEffect[], raft: readonly ClusterEffect
       continue;
     }
     const position = pending.findIndex((other) => getChannel(other) === getChannel(effect));
-    if (position >= 0) merged.push(...pending.splice(position, 1));
+    const wouldWriteEarly = effect.type === 'Persist' && position > 0;
+    if (position >= 0 && !wouldWriteEarly) merged.push(...pending.splice(position, 1));
   }
   return [...merged, ...pending];
 }

@@ -1,6 +1,6 @@
 import type { Json } from '#base/canonical.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
-import { encodeEntry, encodeMessage } from '#engine/cluster/encode.ts';
+import { encodeEntry, encodeMessage, encodeSnapshotData } from '#engine/cluster/encode.ts';
 import type { ServerMember } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { Log } from '#raft/log.ts';
@@ -15,9 +15,11 @@ import {
   type Value,
   type Variables,
 } from '../language/values.ts';
+import type { Listing } from '../listing.ts';
+import { toSnapshotValue } from './snapshots.ts';
 
 /** The variables that the engine and the views read, with the values that they have if a program does not declare them. */
-export const RAFT_VARIABLES: Variables = new Map<string, Value>([
+const RAFT_VARIABLES: Variables = new Map<string, Value>([
   ['currentTerm', 0],
   ['votedFor', null],
   ['log', { type: 'log', log: Log.empty }],
@@ -33,6 +35,16 @@ export const RAFT_VARIABLES: Variables = new Map<string, Value>([
   ['clients', createTable(null)],
 ]);
 
+const VARIABLES_WITH_SNAPSHOTS: Variables = new Map([
+  ...RAFT_VARIABLES,
+  ['snapshot', toSnapshotValue(null)],
+  ['installing', createTable(0)],
+]);
+
+export function getEngineVariables({ hasSnapshots }: Listing): Variables {
+  return hasSnapshots ? VARIABLES_WITH_SNAPSHOTS : RAFT_VARIABLES;
+}
+
 /** A leader's tables, each with the engine's name for it and its lowest value. */
 export const PEER_TABLES = [
   { name: 'nextIndex', field: 'nextIndex', min: 1 },
@@ -40,17 +52,22 @@ export const PEER_TABLES = [
   { name: 'awaited', field: 'awaiting', min: 0 },
 ] as const;
 
-export function toDurableVariables({ currentTerm, votedFor, log }: Durable): Map<string, Value> {
-  return new Map<string, Value>([
+export function toDurableVariables(
+  { currentTerm, votedFor, log, snapshot }: Durable,
+  listing: Listing,
+): Map<string, Value> {
+  const variables = new Map<string, Value>([
     ['currentTerm', currentTerm],
     ['votedFor', toOptionalHost(votedFor)],
     ['log', { type: 'log', log }],
   ]);
+  if (listing.hasSnapshots) variables.set('snapshot', toSnapshotValue(snapshot));
+  return variables;
 }
 
 /** Returns the variables that the engine has for a server in its role. A program also keeps those of former roles. */
-export function toVariables({ raft, requests }: ServerMember): Variables {
-  const variables = toDurableVariables(raft);
+export function toVariables({ raft, requests }: ServerMember, listing: Listing): Variables {
+  const variables = toDurableVariables(raft, listing);
   variables.set('role', raft.role === 'pre-candidate' ? 'preCandidate' : raft.role);
   variables.set('currentLeader', toOptionalHost(raft.leaderId));
   variables.set('commitIndex', raft.commitIndex);
@@ -71,16 +88,21 @@ export function toVariables({ raft, requests }: ServerMember): Variables {
   if (raft.role === 'pre-candidate') setVotes(raft.preVotesGranted, raft.preVotesRefused);
 
   if (raft.role !== 'leader') return variables;
-  for (const { name, field, min } of PEER_TABLES) {
-    const items = followersOf(raft).map((id) => [toHost(id), raft[field][id] ?? min] as const);
-    variables.set(name, createTable(min, items));
-  }
+
+  const setTable = (name: string, fallback: Value, read: (id: ServerId) => Value | undefined): void => {
+    const items = followersOf(raft).map((id) => [toHost(id), read(id) ?? fallback] as const);
+    variables.set(name, createTable(fallback, items));
+  };
+  for (const { name, field, min } of PEER_TABLES) setTable(name, min, (id) => raft[field][id]);
+  if (listing.hasSnapshots) setTable('installing', 0, (id) => raft.installing[id]?.snapshot.lastIndex);
+  if (listing.hasPipelining) setTable('inFlight', null, (id) => raft.inFlight[id]);
   return variables;
 }
 
 /** Overrides a program's variables with a state that it did not compute: a given one, or one that was set by hand. */
-export function withGivenState(own: Variables, member: ServerMember): Variables {
-  const variables = new Map([...own, ...toVariables(member)]);
+export function withGivenState(own: Variables, member: ServerMember, listing: Listing): Variables {
+  const variables = new Map([...own, ...toVariables(member, listing)]);
+  if (listing.hasPipelining && !variables.has('inFlight')) variables.set('inFlight', createTable(null));
 
   // A program may keep elements that the engine lacks, such as `matchIndex[me]`.
   for (const { name } of PEER_TABLES) {
@@ -111,8 +133,17 @@ function encodeValue(value: Value): Json {
       return { client: quoteValue(value), request: value.tag.request };
     case 'table':
       return { items: [...value.items].map(encodeValue), fallback: encodeValue(value.fallback) };
-    case 'log':
-      return { log: value.log.toArray().map(encodeEntry) };
+    case 'log': {
+      const { baseIndex, baseTerm } = value.log;
+      const log = value.log.toArray().map(encodeEntry);
+      return baseIndex === 0 ? { log } : { log, baseIndex, baseTerm };
+    }
+    case 'snapshot': {
+      const { lastIndex, lastTerm, data } = value.snapshot;
+      return { lastIndex, lastTerm, data: encodeSnapshotData(data) };
+    }
+    case 'data':
+      return { data: encodeSnapshotData(value.data) };
     case 'entry':
       return { index: value.index, entry: encodeEntry(value) };
     case 'command':

@@ -193,6 +193,71 @@ export const BUG_PATCHES: { readonly [Name in BrokenRuleName]?: string } = {
 - @stepDown.respond
 +      respond(clients[index], refused)                            @stepDown.respond
 `,
+
+  // Snapshots
+  refuseCoveredPrefix: `
+- @append.covered
++  isCovered = prevLogIndex == 0                                   @append.covered
+`,
+  emptyLogOnCoveredPrefix: `
+= @append.covered
++  if isCovered and len(entries) > 0:                              @append.checkEmpty
++    log.deleteFrom(log.baseIndex + 1)                             @append.empty
++    persist()                                                     @append.persistEmpty
+`,
+  replayCoveredEntries: `
+- @start.compact
+- @start.commit
+- @start.applied
++  commitIndex = log.baseIndex                                     @start.commit
++  lastApplied = log.baseIndex                                     @start.applied
+`,
+  sendNoSnapshots: `
+- @replicate.checkInstalling
+- @replicate.snapshot
+- @send.snapshot
++    return send(peer, AppendEntries(currentTerm, me, log.baseIndex, log.baseTerm, [], commitIndex)) @send.snapshot
+`,
+  installOldSnapshot: `
+- @install.old
+- @install.ignore
+`,
+  keepConflictingLog: `
+- @install.compact
++  if log.termAt(lastIncludedIndex) in [none, lastIncludedTerm]:   @install.checkConflict
++    compactLog(lastIncludedIndex, lastIncludedTerm)               @install.compact
+`,
+};
+
+/** These take the place of a rule's patch in a listing with snapshots. */
+export const BUG_PATCHES_WITH_SNAPSHOTS: typeof BUG_PATCHES = {
+  alwaysTruncate: `
+= @append.reject
++  log.deleteFrom(max(prevLogIndex, log.baseIndex) + 1)            @append.delete conflictRule
++  persist()                                                       @append.persistDeletion
+- @append.conflict
+- @append.delete
+`,
+  trustHeartbeats: `
+- @append.check
++  matches = isCovered or log.termAt(prevLogIndex) == prevLogTerm  @append.matches
++  if not matches and len(entries) > 0:                            @append.check !logMatchingCheck
+- @append.checkCommit
++  if matches and known > commitIndex:                             @append.checkCommit ?followerCommitRule
+`,
+  dropStaleAppends: `${BUG_PATCHES.dropStaleAppends}
+- @install.rejectStale
++    return                                                        @install.rejectStale
+`,
+  ignoreTermInAnswers: `${BUG_PATCHES.ignoreTermInAnswers}
+- @installed.newer
++  if term > currentTerm and role != leader:                       @installed.newer ?newerTermRule
+`,
+  forgetTailOnRestart: `
+= @start.log
++  if log.lastIndex > log.baseIndex:                               @start.checkEntry
++    log.deleteFrom(log.lastIndex)                                 @start.loseEntry
+`,
 };
 
 /**
@@ -203,7 +268,6 @@ export const BUG_PLACES: { readonly [Name in BrokenRuleName]?: readonly string[]
   refuseOutsiders: ['vote', 'preVote'],
   refusalKeepsTimer: ['append.reject'],
   preCandidateTrustsLeader: ['poll.leader'],
-  refuseCoveredPrefix: ['append.reject'],
   leaderOverwrites: ['command.append'],
   matchFromNextIndex: ['ack.known'],
   neverRollBack: ['ack.latest'],

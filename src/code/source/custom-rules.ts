@@ -13,6 +13,8 @@ export const CUSTOM_RULE_LINES: Record<CustomRuleName, Readonly<Record<string, s
     'voteReply.newer': 'if RULE:',
     'append.newer': 'if RULE:',
     'ack.newer': 'if RULE:',
+    'install.newer': 'if RULE:',
+    'installed.newer': 'if RULE:',
     'preReply.newer': 'if not voteGranted and (RULE):',
   },
   vote: { 'vote.check': 'if not (RULE):' },

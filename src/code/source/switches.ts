@@ -1,6 +1,7 @@
 import type { FlagName } from '#raft/switches.ts';
+import { SNAPSHOT_PATCH } from './snapshots.ts';
 
-/** The switches that the listing writes out, each as a patch. The checks of the others stand below the handler. */
+/** The switches that the listing writes out, each as a patch. They are applied in this order. */
 export const SWITCH_PATCHES = {
   noOpOnElection: `
 = @lead.awaited
@@ -107,7 +108,53 @@ export const SWITCH_PATCHES = {
 = @provided.interval
 +  hasRecentContact()                                              @provided.quorum checkQuorumRule
 `,
-} as const satisfies { readonly [Name in FlagName]?: string };
+
+  pipelining: `
+= @volatile.awaited
++  inFlight[peer] = none                                           @volatile.inFlight pipelineWindowRule
+= @lead.match
++    inFlight[peer] = none                                         @lead.inFlight
+= @replicate
++  if inFlight[peer] != none:                                      @replicate.pipelined pipelineWindowRule
++    return fillWindow(peer, false)                                @replicate.fill
+= @send
++  if inFlight[peer] != none:                                      @send.pipelined pipelineWindowRule
++    return fillWindow(peer, true)                                 @send.fill
+= @send.request
++def fillWindow(peer, mustSend):                                   @fill pipelineWindowRule
++  prev = nextIndex[peer] - 1                                      @fill.previous
++  while prev < log.lastIndex and len(inFlight[peer]) < maxInFlight: @fill.each
++    send(peer, AppendEntries(currentTerm, me, prev, log.termAt(prev), log.from(prev + 1), commitIndex)) @fill.send
++    prev = lastIndexOf(log.from(prev + 1))                        @fill.last
++    inFlight[peer] = inFlight[peer] + [prev]                      @fill.add
++  if mustSend and prev < nextIndex[peer]:                         @fill.idle
++    send(peer, AppendEntries(currentTerm, me, prev, log.termAt(prev), [], commitIndex)) @fill.heartbeat
++  nextIndex[peer] = prev + 1                                      @fill.next
++def slideWindow(peer, index):                                     @slide
++  inFlight[peer] = inFlight[peer] or []                           @slide.open
++  for last in inFlight[peer]:                                     @slide.each
++    if last <= index:                                             @slide.check
++      inFlight[peer] = inFlight[peer] - [last]                    @slide.remove
+= @ack.failed
++    if inFlight[sender] != none:                                  @ack.pipelined pipelineRollbackRule
++      if index > matchIndex[sender]:                              @ack.checkRollback ?pipelineRollbackRule
++        nextIndex[sender] = matchIndex[sender] + 1                @ack.rollBack *
++        inFlight[sender] = none                                   @ack.probe
++        awaited[sender] = 0                                       @ack.forget
++        sendAppendEntries(sender)                                 @ack.resend
++      return                                                      @ack.rolledBack
+- @ack.known
++  isProbing = inFlight[sender] == none                            @ack.probing pipelineWindowRule
++  if index <= matchIndex[sender] and not isAwaited and not (isProbing and index == matchIndex[sender]): @ack.known matchIndexRule
+= @ack.idle
++  slideWindow(sender, index)                                      @ack.slide pipelineWindowRule
+= @provided.lastIndexOf
++  maxInFlight                                                     @provided.maxInFlight pipelineWindowRule
+`,
+
+  // No single switch turns these lines on: a snapshot can also be given or ordered.
+  snapshots: SNAPSHOT_PATCH,
+} as const satisfies { readonly [Name in FlagName | 'snapshots']?: string };
 
 export type ListedSwitch = keyof typeof SWITCH_PATCHES;
 

@@ -107,7 +107,9 @@ function codeProtocol(spec: ClusterSpec, code: ServerProgram): ClusterProtocol {
       return code.step(createServerTask(spec, explain ? explaining : quiet, member, input, sim));
     },
     refuseOrder: (order) => {
-      const isCovered = isClientOrder(order) ? (order.read ?? 'log') === 'log' : isEditOrder(order);
+      const isCovered = isClientOrder(order)
+        ? (order.read ?? 'log') === 'log'
+        : isEditOrder(order) || (order.type === 'TakeSnapshot' && code.hasSnapshots);
       return isCovered ? null : 'the edited code has no lines for it';
     },
   };

@@ -15,6 +15,7 @@ import {
   type PendingChange,
   type Rounds,
   type Snapshot,
+  type SnapshotData,
   type SnapshotTransfer,
   type WaitingRead,
 } from '#raft/extensions/state.ts';
@@ -242,9 +243,13 @@ function encodeLog(log: Log): LazyRecord {
 function encodeSnapshot(snapshot: Snapshot | null, servers: number): JsonRecord | undefined {
   if (snapshot === null) return undefined;
   const { lastIndex, lastTerm, configuration, data } = snapshot;
+  return { lastIndex, lastTerm, ...encodeVoters(configuration, servers), ...encodeSnapshotData(data) };
+}
+
+export function encodeSnapshotData(data: SnapshotData): JsonRecord {
   const machine = machineFromSnapshotData(data);
   const contents = omitIfEmpty(listSortedKeyValues(machine));
-  return { lastIndex, lastTerm, ...encodeVoters(configuration, servers), contents, ...encodeSessions(machine) };
+  return { contents, ...encodeSessions(machine) };
 }
 
 /**

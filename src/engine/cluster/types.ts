@@ -126,6 +126,8 @@ export interface ProgramState {
 /** Edited code, which the servers run in place of `src/raft`. `src/code` implements it. */
 export interface ServerProgram {
   readonly text: string;
+  /** Whether it has lines for snapshots. Without them, its runs must not have any. */
+  readonly hasSnapshots: boolean;
   step(task: ServerTask): ServerOutcome;
 }
 

@@ -20,12 +20,15 @@ export interface HandlerPath {
   readonly visitedIds: ReadonlySet<string>;
 }
 
+/** An input runs a second handler if it makes a snapshot due. */
+type InputPath = Pick<Trace, 'visits' | 'visitedIds'>;
+
 /** Why an event of a server has no path. */
 export type NoPath =
   /** The user edited the server, or overrode a decision. */
   | { readonly reason: 'byHand' }
   /** The server got an order that belongs to this extension. */
-  | { readonly reason: 'membership' | 'transfer' | 'snapshot' }
+  | { readonly reason: 'membership' | 'transfer' }
   /** Edited code ran no handler. */
   | { readonly reason: 'ignored' }
   /** The input belongs to an extension that the listing does not write out. */
@@ -57,7 +60,8 @@ export function traceEvent(inputs: readonly HandledInput[]): EventPath {
     const { config } = handled.context;
     const listing = cacheListing(config, [spec], () => getListing(config, spec));
     const path = traceInput(listing, handled);
-    if (!('reason' in path)) handlers.push(path);
+    if (!('reason' in path))
+      handlers.push(...path.visits.map((visit) => ({ handled, visit, visitedIds: path.visitedIds })));
     // Edited code need not handle the write that its first handler has caused.
     else if (path.reason !== 'ignored' || handlers.length === 0) return path;
   }
@@ -65,14 +69,14 @@ export function traceEvent(inputs: readonly HandledInput[]): EventPath {
 }
 
 /** Runs the listing on the server's state before the input. Unless it is edited code, it must end as the engine did. */
-export function traceInput(listing: Listing, handled: HandledInput): HandlerPath | NoPath {
-  if (handled.input.type === 'OrderReceived') return explainOrder(handled.input.order);
+export function traceInput(listing: Listing, handled: HandledInput): InputPath | NoPath {
+  const call = toHandlerCall(handled);
+  if (call === null && handled.input.type === 'OrderReceived') return explainOrder(handled.input.order);
 
   const trace: Trace = { visits: [], visitedIds: new Set(), override: createOverride(handled) };
   const { visits, visitedIds } = trace;
 
   if (handled.spec.code === undefined) {
-    const call = toHandlerCall(handled);
     if (call === null || !listing.handlers.has(call.name)) return { reason: 'noHandler' };
 
     const subject = compareWithEngine(listing, handled, call, trace);
@@ -83,15 +87,14 @@ export function traceInput(listing: Listing, handled: HandledInput): HandlerPath
     stepProgram(listing, handled, trace);
   }
 
-  const [visit] = visits;
-  return visit === undefined ? { reason: 'ignored' } : { handled, visit, visitedIds };
+  return visits.length === 0 ? { reason: 'ignored' } : { visits, visitedIds };
 }
 
 function explainOrder(order: ClusterOrder): NoPath {
   const type = isClientOrder(order) ? null : order.type;
   if (type === 'ChangeConfiguration') return { reason: 'membership' };
   if (type === 'TransferLeadership') return { reason: 'transfer' };
-  return { reason: type === 'TakeSnapshot' ? 'snapshot' : 'byHand' };
+  return { reason: 'byHand' };
 }
 
 /** Names the first thing in which the listing does not end as the engine did. Null if they agree. */

@@ -1,7 +1,14 @@
 import { createServerBehaviour } from '#engine/broken-rules/behaviour.ts';
 import { type ClusterEngine, createEngine, createServerTask, getServerRaftConfig } from '#engine/cluster/cluster.ts';
 import { createServerContext } from '#engine/cluster/server-context.ts';
-import type { ClusterRun, ServerContext, ServerOutcome, ServerTask, World } from '#engine/cluster/types.ts';
+import type {
+  ClusterRun,
+  ClusterSpec,
+  ServerContext,
+  ServerOutcome,
+  ServerTask,
+  World,
+} from '#engine/cluster/types.ts';
 import { Simulation } from '#engine/simulation/simulation.ts';
 import type { HostSwitches } from '#engine/simulation/types.ts';
 import { recordDecisionsInto, type StepDecision } from '#timeline/decisions.ts';
@@ -28,7 +35,7 @@ export function* replayInputs(
     // Each what-if has an engine of its own.
     if (run === undefined || timeline.getEngineOfStep(step) !== engine) {
       engine = timeline.getEngineOfStep(step);
-      run = openObservedRun(...timeline.getStateBeforeStep(step), (input) => inputs.push(input));
+      run = openObservedRun(...timeline.getStateBeforeStep(step), timeline.spec.actions, (input) => inputs.push(input));
     }
 
     run.advance();
@@ -37,7 +44,12 @@ export function* replayInputs(
 }
 
 /** Wraps the protocol from outside, so that ordinary runs pay nothing for being observable. */
-function openObservedRun(engine: ClusterEngine, world: World, onInput: (input: HandledInput) => void): ClusterRun {
+function openObservedRun(
+  engine: ClusterEngine,
+  world: World,
+  actions: ClusterSpec['actions'],
+  onInput: (input: HandledInput) => void,
+): ClusterRun {
   const { spec, plan } = engine;
   const { protocol, settings, explaining } = engine.open(world, false);
 
@@ -45,6 +57,8 @@ function openObservedRun(engine: ClusterEngine, world: World, onInput: (input: H
   const recordingEngine = createEngine({ ...spec, onDecision: recordDecisionsInto(decisions) }, plan);
   const recordingProtocol = recordingEngine.open(world, false).protocol;
 
+  // A snapshot that only a what-if orders adds its lines to the listing of the shared past too.
+  const runSpec = { ...spec, actions };
   const behaviour = createServerBehaviour(spec);
   const contexts = new Map<HostSwitches | number, ServerContext>();
   const getContext = (id: number, switches: HostSwitches | null): ServerContext => {
@@ -67,7 +81,7 @@ function openObservedRun(engine: ClusterEngine, world: World, onInput: (input: H
     const isForced = before.forced !== undefined || (input.type === 'Received' && input.answer !== undefined);
     if (isForced || spec.rules !== undefined) recordingProtocol.step(before, input, false, switches, sim);
 
-    const task = createServerTask(spec, getContext(before.raft.id, switches), before, input, sim);
+    const task = createServerTask(runSpec, getContext(before.raft.id, switches), before, input, sim);
     onInput({ ...task, outcome: outcome as ServerOutcome, decisions: decisions.splice(0) });
     return outcome;
   };

@@ -1,5 +1,5 @@
 import type { ClusterAction } from '#engine/cluster/types.ts';
-import { getInterpreter } from '#scenario/code.ts';
+import { getInterpreter, toServerProgram } from '#scenario/code.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
 import type { AppState } from './types.ts';
@@ -8,7 +8,8 @@ import type { AppState } from './types.ts';
 export function findCodeRefusal({ scenario, language }: AppState, actions: readonly ClusterAction[]): string | null {
   if (scenario.code === undefined) return null;
 
-  const hasGap = actions.some((action) => getInterpreter().findActionGap(action) !== null);
+  const { code } = toServerProgram(scenario);
+  const hasGap = actions.some((action) => getInterpreter().findActionGap(action, code) !== null);
   return hasGap ? getTexts(language).menus.why.notInCode : null;
 }
 
@@ -16,7 +17,8 @@ export function findCodeRefusal({ scenario, language }: AppState, actions: reado
 export function findSettingsRefusal({ scenario, language }: AppState, changed: Scenario): string | null {
   if (scenario.code === undefined || changed.code === undefined) return null;
 
-  const switches = getInterpreter().listFixedSwitchChanges(scenario.raft ?? {}, changed.raft ?? {});
+  const { code } = toServerProgram(scenario);
+  const switches = getInterpreter().listFixedSwitchChanges(scenario.raft ?? {}, changed.raft ?? {}, code);
   const names = [...switches, ...(changed.broken ?? []), ...Object.keys(changed.rules ?? {})];
   const { edits, betweenNames } = getTexts(language);
   return names.length === 0 ? null : edits.fixedByCode(names.join(betweenNames));

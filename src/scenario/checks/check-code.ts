@@ -1,4 +1,3 @@
-import { omit } from '#base/omit.ts';
 import { fail } from '#base/result.ts';
 import { getInterpreter } from '../code.ts';
 import { scheduledActionsFromJson } from '../json/action-json.ts';
@@ -43,13 +42,14 @@ function listConflicts(scenario: Scenario): ScenarioProblem[] {
     problems.push({ path, message: `edited code has no lines for ${what}; remove that, or the code` });
   };
 
-  const gaps = listGaps(scenarioToSpec({ ...omit(scenario, 'code'), actions: [] }));
+  const spec = scenarioToSpec({ ...scenario, actions: [] });
+  const gaps = listGaps(spec);
   if (gaps.length > 0) refuse('code', gaps.map(formatGap).join(', '));
   else if ((scenario.broken ?? []).length > 0)
     problems.push({ path: 'broken', message: 'edited code decides alone; write the mistake into the code instead' });
 
   for (const [index, json] of (scenario.actions ?? []).entries()) {
-    const [kind] = scheduledActionsFromJson(json).flatMap(({ action }) => findActionGap(action) ?? []);
+    const [kind] = scheduledActionsFromJson(json).flatMap(({ action }) => findActionGap(action, spec.code) ?? []);
     if (kind !== undefined) refuse(`actions[${index}]`, formatGap({ kind }));
   }
   return problems;

@@ -17,16 +17,19 @@ const shared = {
   hint: 'A rejection says where the follower’s log ends, or where its conflicting term begins.',
   skip: 'With a hint, the leader skips the follower’s whole conflicting term. If the leader also has entries from that term, it retries just after the last one.',
   askAhead: 'A pre-candidate asks about the next term, and repeats the request until the others reply.',
+  pipeline:
+    'With a pipeline, the leader sends further entries without waiting for replies, up to maxInFlight requests.',
+  slide: 'A success starts the pipeline, or removes the acknowledged requests from it.',
 };
 
 /** By the ID of a line. A sentence also covers the following lines that have none. */
 const sentences = {
-  persistent: 'A server keeps its term, its vote and its log on disk. They are all that survives a crash.',
+  persistent: 'A server keeps its term, its vote and its log on disk. Only what is on disk survives a crash.',
   volatile:
     'These variables are in memory only. They have these values after every start, and keep their values when the role changes.',
   start: 'After a crash, a server restarts with the term, vote and log that are on its disk.',
   'start.role':
-    'A restarted server is a follower. It learns again what is committed, and applies its log from the start.',
+    'A restarted server is a follower. It learns again what is committed, and applies the entries that no snapshot covers.',
   'start.timer': 'A server starts its election timer when it starts.',
   timeout: 'When its election timer runs out, a follower or a candidate tries to become the leader.',
   'timeout.candidate':
@@ -143,6 +146,47 @@ const sentences = {
   preCount: shared.countOnce,
   'preCount.majority': 'With pre-votes from a majority, the real election starts. They do not count as votes.',
   'quorum.check': 'A leader steps down if it has not heard from a majority within the shortest election timeout.',
+  'persistent.snapshot': 'The snapshot is on disk too. It stands for all entries up to its last index.',
+  'start.snapshot':
+    'A restarted server loads its snapshot. It may have crashed before it could discard the entries that the snapshot covers.',
+  lastTerm: 'If a snapshot has emptied the log, the last term is that of the last discarded entry, and not 0.',
+  'replicate.discarded': 'A follower that needs discarded entries gets the snapshot, unless one is already in flight.',
+  'send.discarded': 'If the leader has discarded the follower’s next entry, it sends its snapshot instead.',
+  'append.covered': 'A request can begin inside the snapshot. Those entries are committed, so they match the leader’s.',
+  'append.checkCovered': 'A follower skips the entries that it has already discarded.',
+  'written.saved':
+    'Once a snapshot is on disk, the server discards the entries that it covers. It remembers the last one’s index and term for the consistency check.',
+  take: 'A server saves its state machine as a snapshot, with the index and term of the last applied entry.',
+  sendSnapshot: 'The leader sends its whole snapshot in one message.',
+  install: 'A server receives a leader’s snapshot, as in Figure 13 of the paper.',
+  'install.newer': shared.newerTerm,
+  'install.stale': shared.staleRequest,
+  'install.candidate': 'As with AppendEntries, the server follows the current leader and resets its election timer.',
+  'install.old':
+    'A follower does not install a snapshot that ends at or before its commitIndex. That could undo entries that it has applied or acknowledged.',
+  'install.snapshot': 'The follower saves the snapshot and the shortened log in one write, before it replies.',
+  'install.load': 'The snapshot replaces the state machine. Everything in it counts as committed and applied.',
+  'install.accept': 'The follower acknowledges the snapshot’s last index.',
+  compact:
+    'If the log has the snapshot’s last entry, the entries after it are kept. Otherwise the whole log is discarded.',
+  installed:
+    'The leader gets the reply to a snapshot. The index says which one it answers. Figure 13 of the paper does not have this field.',
+  'installed.newer': shared.newerTerm,
+  'installed.stale': shared.staleReply,
+  'installed.isAwaited':
+    'The leader ignores a reply that neither raises matchIndex nor acknowledges the snapshot in flight.',
+  'installed.awaited':
+    'The leader continues after the acknowledged snapshot. A late reply lowers neither nextIndex nor matchIndex.',
+  'replicate.pipelined': shared.pipeline,
+  'send.pipelined': shared.pipeline,
+  fill: shared.pipeline,
+  'fill.idle': 'If no entries were sent, a heartbeat goes out without any.',
+  'fill.next': 'In a pipeline, nextIndex advances when entries are sent.',
+  slide: shared.slide,
+  'ack.slide': shared.slide,
+  'ack.probing': 'Until a success shows where the follower’s log matches, the leader sends one request at a time.',
+  'ack.pipelined':
+    'A rejection ends the pipeline, unless it is stale. The leader starts again after matchIndex, one request at a time.',
 };
 
 /** A comment speaks only of its own line, so that it stays true when a diff or an edit changes the others. */
@@ -238,6 +282,27 @@ const comments = {
   'would.behind': 'refuse: the asker’s log is behind',
   'would.hasLeader': 'refuse: the leader is alive',
   'quorum.check': 'with a majority',
+  'persistent.snapshot': 'empty at first',
+  'volatile.installing': 'leader: last index of the snapshot in flight, or 0',
+  'volatile.inFlight': 'leader: last index of each pipelined request',
+  'lastTerm.base': 'the log is empty',
+  'append.skip': 'already in the snapshot',
+  take: 'the log is long enough, or the user asks',
+  'install.rejectStale': 'stale leader',
+  'install.ignore': 'an old snapshot',
+  'compact.keep': 'keep the later entries',
+  'compact.reset': 'discard the whole log',
+  installed: 'index: lastIncludedIndex, or 0 if rejected',
+  'provided.save': 'returns or replaces its whole state',
+  'provided.snapshot': 'data is none for an empty state machine',
+  'provided.install': 'with the fields of its handler',
+  'provided.base': 'of the last discarded entry, or 0',
+  'provided.lastAfterBase': 'log.baseIndex and 0 if the log is empty',
+  'provided.hasFromBase': 'from log.baseIndex to log.lastIndex',
+  'provided.termFromBase': 'log.baseTerm at the base, none outside the log',
+  'provided.discard': 'sets the base; later entries keep their indexes',
+  'provided.reset': 'sets the base, and removes all entries',
+  'provided.maxInFlight': 'requests with entries, for each peer',
 };
 
 /** Texts of the debugger's code, and of the diffs in demonstrations. */
@@ -261,7 +326,14 @@ export const listing = {
   sentTo: (receiver: string) => `to ${receiver}`,
   waitsForDisk: 'waits for the disk',
   leavesEarly: 'a switch lets it leave early',
-  switches: { noOpOnElection: 'no-op', conflictHint: 'conflict hints', preVote: 'PreVote', checkQuorum: 'CheckQuorum' },
+  switches: {
+    noOpOnElection: 'no-op',
+    conflictHint: 'conflict hints',
+    preVote: 'PreVote',
+    checkQuorum: 'CheckQuorum',
+    pipelining: 'pipelining',
+    snapshots: 'snapshots',
+  },
   brokenRule: (mistake: string) => `Broken rule: ${mistake}.`,
   customRule: 'A custom rule decides here in place of Raft’s.',
   otherRules: 'Rules of extensions',
@@ -270,7 +342,6 @@ export const listing = {
     byHand: 'No path: this was done by hand, and is not in the code.',
     membership: 'No path: the code has no membership changes.',
     transfer: 'No path: the code has no leadership transfers.',
-    snapshot: 'No path: the code has no snapshots.',
     ignored: 'No path: the edited code has no handler for this event, so the server ignores it.',
     noHandler: 'No path: this event belongs to an extension that is not in the code.',
     unwrittenBug: 'No path: this event reaches a broken rule that the code does not show.',

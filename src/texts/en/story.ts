@@ -264,6 +264,7 @@ export const story = {
       term: '{who} does not save its term. Raft would.',
       vote: '{who} does not save its vote. Raft would.',
       log: '{who} does not save its log. Raft would.',
+      snapshot: '{who} does not save its snapshot. Raft would.',
     },
     machine: 'In {who}’s state machine, {key} is {own}. Under Raft, it would be {raft}.',
     messages: {

@@ -50,7 +50,7 @@ export const codeProblems: Readonly<Record<string, string>> = {
   noField: '{value} 没有字段“{name}”。',
   noElement: '{value} 没有元素 {key}。',
   noEntry: '日志中没有条目 {index}。',
-  nestedCollection: '列表中不能放列表或表。表中可以放最多 {limit} 项的列表。',
+  nestedCollection: '列表和表中不能放表、日志、快照或消息。只有表中可以放最多 {limit} 项的列表。',
   noRequest: '这个事件不是服务器发来的请求，所以无法回复。',
   sendsToItself: '服务器不能给自己发消息。',
   tooManySteps: '这个事件执行了超过 {limit} 步。可能有死循环。',

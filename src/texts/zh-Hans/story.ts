@@ -242,6 +242,7 @@ export const story = {
       term: '{who} 没有把任期写入磁盘。Raft 会写入。',
       vote: '{who} 没有把投票写入磁盘。Raft 会写入。',
       log: '{who} 没有把日志写入磁盘。Raft 会写入。',
+      snapshot: '{who} 没有把快照写入磁盘。Raft 会写入。',
     },
     machine: '在 {who} 的状态机中，{key} 是 {own}。按照 Raft，应当是 {raft}。',
     messages: {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { hash64 } from '#base/hash.ts';
 import { LISTING_1 } from '#code/packing/listing-1.ts';
+import { LISTING_2_EDITS } from '#code/packing/listing-2.ts';
 import { packCode, unpackCode } from '#code/packing/packed-code.ts';
-import { LISTED_SWITCHES } from '#code/source/switches.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import {
   appendLinkOriginal,
@@ -15,6 +15,7 @@ import { createScenarioPatch } from '#scenario/links/link-screen.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { editCode, listSmallEdits, RAFT_CODE } from '../../code/programs.ts';
+import { EDITABLE_FLAGS } from '../../listing/random-inputs.ts';
 
 const PLAIN = defaultScenario;
 const EDITED = { ...PLAIN, code: editCode({ 'vote.persist': '# 不保存\npass' }) };
@@ -23,11 +24,14 @@ const encode = (scenario: Scenario) => encodeRunLink({ ...MOMENT, scenario, bran
 
 it('never changes a frozen listing', () => {
   expect(hash64(LISTING_1)).toBe('2977296c5028a65e');
+  expect(hash64(LISTING_2_EDITS.join('\n'))).toMatchInlineSnapshot();
 });
 
 it('has frozen today’s listing under every combination of switches', () => {
-  for (let bits = 0; bits < 16; bits++) {
-    const switches = Object.fromEntries(LISTED_SWITCHES.map((name, bit) => [name, ((bits >> bit) & 1) === 1]));
+  for (let bits = 0; bits < 32; bits++) {
+    const switches = Object.fromEntries(
+      [...EDITABLE_FLAGS, 'snapshots'].map((name, bit) => [name, ((bits >> bit) & 1) === 1]),
+    );
     expect(packCode(editCode({}, switches))).toHaveLength(2);
   }
 });
@@ -40,7 +44,7 @@ it.each([[''], [RAFT_CODE.trim()], [RAFT_CODE.replaceAll('\n', '\r\n')], [`${'#\
 );
 
 it.each([
-  [[2, ''], 'newer'],
+  [[3, ''], 'newer'],
   [[1, '', 9999], 'foreign'],
   [[1, '', {}], 'foreign'],
 ])('refuses %j', (packed, error) => {

@@ -85,7 +85,7 @@ function formatValue(value: Value, context: ValueContext): string {
     case 'client':
       return context.name(value.tag.client);
     case 'log':
-      return context.texts.listing.entryCount(value.log.lastIndex);
+      return context.texts.listing.entryCount(value.log.lastIndex - value.log.baseIndex);
     case 'table': {
       const items = [...value.items].slice(0, MAX_LISTED_ITEMS).map(([key, item]) => `${format(key)}:${format(item)}`);
       if (value.items.size > MAX_LISTED_ITEMS) items.push('…');
@@ -94,6 +94,10 @@ function formatValue(value: Value, context: ValueContext): string {
     case 'entry':
     case 'command':
       return formatCommandLabel(value.command, context.name);
+    case 'snapshot':
+      return `Snapshot(${value.snapshot.lastIndex}, ${value.snapshot.lastTerm}, …)`;
+    case 'data':
+      return '{…}';
     case 'hint':
       return `Hint(${format(value.term)}, ${format(value.index)})`;
     case 'message':

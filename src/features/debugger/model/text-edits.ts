@@ -3,19 +3,21 @@ import { type Change, formatLines, type Line } from '#code/language/lines.ts';
 import { type LineOrigin, parseSourceText } from '#code/language/source-text.ts';
 import { isAlternative } from '#code/language/syntax.ts';
 import { getListing } from '#code/listing.ts';
+import type { SnapshotSources } from '#code/snapshot-use.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 
 /** Turns a click on a line of the listing into a new text. All other rows stay as the user wrote them. */
 
-type Rules = Pick<ClusterSpec, 'raft' | 'broken' | 'code'>;
+type Rules = Pick<ClusterSpec, 'raft' | 'broken' | 'code'> & SnapshotSources;
 
 /** Returns the text that an edit starts from. It includes the diffs of broken rules. */
 export function getProgramText(rules: Rules): string {
   return rules.code?.text.replace(/\r\n?/g, '\n') ?? formatLines(getListing(rules.raft, rules).lines);
 }
 
-export function getRaftText({ raft }: Rules): string {
-  return getProgramText({ raft, broken: [] });
+export function getRaftText(rules: Rules): string {
+  const { hasSnapshots } = getListing(rules.raft, rules);
+  return formatLines(getListing({ ...rules.raft, snapshots: hasSnapshots }).lines);
 }
 
 /** Ignores empty rows and trailing spaces. */

@@ -15,6 +15,8 @@ const getMember = ({ after }: Side) => (after?.state.kind === 'server' ? after.s
 function readVariable(side: Side, { name, peer = 0 }: DifferenceOf<'variable'>): unknown {
   const { is } = side;
   if (name === 'len(clients)') return getMember(side)?.requests.length;
+  if (name.startsWith('snapshot.')) return Reflect.get(is.snapshot ?? {}, name.slice('snapshot.'.length)) ?? 0;
+  if (name.startsWith('log.')) return Reflect.get(is.log, name.slice('log.'.length));
   if (name === 'currentLeader') return is.leaderId;
   if (name === 'votes') return 'votesGranted' in is && [...is.votesGranted].sort((a, b) => a - b);
 
@@ -30,15 +32,20 @@ function readFields(side: Side, difference: DifferenceOf<'field'>): unknown[] {
   return listMessages(side, difference).map(({ message }): unknown => {
     if (name === 'len(entries)' && 'entries' in message) return message.entries.count;
     if (name === 'index' && 'success' in message) return message.success ? message.matchIndex : message.prevLogIndex;
-    return Reflect.get(message, name === 'leader' ? 'leaderHint' : name);
+    if (name === 'index' && 'matchIndex' in message) return message.matchIndex;
+    return Reflect.get(message, name === 'leader' ? 'leaderHint' : name.replace('Included', ''));
   });
 }
 
 function isSaved({ is, after }: Side, { what }: DifferenceOf<'unsaved'>) {
   const disk = after?.writes.at(-1)?.disk ?? after?.disk;
   if (what === 'term') return disk?.currentTerm === is.currentTerm;
+  if (what === 'snapshot') return disk?.snapshot?.lastIndex === is.snapshot?.lastIndex;
   if (what === 'vote') return disk?.votedFor === is.votedFor;
-  return disk?.log.lastIndex === is.log.lastIndex && holds(disk, { log: is.log, first: 1, last: is.log.lastIndex });
+  return (
+    disk?.log.lastIndex === is.log.lastIndex &&
+    holds(disk, { log: is.log, first: is.log.baseIndex + 1, last: is.log.lastIndex })
+  );
 }
 
 const findTimerStart = ({ facts }: Side, timer: number) =>
