@@ -41,7 +41,7 @@ function expectSameRun(spec: ClusterSpec, steps: number, name: string) {
   const engine = openClusterRun(spec, null, true);
   const program = openClusterRun(withCode(spec), null, true);
   // The engine's bug shows while the server is down. A program can forget only when it starts.
-  const forgetsEarly = spec.broken.some((rule) => rule.endsWith('OnRestart'));
+  const forgetsEarly = spec.broken.some((rule) => rule.endsWith('OnRestart') || rule === 'replayCoveredEntries');
 
   do {
     const place = `${name}, step ${engine.step}`;

@@ -142,11 +142,12 @@ function encodeMemory(this: Memory): Json {
  * caused it. The write keeps its place, and the messages and each timer's orders keep their order, so the run cannot change.
  */
 function borrowNotes(own: readonly ClusterEffect[], raft: readonly ClusterEffect[]): ClusterEffect[] {
-  const isLeading = ({ type }: ClusterEffect, position: number): boolean =>
-    (type === 'Persist' && position === 0) || type === 'ConsumeDelays';
+const writesFirst = own.length > 1 && own[0]?.type === 'Persist';
+  const isLeading = ({ type }: ClusterEffect): boolean =>
+    (type === 'Persist' && writesFirst) || type === 'ConsumeDelays';
   const getChannel = (effect: ClusterEffect): string | number => ('timer' in effect ? effect.timer : effect.type);
   const merged = own.filter(isLeading);
-  const pending = own.filter((effect, position) => !isLeading(effect, position));
+  const pending = own.filter((effect) => !isLeading(effect));
 
   for (const effect of raft) {
     if (effect.type === 'Note') {

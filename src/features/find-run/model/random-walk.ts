@@ -88,7 +88,7 @@ export class RandomEventWalk {
     if (spec.raft.membership === 'off') without.add('change');
     if (!spec.raft.leadershipTransfer) without.add('transfer');
     if (spec.raft.clockDriftPercent === 0) without.add('clock');
-    if (spec.code !== undefined) without.add('snapshot');
+    if (spec.code?.hasSnapshots === false) without.add('snapshot');
     const kinds = (Object.keys(EVENT_WEIGHTS) as EventKind[]).filter((kind) => !without.has(kind));
     const weights = { ...EVENT_WEIGHTS, command: dice.pick([8, 24]), timer: dice.pick([3, 14]) };
     this.weights = kinds.map((kind) => [weights[kind], kind]);

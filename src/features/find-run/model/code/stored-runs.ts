@@ -9,7 +9,7 @@ import { type CodeTestResult, runCodeTest } from './run-test.ts';
 import { tryScripts } from './scripts.ts';
 import { simplifyFinding } from './simplify.ts';
 import type { CodeSubject } from './subject.ts';
-import { CODE_TEST_NAMES } from './tests.ts';
+import { listCodeTests } from './tests.ts';
 
 export interface StoredRunResults {
   /** The tests that have run so far. */
@@ -32,7 +32,7 @@ export function* tryStoredRuns(
 ): Work<StoredRunResults> {
   let results: StoredRunResults = { tests: [], finding: null };
 
-  for (const name of CODE_TEST_NAMES) {
+  for (const name of listCodeTests(subject)) {
     const test = yield* runCodeTest(name, subject);
     results = { tests: [...results.tests, test], finding: pickWorse(results.finding, test.finding) };
     report?.(results);

@@ -1,3 +1,4 @@
+import { toServerProgram } from '#scenario/code.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import type { CodeSubject } from './subject.ts';
@@ -29,6 +30,7 @@ const crash = (at: number, server: string): Action => ({ at, do: 'crash', server
 const restart = (at: number, server: string): Action => ({ at, do: 'restart', server });
 const timeOut = (at: number, server: string): Action => ({ at, do: 'fireTimer', server, timer: 'election' });
 const partition = (at: number, ...groups: string[][]): Action => ({ at, do: 'partition', groups });
+const takeSnapshot = (at: number, server: string): Action => ({ at, do: 'snapshot', server });
 const heal = (at: number): Action => ({ at, do: 'healAll' });
 
 /** One write for each key, 2 ms apart. */
@@ -39,7 +41,7 @@ function burst(at: number, keys: readonly string[], server: string): Action[] {
 /** A retry after a timeout would add an entry, and so hide a server that always lags one entry behind. */
 const PATIENT_CLIENT = { clientTimeoutMs: 60_000 };
 
-const TESTS = {
+const BASIC_TESTS = {
   /** The others are about to time out when they vote. */
   firstElection: { timers: { scriptMs: { S1: [150], S2: [170], S3: [175] } } },
 
@@ -137,9 +139,38 @@ const TESTS = {
   singleServer: { servers: 1, raft: PATIENT_CLIENT, actions: [send(100, 'set x 1', 'S1')] },
 } satisfies Record<string, CodeTest>;
 
+/** Only for code that has lines for snapshots. */
+const SNAPSHOT_TESTS = {
+/** The next request starts right at the snapshots' edge. */
+takeSnapshots: { actions: [...burst(100, ['a', 'b'], 'S1'), ...SERVERS.map((server) => takeSnapshot(300, server)), send(350, 'set x 3', 'S1')] },
+
+/** S1 needs S3 for a majority, and has discarded what S3 lacks. */
+installSnapshot: { actions: [crash(80, 'S3'), ...burst(100, ['a', 'b', 'c'], 'S1'), takeSnapshot(250, 'S1'), restart(300, 'S3'), crash(300, 'S2'), send(450, 'set x 4', 'S1'), send(600, 'get a', 'S1')] },
+
+/** S1's uncommitted entries reach beyond S2's snapshot. */
+snapshotOverConflict: { actions: [partition(80, ['S1'], ['S2', 'S3']), ...burst(100, ['a', 'b', 'c', 'd'], 'S1'), timeOut(120, 'S2'), send(200, 'set x 5', 'S2'), takeSnapshot(300, 'S2'), heal(350), send(600, 'set y 6', 'S2')] },
+
+/** S3 lacks a committed entry, and asks S2, whose log is empty. */
+electionAfterSnapshot: { actions: [send(100, 'set x 1', 'S1'), crash(200, 'S3'), send(210, 'set y 2', 'S1'), takeSnapshot(400, 'S2'), crash(420, 'S1'), restart(420, 'S3'), timeOut(430, 'S3'), send(900, 'set z 3', 'S2')] },
+
+/** S1 and S2 restart from their own snapshots, and S3 from one that it has installed. */
+restartFromSnapshot: { actions: [crash(80, 'S3'), ...burst(100, ['a', 'b'], 'S1'), takeSnapshot(280, 'S1'), takeSnapshot(280, 'S2'), restart(300, 'S3'), ...SERVERS.map((server) => crash(450, server)), ...SERVERS.map((server) => restart(460, server)), send(800, 'set x 3', 'S2'), send(1000, 'get a', 'S2')] },
+
+/** Late and duplicated snapshots and entries overtake each other. */
+unreliableSnapshots: {
+raft: { snapshotEntries: 2, snapshotFactor: 0 },
+network: { latencyMs: [2, 60], lossPercent: 10, duplicatePercent: 30 },
+actions: [crash(5, 'S3'), ...burst(200, ['a', 'b', 'c'], 'S1'), restart(500, 'S3'), ...['d', 'e', 'f', 'g', 'h', 'i'].map((key, index) => send(500 + 40 * index, `set ${key} 1`, 'S1'))] },
+} satisfies Record<string, CodeTest>;
+
+const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS };
+
 export type CodeTestName = keyof typeof TESTS;
 
-export const CODE_TEST_NAMES = Object.keys(TESTS) as readonly CodeTestName[];
+export function listCodeTests(subject: CodeSubject): readonly CodeTestName[] {
+const hasSnapshots = toServerProgram(subject).code?.hasSnapshots === true;
+return Object.keys(hasSnapshots ? TESTS : BASIC_TESTS) as CodeTestName[];
+}
 
 /** Longer than an election timeout. */
 const USUAL_CALM_MS = 400;
