@@ -16,7 +16,9 @@ export function getInterpreter(): typeof Interpreter {
 }
 
 /** Compiles the scenario's code, which must be valid. Returns an empty object if there is none. */
-export function toServerProgram({ code, raft = {} }: Pick<Scenario, 'code' | 'raft'>): { readonly code?: ServerProgram } {
+export function toServerProgram({ code, raft = {} }: Pick<Scenario, 'code' | 'raft'>): {
+  readonly code?: ServerProgram;
+} {
   if (code === undefined) return {};
 
   const compiled = getInterpreter().compileProgram(code, raft);

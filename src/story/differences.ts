@@ -10,7 +10,7 @@ import {
 } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { type Durable, peersOf, type Server } from '#raft/server.ts';
-import { compareLogs, type Difference, type DifferingValue, type StoryStep } from './story-step.ts';
+import { compareLogs, type DifferenceFromRaft, type DifferingValue, type StoryStep } from './story-step.ts';
 
 /** How a server ends a step. */
 export interface Ending {
@@ -23,7 +23,7 @@ export interface Ending {
   readonly timers: readonly { readonly leftUs: number; readonly isStarted: boolean }[];
 }
 
-type Comparison = (own: Ending, raft: Ending, was: Server) => Difference | null;
+type Comparison = (own: Ending, raft: Ending, was: Server) => DifferenceFromRaft | null;
 
 /** One difference mostly brings others with it, so causes come before their effects, and bookkeeping comes last. */
 const COMPARISONS: readonly Comparison[] = [
@@ -46,7 +46,7 @@ const COMPARISONS: readonly Comparison[] = [
 ];
 
 /** Returns the main thing in which edited code ends a step differently than Raft does from the state `was`. */
-export function findDifference(own: Ending, raft: Ending, was: Server): Difference | null {
+export function findDifference(own: Ending, raft: Ending, was: Server): DifferenceFromRaft | null {
   for (const compare of COMPARISONS) {
     const difference = compare(own, raft, was);
     if (difference !== null) return difference;
@@ -95,7 +95,7 @@ function listBookkeeping(server: Server): Variable[] {
   return variables;
 }
 
-function compareRoles({ member }: Ending, raft: Ending, was: Server): Difference | null {
+function compareRoles({ member }: Ending, raft: Ending, was: Server): DifferenceFromRaft | null {
   const is = member.raft;
   const expected = raft.member.raft.role;
   if (is.role === expected) return null;
@@ -113,14 +113,14 @@ function findAnswer({ sent, held }: Ending): { to: Address; isVote: boolean; isY
   return null;
 }
 
-function compareAnswers(own: Ending, raft: Ending): Difference | null {
+function compareAnswers(own: Ending, raft: Ending): DifferenceFromRaft | null {
   const answer = findAnswer(own);
   const expected = findAnswer(raft);
   if (answer === null || expected === null || answer.isYes === expected.isYes) return null;
   return { kind: 'answer', ...answer };
 }
 
-function compareEntries(own: Ending, raft: Ending, was: Server): Difference | null {
+function compareEntries(own: Ending, raft: Ending, was: Server): DifferenceFromRaft | null {
   const { removed: extra, added: missing } = compareLogs(own.member.raft.log, raft.member.raft.log);
   if (extra === null) {
     if (missing === null) return null;
@@ -134,7 +134,7 @@ function compareEntries(own: Ending, raft: Ending, was: Server): Difference | nu
   return { kind: 'keeps', entries: kept, replacement: missing };
 }
 
-function compareDisks(own: Ending, raft: Ending): Difference | null {
+function compareDisks(own: Ending, raft: Ending): DifferenceFromRaft | null {
   const { currentTerm, votedFor, log, snapshot } = own.member.raft;
   const isOnlySavedByRaft = (isSaved: (disk: Durable) => boolean): boolean =>
     !isSaved(getLatestDisk(own)) && isSaved(getLatestDisk(raft));
@@ -154,7 +154,7 @@ function getLatestDisk({ host, member }: Ending): Durable {
   return host.writes.at(-1)?.disk ?? host.disk ?? member.raft;
 }
 
-function compareMachines(own: Ending, raft: Ending): Difference | null {
+function compareMachines(own: Ending, raft: Ending): DifferenceFromRaft | null {
   const { contents } = own.member.machine;
   const expected = raft.member.machine.contents;
   if (contents === expected) return null;
@@ -205,7 +205,7 @@ function getFields(message: WireMessage): Readonly<Record<string, DifferingValue
 }
 
 /** Pairs the messages by receiver and type, since the order among receivers means nothing. */
-function compareMessages(own: Ending, raft: Ending): Difference | null {
+function compareMessages(own: Ending, raft: Ending): DifferenceFromRaft | null {
   const expected = [...raft.sent, ...raft.held];
 
   for (const { to, message } of [...own.sent, ...own.held]) {
@@ -230,7 +230,7 @@ function compareMessages(own: Ending, raft: Ending): Difference | null {
   return { kind: 'message', change: sendsSome ? 'fewer' : 'missing', to, message };
 }
 
-function compareHolding(own: Ending, raft: Ending): Difference | null {
+function compareHolding(own: Ending, raft: Ending): DifferenceFromRaft | null {
   if (own.held.length === raft.held.length) return null;
 
   const isEarly = own.held.length < raft.held.length;
@@ -240,7 +240,7 @@ function compareHolding(own: Ending, raft: Ending): Difference | null {
     : { kind: 'message', change: isEarly ? 'early' : 'held', to: send.to, message: send.message };
 }
 
-function compareTimers(own: Ending, raft: Ending): Difference | null {
+function compareTimers(own: Ending, raft: Ending): DifferenceFromRaft | null {
   for (const timer of [ELECTION_TIMER, HEARTBEAT_TIMER]) {
     const { leftUs, isStarted } = at(own.timers, timer);
     const expected = at(raft.timers, timer);
@@ -254,7 +254,7 @@ function compareTimers(own: Ending, raft: Ending): Difference | null {
   return null;
 }
 
-function compareWaitingClients(own: Ending, raft: Ending): Difference | null {
+function compareWaitingClients(own: Ending, raft: Ending): DifferenceFromRaft | null {
   const count = own.member.requests.length;
   const expected = raft.member.requests.length;
   return count === expected ? null : { kind: 'variable', name: 'len(clients)', own: count, raft: expected };
@@ -264,7 +264,7 @@ function compareWaitingClients(own: Ending, raft: Ending): Difference | null {
  * Differences with the same topic are told once. One that decides an election or the fate of an entry is news again in
  * each term.
  */
-export function getDifferenceTopic(difference: Difference, term: number): string {
+export function getDifferenceTopic(difference: DifferenceFromRaft, term: number): string {
   const { kind } = difference;
   switch (kind) {
     case 'variable':

@@ -14,7 +14,7 @@ import { runActionNow } from '#engine/simulation/actions.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type Ending, findDifference } from './differences.ts';
-import { type Difference, listNewlyHeldSends } from './story-step.ts';
+import { type DifferenceFromRaft, listNewlyHeldSends } from './story-step.ts';
 
 /**
  * Repeats the steps of a run under correct Raft, each from the run's own state. Many broken rules change only what a
@@ -45,7 +45,7 @@ export class RaftTwin {
   }
 
   /** Takes the place of `differsAfter` under edited code. A crash of the program is no difference, but a fault. */
-  findDifferenceAfter(run: ClusterRun): Difference | null {
+  findDifferenceAfter(run: ClusterRun): DifferenceFromRaft | null {
     const twin = this.repeatStep(run);
     const was = getRaftState(run.record.before);
     if (twin === null || was === null) return null;
@@ -78,7 +78,7 @@ function createRaftEngine({ rules: _, code: __, ...spec }: ClusterSpec): Cluster
 
 interface ServerDifference {
   readonly address: Address;
-  readonly difference: Difference;
+  readonly difference: DifferenceFromRaft;
 }
 
 /** Lists the servers that edited code starts differently than Raft would. */

@@ -12,7 +12,7 @@ import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getDifferenceTopic } from './differences.ts';
 import { RaftTwin } from './raft-twin.ts';
-import { type Difference, listNewlyHeldSends, type StoryStep, type Transit } from './story-step.ts';
+import { type DifferenceFromRaft, listNewlyHeldSends, type StoryStep, type Transit } from './story-step.ts';
 
 /** A message is late if it takes this many times as long as the slowest one on its link. */
 const LATE_FACTOR = 3;
@@ -70,7 +70,7 @@ export class StepReader {
   }
 
   /** Edited code may differ at every heartbeat, so a difference counts only the first time, and where it does harm. */
-  private compareWithRaft(run: ClusterRun): { differs: boolean; difference: Difference | null } {
+  private compareWithRaft(run: ClusterRun): { differs: boolean; difference: DifferenceFromRaft | null } {
     const { timeline, twin, toldDifferences } = this;
     if (timeline.spec.code === undefined)
       return {

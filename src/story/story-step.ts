@@ -40,7 +40,7 @@ export interface StoryStep {
   readonly facts: readonly Fact[];
   /** True if a broken, custom or forced rule made the step go differently than under Raft, or its `difference` is news. */
   readonly isDeviation: boolean;
-  readonly difference: Difference | null;
+  readonly difference: DifferenceFromRaft | null;
   /** The invariants that the step violated, and the stale reads that the settings allow. */
   readonly violations: readonly Violation[];
 }
@@ -54,7 +54,7 @@ export type DifferingValue =
   | { readonly servers: readonly Address[] };
 
 /** How edited code ends a step differently than Raft would from the same state. Names are those of the listing. */
-export type Difference = TaggedUnion<'kind', Differences>;
+export type DifferenceFromRaft = TaggedUnion<'kind', Differences>;
 
 interface Differences {
   variable: { name: string; peer?: Address | undefined; own: DifferingValue; raft: DifferingValue };

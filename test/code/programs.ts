@@ -105,17 +105,28 @@ export const CORRECT_VARIATIONS = {
 export const editSnapshotCode = (changes: Record<string, string | null>) => editCode(changes, { snapshots: true });
 
 export const SNAPSHOT_BUGS = {
-'gives an emptied log the last term 0': editSnapshotCode({ 'lastTerm.base': 'return 0' }),
-'installs an old snapshot': editSnapshotCode({ 'install.old': null, 'install.ignore': null }),
-'always discards its whole log': editSnapshotCode({ 'install.compact': 'log.reset(lastIncludedIndex, lastIncludedTerm)' }),
-'keeps the entries after a conflict': editSnapshotCode({ 'install.compact': 'log.discardTo(lastIncludedIndex, lastIncludedTerm)' }),
-'installs without advancing lastApplied': editSnapshotCode({ 'install.commit': null, 'install.applied': null }),
-'does not advance nextIndex after a snapshot': editSnapshotCode({ 'installed.next': null, 'installed.match': null }),
-'restarts with lastApplied 0': editSnapshotCode({ 'start.commit': 'commitIndex = 0', 'start.applied': 'lastApplied = 0' }),
+  'gives an emptied log the last term 0': editSnapshotCode({ 'lastTerm.base': 'return 0' }),
+  'installs an old snapshot': editSnapshotCode({ 'install.old': null, 'install.ignore': null }),
+  'always discards its whole log': editSnapshotCode({
+    'install.compact': 'log.reset(lastIncludedIndex, lastIncludedTerm)',
+  }),
+  'keeps the entries after a conflict': editSnapshotCode({
+    'install.compact': 'log.discardTo(lastIncludedIndex, lastIncludedTerm)',
+  }),
+  'installs without advancing lastApplied': editSnapshotCode({ 'install.commit': null, 'install.applied': null }),
+  'does not advance nextIndex after a snapshot': editSnapshotCode({ 'installed.next': null, 'installed.match': null }),
+  'restarts with lastApplied 0': editSnapshotCode({
+    'start.commit': 'commitIndex = 0',
+    'start.applied': 'lastApplied = 0',
+  }),
 };
 
 export const CORRECT_SNAPSHOT_VARIATIONS = {
-'is unchanged': editSnapshotCode({}),
-'discards in the write that saves the snapshot': editSnapshotCode({ 'take.persist': 'compactLog(snapshot.lastIndex, snapshot.lastTerm)\npersist()' }),
-'keeps the last entry that its snapshot covers': editSnapshotCode({ 'written.saved': 'saved = disk.snapshot.lastIndex - 1' }),
+  'is unchanged': editSnapshotCode({}),
+  'discards in the write that saves the snapshot': editSnapshotCode({
+    'take.persist': 'compactLog(snapshot.lastIndex, snapshot.lastTerm)\npersist()',
+  }),
+  'keeps the last entry that its snapshot covers': editSnapshotCode({
+    'written.saved': 'saved = disk.snapshot.lastIndex - 1',
+  }),
 };

@@ -27,7 +27,7 @@ export interface Pass {
 }
 
 /** Asks for a record of the lines that run. Without one, the interpreter only computes. */
-export interface Trace {
+export interface PathRecorder {
   /** The handler, and any function that was called from outside the program. */
   readonly visits: Visit[];
   readonly visitedIds: Set<string>;
@@ -61,7 +61,7 @@ const COPIED_ITEMS_PER_STEP = 10;
 export class Interpreter {
   private readonly functions: ReadonlyMap<string, Block>;
   private readonly environment: Environment;
-  private readonly trace: Trace | undefined;
+  private readonly recorder: PathRecorder | undefined;
   private locals = new Map<string, Value>();
   private callDepth = 0;
   /** The value of the last `return`. */
@@ -69,14 +69,14 @@ export class Interpreter {
   /** A fresh copy that only one variable refers to. A loop can set its elements without copying it again. */
   private draft: (Table & { readonly items: Map<Value, Value> }) | null = null;
 
-  constructor(functions: ReadonlyMap<string, Block>, environment: Environment, trace?: Trace) {
+  constructor(functions: ReadonlyMap<string, Block>, environment: Environment, recorder?: PathRecorder) {
     this.functions = functions;
     this.environment = environment;
-    this.trace = trace;
+    this.recorder = recorder;
   }
 
   run(definition: Block, args: readonly Value[]): void {
-    this.callFunction(definition, args, this.trace?.visits);
+    this.callFunction(definition, args, this.recorder?.visits);
   }
 
   private callFunction(block: Block, args: readonly Value[], siblings: Visit[] | undefined): Value {
@@ -110,7 +110,7 @@ export class Interpreter {
 
     const visit = { block, details: [], calls: [], passes: [], isOverridden: false };
     siblings.push(visit);
-    this.trace?.visitedIds.add(block.id);
+    this.recorder?.visitedIds.add(block.id);
     return visit;
   }
 
@@ -247,7 +247,7 @@ export class Interpreter {
   private evaluateLine(expression: Expression, visit: Visit | undefined): Value {
     if (visit === undefined) return this.evaluate(expression);
 
-    const imposed = this.trace?.override(visit.block, visit.details);
+    const imposed = this.recorder?.override(visit.block, visit.details);
     // A custom rule changes only the line's text. Evaluating its syntax tree would record Raft's comparisons.
     if (imposed !== undefined && visit.block.addedBy?.kind === 'custom') return imposed;
 

@@ -3,7 +3,7 @@ import { EMPTY_STATE_MACHINE } from '#engine/cluster/machine.ts';
 import { HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
 import { rules } from '#raft/rules.ts';
 import { asList } from '../language/conversions.ts';
-import { type Environment, Interpreter, type Trace } from '../language/interpreter.ts';
+import { type Environment, Interpreter, type PathRecorder } from '../language/interpreter.ts';
 import { LIMITS } from '../language/limits.ts';
 import { checkItem, countItems } from '../language/operators.ts';
 import type { Call } from '../language/syntax.ts';
@@ -23,8 +23,8 @@ export class ServerEnvironment extends ServerTurn implements Environment {
   }
 
   /** A program ignores an input for which it has no handler. */
-  handle({ name, fields }: HandlerCall, trace?: Trace): void {
-    const interpreter = new Interpreter(this.listing.functions, this, trace);
+  handle({ name, fields }: HandlerCall, recorder?: PathRecorder): void {
+    const interpreter = new Interpreter(this.listing.functions, this, recorder);
     const isStart = name === 'start';
     if (isStart) this.declareVariables(interpreter);
 
@@ -33,11 +33,11 @@ export class ServerEnvironment extends ServerTurn implements Environment {
 
     const { spec, input } = this.task;
     if (isStart && input.step === 0 && spec.initial[this.raft.id - 1]) this.adoptGivenState();
-    this.offerSnapshot(trace);
+    this.offerSnapshot(recorder);
   }
 
   /** Calls `snapshotDue()` if this input has applied entries, the last snapshot is done and the log is long enough. */
-  offerSnapshot(trace?: Trace): void {
+  offerSnapshot(recorder?: PathRecorder): void {
     const handler = this.listing.handlers.get('snapshotDue');
     const lastApplied = this.applied.at(-1)?.index;
     if (handler === undefined || lastApplied === undefined) return;
@@ -57,7 +57,7 @@ export class ServerEnvironment extends ServerTurn implements Environment {
 
     const hadWritten = this.written !== null;
     const sentCount = this.sent.length;
-    new Interpreter(this.listing.functions, this, trace).run(handler, []);
+    new Interpreter(this.listing.functions, this, recorder).run(handler, []);
     this.writesLast = !hadWritten && this.sent.length === sentCount;
   }
 

@@ -11,7 +11,7 @@ import {
   type ServerTask,
 } from '#engine/cluster/types.ts';
 import { extractDurableState } from '#raft/server.ts';
-import type { Trace } from '../language/interpreter.ts';
+import type { PathRecorder } from '../language/interpreter.ts';
 import { CodeError } from '../language/problems.ts';
 import type { Listing } from '../listing.ts';
 import { findDisagreement } from './agreement.ts';
@@ -23,7 +23,7 @@ import type { Memory, ServerTurn } from './server-turn.ts';
 import { encodeVariables } from './variables.ts';
 
 /** Handles one input by a program. The program alone decides; Raft's own step only lends its trace events. */
-export function stepProgram(listing: Listing, task: ServerTask, trace?: Trace): ServerOutcome {
+export function stepProgram(listing: Listing, task: ServerTask, recorder?: PathRecorder): ServerOutcome {
   const { before, input, context } = task;
   if (input.type === 'OrderReceived' && isEditOrder(input.order)) return applyEdit(listing, task, input.order.edit);
 
@@ -32,7 +32,7 @@ export function stepProgram(listing: Listing, task: ServerTask, trace?: Trace): 
 
   const server = new ServerEnvironment(listing, task);
   return crashOnError(server, () => {
-    server.handle(call, trace);
+    server.handle(call, recorder);
     const { state, effects, disk } = finishTurn(server);
     if (!context.config.explain) return { state, effects };
 
@@ -142,7 +142,7 @@ function encodeMemory(this: Memory): Json {
  * caused it. The write keeps its place, and the messages and each timer's orders keep their order, so the run cannot change.
  */
 function borrowNotes(own: readonly ClusterEffect[], raft: readonly ClusterEffect[]): ClusterEffect[] {
-const writesFirst = own.length > 1 && own[0]?.type === 'Persist';
+  const writesFirst = own.length > 1 && own[0]?.type === 'Persist';
   const isLeading = ({ type }: ClusterEffect): boolean =>
     (type === 'Persist' && writesFirst) || type === 'ConsumeDelays';
   const getChannel = (effect: ClusterEffect): string | number => ('timer' in effect ? effect.timer : effect.type);

@@ -1,4 +1,4 @@
-import type { Trace } from '#code/language/interpreter.ts';
+import type { PathRecorder } from '#code/language/interpreter.ts';
 import { BROKEN_BY_FORCED_ANSWER } from '#engine/broken-rules/forced-answer.ts';
 import type { HandledInput } from './replay.ts';
 
@@ -10,7 +10,7 @@ import type { HandledInput } from './replay.ts';
  *
  * The two commit rules also choose an index, in an assignment before their condition.
  */
-export function createOverride({ decisions, spec, outcome }: HandledInput): Trace['override'] {
+export function createOverride({ decisions, spec, outcome }: HandledInput): PathRecorder['override'] {
   const pending = [...decisions];
 
   return (line, details) => {

@@ -1,5 +1,5 @@
 import { createWeakCache } from '#base/memoize.ts';
-import type { Trace, Visit } from '#code/language/interpreter.ts';
+import type { PathRecorder, Visit } from '#code/language/interpreter.ts';
 import { CodeError } from '#code/language/problems.ts';
 import { getListing, type Listing } from '#code/listing.ts';
 import { findDisagreement } from '#code/runtime/agreement.ts';
@@ -21,7 +21,7 @@ export interface HandlerPath {
 }
 
 /** An input runs a second handler if it makes a snapshot due. */
-type InputPath = Pick<Trace, 'visits' | 'visitedIds'>;
+type InputPath = Pick<PathRecorder, 'visits' | 'visitedIds'>;
 
 /** Why an event of a server has no path. */
 export type NoPath =
@@ -73,18 +73,18 @@ export function traceInput(listing: Listing, handled: HandledInput): InputPath |
   const call = toHandlerCall(handled);
   if (call === null && handled.input.type === 'OrderReceived') return explainOrder(handled.input.order);
 
-  const trace: Trace = { visits: [], visitedIds: new Set(), override: createOverride(handled) };
-  const { visits, visitedIds } = trace;
+  const recorder: PathRecorder = { visits: [], visitedIds: new Set(), override: createOverride(handled) };
+  const { visits, visitedIds } = recorder;
 
   if (handled.spec.code === undefined) {
     if (call === null || !listing.handlers.has(call.name)) return { reason: 'noHandler' };
 
-    const subject = compareWithEngine(listing, handled, call, trace);
+    const subject = compareWithEngine(listing, handled, call, recorder);
     const meetsUnwrittenBug = listing.unwrittenBugs.some(({ places }) => places.some((id) => visitedIds.has(id)));
     if (meetsUnwrittenBug) return { reason: 'unwrittenBug' };
     if (subject !== null) return { reason: 'differs', subject };
   } else {
-    stepProgram(listing, handled, trace);
+    stepProgram(listing, handled, recorder);
   }
 
   return visits.length === 0 ? { reason: 'ignored' } : { visits, visitedIds };
@@ -98,10 +98,15 @@ function explainOrder(order: ClusterOrder): NoPath {
 }
 
 /** Names the first thing in which the listing does not end as the engine did. Null if they agree. */
-function compareWithEngine(listing: Listing, handled: HandledInput, call: HandlerCall, trace: Trace): string | null {
+function compareWithEngine(
+  listing: Listing,
+  handled: HandledInput,
+  call: HandlerCall,
+  recorder: PathRecorder,
+): string | null {
   const server = new ServerEnvironment(listing, handled);
   try {
-    server.handle(call, trace);
+    server.handle(call, recorder);
 
     const { sendsWaitForDisk } = handled.context.behaviour.service;
     if (server.written !== null && server.holdsMessages !== sendsWaitForDisk) return 'disk';

@@ -59,11 +59,15 @@ export function createLineTrigger(line: LineTarget): BreakpointTrigger {
   };
 }
 
+const PIPELINE_SWITCHES = ['pipelining', 'maxInFlight'];
+
 function describeUnchecked(unchecked: UncheckedSteps, state: AppState): string {
   const texts = getListingTexts(state.language);
-  // Custom rules and overrides have paths.
-  const gaps = listGaps(currentTimeline(state).spec).filter(
-    ({ kind }) => kind !== 'customRule' && kind !== 'overrides',
+  // Custom rules, overrides and pipelining have paths.
+  const gaps = listGaps(currentTimeline(state).spec).filter((gap) =>
+    gap.kind === 'switch'
+      ? !PIPELINE_SWITCHES.includes(gap.name)
+      : gap.kind !== 'customRule' && gap.kind !== 'overrides',
   );
   const reason = [...unchecked.values()].find((each) => each !== 'byHand') ?? 'byHand';
 

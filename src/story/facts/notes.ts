@@ -10,7 +10,14 @@ import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type CustomDeviation, findCustomDeviation, type RuleSources } from '../custom-rules.ts';
 import { findCommittedPart, findObjection, isRefusal, type Objection } from '../reasons.ts';
-import { type Difference, type EntrySpan, findFact, getLogChange, getReceived, type StoryStep } from '../story-step.ts';
+import {
+  type DifferenceFromRaft,
+  type EntrySpan,
+  findFact,
+  getLogChange,
+  getReceived,
+  type StoryStep,
+} from '../story-step.ts';
 import type { CopyCount } from './types.ts';
 
 interface Remarks {
@@ -23,7 +30,7 @@ interface Remarks {
   /** What a custom rule says, and what Raft's rule says for the same inputs. */
   customAnswer: { deviation: CustomDeviation };
   raftAnswer: { deviation: CustomDeviation };
-  differs: { difference: Difference };
+  differs: { difference: DifferenceFromRaft };
   brokenRule: { rule: BrokenRuleName };
   /** `rule` is null if it is secret or unknown. */
   deviates: { rule: Decision['rule'] | null };

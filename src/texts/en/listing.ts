@@ -365,7 +365,7 @@ export const listing = {
   unjudged: (count: number) => fillTemplate('Could not check {count} {count:event|events} without a path.', { count }),
   noHitAmongChecked: (count: number, why: string) =>
     fillTemplate('No hit was found, but {count} {count:event|events} could not be checked. {why}', { count, why }),
-  hasNoLinesFor: (things: readonly string[]) => `The code has no lines for: ${things.join(', ')}.`,
+  hasNoLinesFor: (things: readonly string[]) => `The editable code has no lines for: ${things.join(', ')}.`,
   gaps: GAP_NAMES,
   namedGaps: NAMED_GAPS,
 

@@ -330,7 +330,7 @@ const listing: typeof english = {
   notInRun: '本次运行的代码中没有这一行。',
   unjudged: (count) => `有 ${count} 个事件没有路径，无法检查。`,
   noHitAmongChecked: (count, why) => `没有找到命中，但有 ${count} 个事件无法检查。${why}`,
-  hasNoLinesFor: (things) => `代码中没有对应的行：${things.join('、')}。`,
+  hasNoLinesFor: (things) => `可编辑的代码中没有对应的行：${things.join('、')}。`,
   gaps: {
     otherProgram: '其他协议或程序',
     hiddenRules: '隐藏的规则',

@@ -63,9 +63,9 @@ it('shows the start of a run although one of its trace events is selected', () =
 });
 
 it('says how many events a search could not check, and why', async () => {
-  showScript('with: pipelining', 'A wins', 'A commits p=1', 'A commits p=2');
+  showScript('A wins', 'A commits p=1', 'A removes C');
   await runTo('append.delete');
-  expect(app().notice?.text).toMatch(/but \d+ events? could not be checked\. .*pipelining/);
+  expect(app().notice?.text).toMatch(/but \d+ events? could not be checked\. .*membership/);
 });
 
 it('has no comment that a diff makes untrue', () => {
@@ -172,7 +172,14 @@ it.each([false, true])(
 );
 
 it('an event without a path shows its checks, and a breakpoint says that it could not judge it', () => {
-  showScript('A wins', 'A commits p=1 with B', 'A takes a snapshot', 'A sends its snapshot to C');
+  showScript(
+    'with: snapshotChunk=1',
+    'A wins',
+    'A commits p=1 with B',
+    'A commits q=1 with B',
+    'A takes a snapshot',
+    'A sends its snapshot to C',
+  );
   seekToFirstEvent('SnapshotInstalled');
   expect(screen.getByText(listing.noPath.noHandler)).toBeInTheDocument();
   expect(find('.handler [data-rule="oldSnapshotRule"]')).not.toBeNull();

@@ -24,7 +24,7 @@ const encode = (scenario: Scenario) => encodeRunLink({ ...MOMENT, scenario, bran
 
 it('never changes a frozen listing', () => {
   expect(hash64(LISTING_1)).toBe('2977296c5028a65e');
-  expect(hash64(LISTING_2_EDITS.join('\n'))).toMatchInlineSnapshot();
+  expect(hash64(LISTING_2_EDITS.join('\n'))).toMatchInlineSnapshot(`"711f48a9de5919be"`);
 });
 
 it('has frozen today’s listing under every combination of switches', () => {

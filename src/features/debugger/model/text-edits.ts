@@ -21,7 +21,7 @@ export function getRaftText(rules: Rules): string {
 }
 
 /** Ignores empty rows and trailing spaces. */
-export function isSameText(one: string, other: string): boolean {
+export function equalsIgnoringBlankLines(one: string, other: string): boolean {
   const normalize = (text: string): string => text.replace(/\s*\n/g, '\n').trim();
   return normalize(one) === normalize(other);
 }

@@ -10,7 +10,7 @@ import { describeFinding } from '../describe/code-finding.ts';
 import { type CodeFinding, isAtLeast } from '../model/code/finding.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';
 import { CODE_SEARCH_BUDGET } from '../model/code/search-code.ts';
-import { CODE_TEST_NAMES } from '../model/code/tests.ts';
+import { listCodeTests } from '../model/code/tests.ts';
 import { type CodeVerdict, codeVerdictStore, isVerdictOn, requestCodeVerdict } from '../state/code-verdict-store.ts';
 import { leaveExample, showFinding, showPassedTest } from '../state/example-run.ts';
 import { getExampleRun } from '../state/example-store.ts';
@@ -51,7 +51,7 @@ export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureS
       <div className="text-buttons">
         {hasCode && (
           <Button aria-expanded={showsTests} onClick={() => setShowsTests(!showsTests)}>
-            {words.passed(passed, CODE_TEST_NAMES.length)}
+            {words.passed(passed, listCodeTests(scenario).length)}
           </Button>
         )}
         {isExample && <Button onClick={() => leaveExample(runCode)}>{words.backToRun}</Button>}
@@ -64,10 +64,10 @@ export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureS
 /** The part of the progress bar that the tests fill. */
 const SHARE_OF_TESTS = 0.2;
 
-function measureProgress({ tests, finding, searchedEvents }: CodeVerdict): number {
+function measureProgress({ subject, tests, finding, searchedEvents }: CodeVerdict): number {
   const budget = isAtLeast(finding, 'stuck') ? CODE_SEARCH_BUDGET.eventsAfterStall : CODE_SEARCH_BUDGET.events;
   const searched = Math.min(1, searchedEvents / budget);
-  return (SHARE_OF_TESTS * tests.length) / CODE_TEST_NAMES.length + (1 - SHARE_OF_TESTS) * searched;
+  return (SHARE_OF_TESTS * tests.length) / listCodeTests(subject).length + (1 - SHARE_OF_TESTS) * searched;
 }
 
 interface SummaryProps {

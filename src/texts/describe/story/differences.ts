@@ -1,6 +1,6 @@
 import { groupBy } from '#base/arrays.ts';
 import { listDifferencesAtStart } from '#story/raft-twin.ts';
-import type { Difference, DifferingValue } from '#story/story-step.ts';
+import type { DifferenceFromRaft, DifferingValue } from '#story/story-step.ts';
 import { fillTemplate } from '../../template.ts';
 import { describeEvent } from '../events/events.ts';
 import { getMessageNoun, getTimerLabel } from '../phrases.ts';
@@ -15,7 +15,7 @@ function formatValue(value: DifferingValue, { name }: StoryTextContext): string 
 }
 
 /** Says what edited code does on the server `who`, and what Raft would do. */
-export function describeDifference(difference: Difference, who: string, context: StoryTextContext): string {
+export function describeDifference(difference: DifferenceFromRaft, who: string, context: StoryTextContext): string {
   const { name, texts } = context;
   const { differences } = texts.story;
   const format = ({ own, raft }: Record<'own' | 'raft', DifferingValue>): Record<'who' | 'own' | 'raft', string> => ({

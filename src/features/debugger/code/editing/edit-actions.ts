@@ -11,7 +11,14 @@ import type { RuleName } from '#raft/rules/catalog.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { describeGaps } from '#texts/describe/code-lines.ts';
 import { getListingTexts } from '#texts/listing.ts';
-import { findRow, getProgramText, getRaftText, isSameText, removeLine, restoreChange } from '../../model/text-edits.ts';
+import {
+  equalsIgnoringBlankLines,
+  findRow,
+  getProgramText,
+  getRaftText,
+  removeLine,
+  restoreChange,
+} from '../../model/text-edits.ts';
 import { findLineOfRule } from '../find-lines.ts';
 import { allowsEditing, editStore, setDraft } from './edit-store.ts';
 import { findUneditedBranch } from './edited-branch.ts';
@@ -98,8 +105,8 @@ export function finishEditing(): void {
 
   const { text, running } = draft;
   const unedited = findUneditedBranch(appStore.getState());
-  const isUndone = unedited !== null && isSameText(text, getProgramText(unedited.timeline.spec));
-  const isRaftAgain = getSpec().code !== undefined && isSameText(text, getRaftText(getSpec()));
+  const isUndone = unedited !== null && equalsIgnoringBlankLines(text, getProgramText(unedited.timeline.spec));
+  const isRaftAgain = getSpec().code !== undefined && equalsIgnoringBlankLines(text, getRaftText(getSpec()));
   discardDraft();
-  if (isUndone || isRaftAgain || !isSameText(text, running)) applyText(text);
+  if (isUndone || isRaftAgain || !equalsIgnoringBlankLines(text, running)) applyText(text);
 }

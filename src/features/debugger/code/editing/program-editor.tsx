@@ -9,7 +9,7 @@ import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { describeCodeProblem } from '#texts/describe/edits.ts';
 import { getListingTexts, type ListingTexts } from '#texts/listing.ts';
-import { getProgramText, getRaftText, isSameText } from '../../model/text-edits.ts';
+import { equalsIgnoringBlankLines, getProgramText, getRaftText } from '../../model/text-edits.ts';
 import { discardDraft, finishEditing } from './edit-actions.ts';
 import { EditStatus } from './edit-status.tsx';
 import { editStore, updateDraft } from './edit-store.ts';
@@ -29,7 +29,8 @@ function checkAndRun({ state: { doc } }: EditorView, texts: ListingTexts): Place
   const compiled = compileProgram(text, spec.raft);
 
   // Under edited code, even an empty row counts, because a crash names its line by number.
-  const isRunning = spec.code === undefined ? isSameText(text, getProgramText(spec)) : text === getProgramText(spec);
+  const isRunning =
+    spec.code === undefined ? equalsIgnoringBlankLines(text, getProgramText(spec)) : text === getProgramText(spec);
   if (isRunning) cancelPendingRun();
   else if (compiled.ok) void runCode(text, { isTyped: true });
 

@@ -18,7 +18,7 @@ import { getListingTexts } from '#texts/listing.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { findEditEffect } from '../../model/edit-effect.ts';
-import { getProgramText, getRaftText, isSameText } from '../../model/text-edits.ts';
+import { equalsIgnoringBlankLines, getProgramText, getRaftText } from '../../model/text-edits.ts';
 import { setLastEdit, updateDraft } from './edit-store.ts';
 import { findUneditedBranch, withEditedRun, withoutEdits } from './edited-branch.ts';
 
@@ -39,13 +39,13 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
   const current = currentTimeline(state);
   const unedited = findUneditedBranch(state);
   const original = unedited?.timeline ?? current;
-  const isUndone = !isTyped && isSameText(text, getProgramText(original.spec));
+  const isUndone = !isTyped && equalsIgnoringBlankLines(text, getProgramText(original.spec));
   if (isUndone && unedited !== null && differsOnlyInCode(state, unedited)) {
     showRun((now) => withoutEdits(now, unedited), false);
     return;
   }
 
-  const isRaft = !isTyped && isSameText(text, getRaftText(current.spec));
+  const isRaft = !isTyped && equalsIgnoringBlankLines(text, getRaftText(current.spec));
   const variant = await createCodeVariant(state, isRaft ? undefined : text);
   if (!variant.ok) {
     notify(variant.error.map(formatScenarioProblem));

@@ -141,35 +141,90 @@ const BASIC_TESTS = {
 
 /** Only for code that has lines for snapshots. */
 const SNAPSHOT_TESTS = {
-/** The next request starts right at the snapshots' edge. */
-takeSnapshots: { actions: [...burst(100, ['a', 'b'], 'S1'), ...SERVERS.map((server) => takeSnapshot(300, server)), send(350, 'set x 3', 'S1')] },
+  /** The next request starts right at the snapshots' edge. */
+  takeSnapshots: {
+    actions: [
+      ...burst(100, ['a', 'b'], 'S1'),
+      ...SERVERS.map((server) => takeSnapshot(300, server)),
+      send(350, 'set x 3', 'S1'),
+    ],
+  },
 
-/** S1 needs S3 for a majority, and has discarded what S3 lacks. */
-installSnapshot: { actions: [crash(80, 'S3'), ...burst(100, ['a', 'b', 'c'], 'S1'), takeSnapshot(250, 'S1'), restart(300, 'S3'), crash(300, 'S2'), send(450, 'set x 4', 'S1'), send(600, 'get a', 'S1')] },
+  /** S1 needs S3 for a majority, and has discarded what S3 lacks. */
+  installSnapshot: {
+    actions: [
+      crash(80, 'S3'),
+      ...burst(100, ['a', 'b', 'c'], 'S1'),
+      takeSnapshot(250, 'S1'),
+      restart(300, 'S3'),
+      crash(300, 'S2'),
+      send(450, 'set x 4', 'S1'),
+      send(600, 'get a', 'S1'),
+    ],
+  },
 
-/** S1's uncommitted entries reach beyond S2's snapshot. */
-snapshotOverConflict: { actions: [partition(80, ['S1'], ['S2', 'S3']), ...burst(100, ['a', 'b', 'c', 'd'], 'S1'), timeOut(120, 'S2'), send(200, 'set x 5', 'S2'), takeSnapshot(300, 'S2'), heal(350), send(600, 'set y 6', 'S2')] },
+  /** S1's uncommitted entries reach beyond S2's snapshot. */
+  snapshotOverConflict: {
+    actions: [
+      partition(80, ['S1'], ['S2', 'S3']),
+      ...burst(100, ['a', 'b', 'c', 'd'], 'S1'),
+      timeOut(120, 'S2'),
+      send(200, 'set x 5', 'S2'),
+      takeSnapshot(300, 'S2'),
+      heal(350),
+      send(600, 'set y 6', 'S2'),
+    ],
+  },
 
-/** S3 lacks a committed entry, and asks S2, whose log is empty. */
-electionAfterSnapshot: { actions: [send(100, 'set x 1', 'S1'), crash(200, 'S3'), send(210, 'set y 2', 'S1'), takeSnapshot(400, 'S2'), crash(420, 'S1'), restart(420, 'S3'), timeOut(430, 'S3'), send(900, 'set z 3', 'S2')] },
+  /** S3 lacks a committed entry, and asks S2, whose log is empty. */
+  electionAfterSnapshot: {
+    actions: [
+      send(100, 'set x 1', 'S1'),
+      crash(200, 'S3'),
+      send(210, 'set y 2', 'S1'),
+      takeSnapshot(400, 'S2'),
+      crash(420, 'S1'),
+      restart(420, 'S3'),
+      timeOut(430, 'S3'),
+      send(900, 'set z 3', 'S2'),
+    ],
+  },
 
-/** S1 and S2 restart from their own snapshots, and S3 from one that it has installed. */
-restartFromSnapshot: { actions: [crash(80, 'S3'), ...burst(100, ['a', 'b'], 'S1'), takeSnapshot(280, 'S1'), takeSnapshot(280, 'S2'), restart(300, 'S3'), ...SERVERS.map((server) => crash(450, server)), ...SERVERS.map((server) => restart(460, server)), send(800, 'set x 3', 'S2'), send(1000, 'get a', 'S2')] },
+  /** S1 and S2 restart from their own snapshots, and S3 from one that it has installed. */
+  restartFromSnapshot: {
+    actions: [
+      crash(80, 'S3'),
+      ...burst(100, ['a', 'b'], 'S1'),
+      takeSnapshot(280, 'S1'),
+      takeSnapshot(280, 'S2'),
+      restart(300, 'S3'),
+      ...SERVERS.map((server) => crash(450, server)),
+      ...SERVERS.map((server) => restart(460, server)),
+      send(800, 'set x 3', 'S2'),
+      send(1000, 'get a', 'S2'),
+    ],
+  },
 
-/** Late and duplicated snapshots and entries overtake each other. */
-unreliableSnapshots: {
-raft: { snapshotEntries: 2, snapshotFactor: 0 },
-network: { latencyMs: [2, 60], lossPercent: 10, duplicatePercent: 30 },
-actions: [crash(5, 'S3'), ...burst(200, ['a', 'b', 'c'], 'S1'), restart(500, 'S3'), ...['d', 'e', 'f', 'g', 'h', 'i'].map((key, index) => send(500 + 40 * index, `set ${key} 1`, 'S1'))] },
+  /** Late and duplicated snapshots and entries overtake each other. */
+  unreliableSnapshots: {
+    raft: { snapshotEntries: 2, snapshotFactor: 0 },
+    network: { latencyMs: [2, 60], lossPercent: 10, duplicatePercent: 30 },
+    actions: [
+      crash(5, 'S3'),
+      ...burst(200, ['a', 'b', 'c'], 'S1'),
+      restart(500, 'S3'),
+      ...['d', 'e', 'f', 'g', 'h', 'i'].map((key, index) => send(500 + 40 * index, `set ${key} 1`, 'S1')),
+    ],
+  },
 } satisfies Record<string, CodeTest>;
 
 const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS };
 
 export type CodeTestName = keyof typeof TESTS;
 
-export function listCodeTests(subject: CodeSubject): readonly CodeTestName[] {
-const hasSnapshots = toServerProgram(subject).code?.hasSnapshots === true;
-return Object.keys(hasSnapshots ? TESTS : BASIC_TESTS) as CodeTestName[];
+export function listCodeTests(subject: Pick<Scenario, 'code' | 'raft'>): readonly CodeTestName[] {
+  const hasSnapshots = toServerProgram(subject).code?.hasSnapshots === true;
+  return Object.keys(hasSnapshots ? TESTS : BASIC_TESTS) as CodeTestName[];
 }
 
 /** Longer than an election timeout. */

@@ -1,4 +1,4 @@
-import type { Difference, DifferingValue } from '#story/story-step.ts';
+import type { DifferenceFromRaft, DifferingValue } from '#story/story-step.ts';
 import { type ServerStep, wins } from '../step.ts';
 import { agrees, gains, holds, receives } from './evidence.ts';
 
@@ -6,7 +6,7 @@ interface Side extends ServerStep {
   readonly isRunning: (timer: number) => boolean;
 }
 
-type DifferenceOf<Kind> = Extract<Difference, { kind: Kind }>;
+type DifferenceOf<Kind> = Extract<DifferenceFromRaft, { kind: Kind }>;
 
 const toText = (value: DifferingValue) =>
   String(typeof value === 'object' && value !== null ? Object.values(value)[0] : value);
@@ -52,7 +52,7 @@ const findTimerStart = ({ facts }: Side, timer: number) =>
   facts.filter((fact) => fact.type === 'TimerSet').findLast((fact) => fact.timer === timer);
 
 /** Checks both halves of a difference: what the program did, and what Raft did from the same state. */
-export function isTrueDifference(difference: Difference, own: Side, raft: Side): boolean {
+export function isTrueDifference(difference: DifferenceFromRaft, own: Side, raft: Side): boolean {
   const isOnlyOwn = (test: (side: Side) => boolean) => test(own) && !test(raft);
   const isOnlyRaft = (test: (side: Side) => boolean) => !test(own) && test(raft);
   const hasValues = (claim: Record<'own' | 'raft', DifferingValue>, read: (side: Side) => unknown[]) =>

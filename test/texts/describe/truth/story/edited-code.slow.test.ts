@@ -17,6 +17,15 @@ test.each([...sampleCases(listSmallEdits(), 32, 'release'), ...sampleCases(oddEd
   },
 );
 
+test.each(sampleCases(listSmallEdits({ snapshots: true }), 8, 'release'))(
+  'a run with snapshots is told truly and drawn, with $name',
+  ({ name, text }) => {
+    const basic = getRandomSpec(16 * (1 + (name.length % 7)));
+    const spec = withCode({ ...basic, raft: { ...basic.raft, snapshotEntries: 2 } }, text);
+    expect(findProblemsUnderCode(runTimeline(spec, { steps: 700 }))).toEqual([]);
+  },
+);
+
 test.each(sampleSeeds([15], 16))('the unchanged listing never differs from Raft, seed %i', (seed) => {
   const timeline = runTimeline(withCode(getRandomSpec(seed)), { steps: 700 });
   for (let step = timeline.steps; step > 0; step--) expect(findStoryStep(timeline, step)?.difference).toBeNull();
