@@ -1,9 +1,9 @@
 // npm run more -- code-paths: how many of the servers' events have a path through the listing, and how long a line
-// breakpoint takes to search a million events.
+// breakpoint takes to search a million events. With --presets, it stops after the presets.
 import { runToCompletion } from '#base/work.ts';
 import { LineScan } from '#listing/path/line-scan.ts';
 import { canHavePaths, traceEvent } from '#listing/path/path.ts';
-import { replayInputs } from '#listing/path/replay.ts';
+import { type HandledInput, replayInputs } from '#listing/path/replay.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES } from '#raft/switches.ts';
 import { PRESETS } from '#scenario/presets.ts';
 import { compileIfValid, replayScript } from '#script/transcription/transcribe.ts';
@@ -32,8 +32,13 @@ const FREE_PLAY_ACTIONS = [
   { at: 3400, do: 'crash', server: 'leader' },
 ];
 
+function getEventKind([first]: readonly HandledInput[]): string {
+  return first?.input.type === 'Received' ? first.input.message.type : (first?.input.type ?? '');
+}
+
 function report(title: string, timelines: readonly Timeline[]): void {
   const reasons = new Map<string, number>();
+  const kinds = new Map<string, { all: number; withPath: number }>();
   let events = 0;
   let withPath = 0;
 
@@ -43,11 +48,20 @@ function report(title: string, timelines: readonly Timeline[]): void {
       events++;
       if ('handlers' in path) withPath++;
       else reasons.set(path.reason, (reasons.get(path.reason) ?? 0) + 1);
+
+      const kind = getEventKind(inputs);
+      const counts = kinds.get(kind) ?? { all: 0, withPath: 0 };
+      counts.all++;
+      if ('handlers' in path) counts.withPath++;
+      kinds.set(kind, counts);
     }
   }
 
   const others = [...reasons].map(([reason, count]) => `, ${count} ${reason}`).join('');
   console.log(`${title}: ${((100 * withPath) / events).toFixed(2)}% of ${events} events${others}`);
+  for (const [kind, counts] of kinds) {
+    if (counts.withPath < counts.all) console.log(`  ${kind}: ${counts.withPath} of ${counts.all}`);
+  }
 }
 
 function isBasicRaft({ spec }: Timeline): boolean {
@@ -60,6 +74,7 @@ for (const { id, raft } of PRESETS) {
   const runs = scenarios.map((scenario) => runTimeline(scenario, { atUs: 5_000_000 }));
   report(`free play, ${id}`, runs);
 }
+if (process.argv.includes('--presets')) process.exit(0);
 
 const scripts = TRANSCRIPT_FILES.flatMap(({ path }) => readCases(path))
   .flatMap(({ script }) => runToCompletion(compileIfValid(script)) ?? [])

@@ -13,10 +13,19 @@ import { editCode, editSnapshotCode, RAFT_CODE } from './programs.ts';
 beforeAll(loadInterpreter);
 
 it('gives every event a path under mit-lab, and lets its code be edited', () => {
-  const writes = Array.from({ length: 11 }, () => ({ at: 400, do: 'submit', client: 'C1', command: 'add x 1' }));
-  const actions = [{ at: 1, do: 'crash', server: 'S3' }, ...writes, { at: 2000, do: 'restart', server: 'S3' }];
+  const writes = Array.from({ length: 11 }, () => ({
+    at: 400,
+    do: 'submit',
+    client: 'C1',
+    command: 'add x 1',
+    server: 'S1',
+  }));
+  const actions = [{ at: 1, do: 'crash', server: 'S3' }, ...writes, { at: 700, do: 'restart', server: 'S3' }];
   const raft = PRESETS.find(({ id }) => id === 'mit-lab')?.raft;
-  const timeline = runTimeline({ raftlight: 1, servers: 3, raft, actions }, { atUs: 2_200_000 });
+  const timeline = runTimeline(
+    { raftlight: 1, servers: 3, raft, timers: { scriptMs: { S1: [10] } }, actions },
+    { atUs: 900_000 },
+  );
 
   const paths = listInputs(timeline).map((handled) => traceEvent([handled]));
   const handlers = paths.flatMap((path) => ('handlers' in path ? path.handlers : []));
