@@ -13,7 +13,7 @@ import { bundleForNode } from './lib/bundle.mjs';
 
 const QUICK_BUILD = '.cache/quick';
 /** The addresses that only the full build has. */
-const FULL_BUILD_PATH = /^\/(article|scene\/|raftlight\.html|sitemap\.xml)/;
+const FULL_BUILD_PATH = /^\/(article|manual|scene\/|raftlight\.html|sitemap\.xml)/;
 const REUSING = 'Nothing has changed since the last build.';
 const MAX_PORT = 65_535;
 
@@ -45,14 +45,14 @@ async function buildApp() {
 
 /** Resolves to whether the build succeeded. It has a process of its own, so that it does not block the server. */
 async function buildInBackground() {
-  console.log('Building the article and the single file in the background…');
+  console.log('Building the article, the manual and the single file in the background…');
   const child = spawn(process.execPath, ['scripts/build.mjs'], { stdio: ['ignore', 'ignore', 'inherit'] });
   setPriority(child.pid, constants.priority.PRIORITY_LOW);
   process.once('exit', () => child.kill());
 
   const [status] = await once(child, 'exit');
-  if (status === 0) console.log('The article and the single file are ready, and dist/ is up to date.');
-  else console.error('The article and the single file could not be built. `npm run build` tries again.');
+  if (status === 0) console.log('The article, the manual and the single file are ready, and dist/ is up to date.');
+  else console.error('The article, the manual and the single file could not be built. `npm run build` tries again.');
   return status === 0;
 }
 

@@ -2,6 +2,7 @@
 // properties: `library` says where the scene is listed, and `variants` holds the overrides of each variant.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
+import { readManualPages } from './manual.mjs';
 
 /** The folder of the scene files. Subfolders named after a language hold the translations. */
 const SCENES = 'src/scenes';
@@ -44,6 +45,12 @@ const MODULES = {
   'virtual:search/scene-texts': () => {
     const texts = readScenes().map((scene) => [scene.id, collectSearchTexts(scene)]);
     return `export const SCENE_TEXTS = ${JSON.stringify(Object.fromEntries(texts))};`;
+  },
+  'virtual:manual': () => `export const MANUAL_PAGES = ${JSON.stringify(readManualPages())};`,
+  /** What the command palette knows of the manual. */
+  'virtual:search/manual': () => {
+    const pages = readManualPages().map(({ name, title, headings }) => ({ name, title, headings }));
+    return `export const MANUAL_HEADINGS = ${JSON.stringify(pages)};`;
   },
   /** The demonstrations of the broken rules, with their translations. */
   'virtual:demonstrations': () => {

@@ -1,6 +1,6 @@
 // npm run more -- without-tool [FEATURE ...] [--tests]: removes each plugin, and each feature that no other imports, in
 // turn from a copy of the project. The rest must pass the type checker, the linter and the build; with --tests, also
-// the quick tests. The name `plugins` removes all plugins at once.
+// the quick tests. The name `plugins` removes all plugins at once. `find-run` and `export` take along the features that import them.
 //
 // A feature is its folder, its entries in the two lists, and the tests and scripts that import it, directly or through
 // helpers. A built-in one also takes along the tests of the manual, which describes it.
@@ -34,20 +34,40 @@ const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { m
   .split('\n')
   .filter((file) => file !== '' && existsSync(file));
 
-/** Returns whether no other feature imports this one. */
-function isRemovable(feature) {
-  const folder = `src/features/${feature}/`;
-  const others = files.filter((file) => /^src\/features\/.+\/.+\.tsx?$/.test(file) && !file.startsWith(folder));
-  const imported = others.flatMap((file) => listImports(file, readFileSync(file, 'utf8')));
-  return !imported.some((file) => file.startsWith(folder));
+/** Lists the other features that import this one. */
+function listImporters(feature) {
+  const importsIt = (file) =>
+    listImports(file, readFileSync(file, 'utf8')).some((imported) => imported.startsWith(`src/features/${feature}/`));
+  const sources = files.filter((file) => /^src\/features\/.+\/.+\.tsx?$/.test(file));
+  return sources
+    .filter(importsIt)
+    .map((file) => file.split('/')[2])
+    .filter((other) => other !== feature);
 }
 
+/** Lists a feature and those that cannot do without it. */
+function withImporters(feature) {
+  const found = new Set([feature]);
+  for (const each of found) for (const importer of listImporters(each)) found.add(importer);
+  return [...found];
+}
+
+/** The names that these features have in version 0.8.0. */
+const ALIASES = new Map([
+  ['search', 'find-run'],
+  ['pictures', 'export'],
+]);
+
 const plugins = listFolders('plugins');
-const all = [...listFolders('src/features').filter(isRemovable), ...plugins, 'plugins'];
+const standalone = listFolders('src/features').filter((feature) => listImporters(feature).length === 0);
+const all = [...standalone, ...plugins, 'plugins'];
+const known = new Set([...all, ...ALIASES.values()]);
+
 const { values, positionals } = parseArgs({ options: { tests: { type: 'boolean' } }, allowPositionals: true });
-const unknown = positionals.find((name) => !all.includes(name));
+const chosen = positionals.map((name) => ALIASES.get(name) ?? name);
+const unknown = chosen.find((name) => !known.has(name));
 if (unknown !== undefined) {
-  console.error(`"${unknown}" is no feature that can be removed alone. Those are: ${all.join(', ')}.`);
+  console.error(`"${unknown}" is no feature that can be removed. Those are: ${[...known].join(', ')}.`);
   process.exit(2);
 }
 
@@ -84,10 +104,10 @@ function listFilesOf(feature) {
 }
 
 let failed = 0;
-for (const feature of positionals.length > 0 ? positionals : all) {
+for (const feature of chosen.length > 0 ? chosen : all) {
   const copy = mkdtempSync(join(tmpdir(), `without-${feature}-`));
-  const removed = feature === 'plugins' ? plugins : [feature];
-  const ownFiles = listFilesOf(feature);
+  const removed = feature === 'plugins' ? plugins : withImporters(feature);
+  const ownFiles = new Set([feature, ...removed].flatMap((each) => [...listFilesOf(each)]));
   for (const file of files) if (!ownFiles.has(file)) cpSync(file, join(copy, file));
   symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
   for (const list of LISTS) writeFileSync(join(copy, list), removed.reduce(withoutFeature, readFileSync(list, 'utf8')));

@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
 import { escapeHtml } from '#base/escape-html.ts';
@@ -21,7 +21,8 @@ interface Page {
   readonly description: string;
   readonly body: string;
   readonly isLive: boolean;
-  readonly preview: string;
+  readonly preview: string | null;
+  readonly files?: readonly string[];
 }
 
 interface Assets {
@@ -46,8 +47,12 @@ export function renderDocument(page: Page, assets: Assets, base: string | null):
   const addressTags = (url: string): string[] => [
     `<link rel="canonical" href="${escapeHtml(url)}">`,
     meta('property', 'og:url', url),
-    meta('property', 'og:image', `${url}preview.png`),
-    meta('property', 'og:image:alt', `A picture of the cluster in “${page.title}”`),
+    meta('property', 'og:image', `${page.preview === null ? base : url}preview.png`),
+    meta(
+      'property',
+      'og:image:alt',
+      page.preview === null ? 'A Raft cluster' : `A picture of the cluster in “${page.title}”`,
+    ),
     meta('name', 'twitter:card', 'summary_large_image'),
   ];
   return [
@@ -105,10 +110,15 @@ function emitPages(base: string | null): Plugin {
       const pages = await ((await import(program)) as { renderPages: () => Promise<Page[]> }).renderPages();
       const emit = (fileName: string, source: string | Uint8Array): string =>
         this.emitFile({ type: 'asset', fileName, source });
-      for (const page of pages) emit(`${page.path}index.html`, renderDocument(page, assets, base));
+
+      for (const page of pages) {
+        emit(`${page.path}index.html`, renderDocument(page, assets, base));
+        for (const file of page.files ?? []) emit(page.path + basename(file), readFileSync(file));
+      }
       if (base === null) return;
+
       const rasterize = await createRasterizer();
-      for (const { path, preview } of pages) emit(`${path}preview.png`, rasterize(preview));
+      for (const { path, preview } of pages) if (preview !== null) emit(`${path}preview.png`, rasterize(preview));
       const paths = pages.map(({ path }) => path);
       emit('sitemap.xml', renderSitemap(base, paths));
     },
@@ -116,7 +126,7 @@ function emitPages(base: string | null): Plugin {
 }
 
 /**
- * Writes the article and the pages of the scenes. They are a build of their own, because their script needs the engine
+ * Writes the article, the manual and the pages of the scenes. They are a build of their own, because their script needs the engine
  * but nothing of the app, whose first chunk has both.
  */
 export function staticPagesPlugin(address: string | undefined): Plugin {

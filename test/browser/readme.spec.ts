@@ -1,15 +1,18 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import type { createGifEncoder } from '#features/export/gif.ts';
-import { en } from '#texts/en/index.ts';
+import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
 import { bundleForAnyEngine } from '../../scripts/lib/bundle.mjs';
+import { en } from '../english.ts';
 import { MAKES_PICTURES } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { openPage } from './raftlight.ts';
 
-/** Plays the election and the partition that the README shows. With PICTURES set, also records it. */
+/** Plays what the README's moving pictures show. With PICTURES set, also records them. */
 
-const RECORDING = 'docs/images/partition.gif';
+const PARTITION_RECORDING = 'docs/images/partition.gif';
+const EDIT_RECORDING = 'docs/images/edit.gif';
 const SIZE = { width: 1200, height: 660 };
 /** The encoder's frame rate. */
 const FRAME_MS = 100;
@@ -18,11 +21,11 @@ const { actionBar } = en;
 test.use({ viewport: SIZE, contextOptions: { reducedMotion: 'no-preference' } });
 
 /** Encodes screenshots with the page's own GIF encoder, which needs a browser's canvas. */
-async function saveRecording(page: Page, screenshots: readonly Buffer[]): Promise<void> {
+async function saveRecording(page: Page, file: string, screenshots: readonly Buffer[]): Promise<void> {
   const source = readFileSync(await bundleForAnyEngine('src/features/export/gif.ts'), 'utf8');
   const frames = screenshots.map((png) => png.toString('base64'));
   const bytes = await (await page.context().newPage()).evaluate(encodeGif, { source, frames, size: SIZE });
-  writeFileSync(RECORDING, Uint8Array.from(bytes));
+  writeFileSync(file, Uint8Array.from(bytes));
 }
 
 /** Runs in the browser. */
@@ -43,7 +46,7 @@ test('a partition gives two leaders, of which one commits, and healing repairs t
   page,
 }) => {
   test.setTimeout(MAKES_PICTURES ? 900_000 : 180_000);
-  expect(readFileSync('README.md', 'utf8')).toContain(RECORDING);
+  expect(readFileSync('README.md', 'utf8')).toContain(PARTITION_RECORDING);
   const screenshots: Buffer[] = [];
   const play = async (frames: number): Promise<void> => {
     for (let frame = 0; frame < frames; frame++) {
@@ -93,5 +96,39 @@ test('a partition gives two leaders, of which one commits, and healing repairs t
   await playUntil(hasCount(committedSecondEntries, 5));
   await expect(page.locator(leaders)).toHaveCount(1);
   await play(20);
-  if (MAKES_PICTURES) await saveRecording(page, screenshots);
+  if (MAKES_PICTURES) await saveRecording(page, PARTITION_RECORDING, screenshots);
+});
+
+test.describe('a removed line', { tag: '@release' }, () => {
+  test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+  test('gets its verdict, and Show me leads to two leaders', async ({ page }) => {
+    test.setTimeout(180_000);
+    expect(readFileSync('README.md', 'utf8')).toContain(EDIT_RECORDING);
+    const screenshots: Buffer[] = [];
+    const hold = async (ms: number): Promise<void> => {
+      await waitUntilIdle(page);
+      if (MAKES_PICTURES) screenshots.push(...new Array<Buffer>(ms / FRAME_MS).fill(await page.screenshot()));
+    };
+    const holdAndPress = async (name: string): Promise<void> => {
+      const button = page.getByRole('button', { name, exact: true });
+      await button.hover();
+      await hold(2200);
+      await button.click();
+    };
+
+    await openPage(page, '#/run?servers=3&do=time-out-S1@20ms&event=2');
+    await page.keyboard.press('s');
+    const line = page.locator('.code-path [data-row="vote.persist"] > .code-text');
+    await line.hover();
+    await hold(1200);
+    await line.click();
+
+    await holdAndPress(en.listing.editing.remove);
+    await holdAndPress(codeVerdict.showMe);
+    await holdAndPress(codeVerdict.goToHarm);
+    await expect(page.locator('.cluster-drawing .leader-disc')).toHaveCount(2);
+    await hold(3500);
+    if (MAKES_PICTURES) await saveRecording(page, EDIT_RECORDING, screenshots);
+  });
 });

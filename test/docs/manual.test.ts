@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { toManualAnchor } from '#features/article/anchor.ts';
 import { FEATURE_CLI_COMMANDS } from '#features/commands.ts';
 import { listSubcommands } from '#package/cli/command.ts';
 import { drawLegendPicture, LEGEND_PICTURE } from '../../scripts/docs/legend.ts';
@@ -15,12 +16,7 @@ const isMissing = (path: string): boolean => !existsSync(path) && !isInDeletedPl
 
 /** The anchors of a page's headings, as GitHub makes them. */
 function listAnchors(page: string): string[] {
-  return [...readFileSync(page, 'utf8').matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
+  return [...readFileSync(page, 'utf8').matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) => toManualAnchor(heading));
 }
 
 /** Whether a link leads to a file and, if it names one, to a heading in it. */

@@ -4,16 +4,24 @@ import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getSiteUrl, toScenePageUrl } from './address.ts';
+import { openManual } from './open-manual.ts';
 import { getArticleLabels } from './texts/labels.ts';
 
-/** The article feature: the build writes the article and a page for each scene, and the app links to them. */
+/** The article feature: the build writes the article, the manual and a page for each scene, and the app links to them. */
 export const articleFeature: Feature = {
-  slots: { title: FirstVisitLink },
+  slots: { title: FirstVisitLink, help: ManualLinks },
   commands: ({ kind }, { store }) => {
+    if (kind !== 'cluster') return [];
+
     const site = getSiteUrl();
-    if (kind !== 'cluster' || site === null) return [];
-    return [createCommand('article', getArticleLabels(store.language).read, () => location.assign(`${site}article/`))];
+    const labels = getArticleLabels(store.language);
+    const commands = [
+      createCommand('manual', labels.manual, () => openManual(), { mainMenu: ['app', 4], keepsRoute: true }),
+    ];
+    if (site !== null) commands.push(createCommand('article', labels.read, () => location.assign(`${site}article/`)));
+    return commands;
   },
+  openManual,
   getCourseSteps: () => {
     const site = getSiteUrl();
     if (site === null) return null;
@@ -21,10 +29,29 @@ export const articleFeature: Feature = {
   },
   loadSearchEntries: async () => {
     const site = getSiteUrl();
-    return site === null ? [] : (await import('./search-entries.ts')).listArticleEntries(site);
+    if (site === null) return [];
+
+    const { listArticleEntries, listManualEntries } = await import('./search-entries.ts');
+    return [...listArticleEntries(site), ...listManualEntries(openManual)];
   },
   toShareUrl: toScenePageUrl,
 };
+
+function ManualLinks() {
+  const labels = useFeatureTexts(getArticleLabels);
+  const site = getSiteUrl();
+  if (site === null) return <p className="window-note">{labels.manualElsewhere('manual/')}</p>;
+
+  return (
+    <p className="manual-links">
+      {Object.entries({ '': labels.manual, ...labels.manualPages }).map(([path, label]) => (
+        <a key={path} href={`${site}manual/${path}`} hrefLang="en" target="_blank" rel="noopener">
+          {label}
+        </a>
+      ))}
+    </p>
+  );
+}
 
 function FirstVisitLink() {
   const { invitation } = useFeatureTexts(getArticleLabels);

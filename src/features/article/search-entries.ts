@@ -1,6 +1,7 @@
+import { MANUAL_HEADINGS } from 'virtual:search/manual';
 import type { SearchEntry } from '#page/store/search-entry.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
-import { toAnchor } from './anchor.ts';
+import { toAnchor, toManualAnchor } from './anchor.ts';
 import partOne from './article.md?raw';
 import partTwo from './article-2.md?raw';
 
@@ -14,6 +15,23 @@ export function listArticleEntries(site: string): SearchEntry[] {
     ...listSections(partOne, site + COURSE_PARTS[0].articlePage),
     ...listSections(partTwo, site + COURSE_PARTS[1].articlePage),
   ];
+}
+
+/** Returns an entry for each page and heading of the manual. */
+export function listManualEntries(openManual: (path: string) => void): SearchEntry[] {
+  const createEntry = (path: string, heading: string, label: string): SearchEntry => ({
+    kind: 'manual',
+    id: path,
+    titles: [heading],
+    body: [label, 'manual'],
+    getLabel: () => label,
+    open: () => openManual(path),
+  });
+
+  return MANUAL_HEADINGS.flatMap(({ name, title, headings }) => [
+    createEntry(`${name}/`, title, title),
+    ...headings.map((heading) => createEntry(`${name}/#${toManualAnchor(heading)}`, heading, `${title}: ${heading}`)),
+  ]);
 }
 
 function listSections(source: string, pageUrl: string): SearchEntry[] {

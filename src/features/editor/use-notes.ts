@@ -3,6 +3,7 @@ import { checkStateReachability, type ReachabilityResult } from '#analysis/reach
 import type { Work } from '#base/work.ts';
 import { editScript, findFirstDepartedLine, openStepsToLogs, returnToScript } from '#page/script/editing.ts';
 import { findOutdatedLine } from '#page/script/outdated.ts';
+import { getFeatures } from '#page/store/feature.ts';
 import { useAppState, useAppStateShallow, useCurrentTimeline } from '#page/store/hooks.ts';
 import { withProgressBar } from '#page/store/resource-loading.ts';
 import { getDraft } from '#page/store/script/script-drafts.ts';
@@ -32,7 +33,14 @@ export function useNotes(text: string, onOutcomeAsked: OutcomeListener): readonl
   const verdicts = (script?.lines ?? []).map((line) => toVerdictNote(line, overrides, texts, onOutcomeAsked));
   const notes = [
     ...logNotes,
-    ...(script?.notes ?? []).map(({ line, message }): LineNote => ({ line: line ?? 1, kind: 'answered', message })),
+    ...(script?.notes ?? []).map(
+      ({ line, message }): LineNote => ({
+        line: line ?? 1,
+        kind: 'answered',
+        message,
+        actions: listManualActions(text, line ?? 1, texts.scriptEditor.openManual),
+      }),
+    ),
     ...verdicts,
     ...violationNotes,
   ].filter(({ line }) => line < (departedLine ?? outdatedLine ?? Infinity));
@@ -61,11 +69,20 @@ function listMistakeNotes(text: string, { scriptEditor }: EditorTexts): LineNote
     const actions = [
       ...listCorrectActions(text, line ?? 1, scriptEditor.correct),
       ...listSetupActions(text, line ?? 1, scriptEditor),
+      ...listManualActions(text, line ?? 1, scriptEditor.openManual),
     ];
     const note: LineNote = { line: line ?? 1, kind: 'mistake', mark: '?', message, actions };
     const stopsScript = index === 0 && !isRefused && note.line < lastLine;
     return stopsScript ? { ...note, title: scriptEditor.stops } : note;
   });
+}
+
+function listManualActions(text: string, line: number, label: string): NoteAction[] {
+  const path = getDraft(text).manualPaths.get(line);
+  const openManual = getFeatures().find((feature) => feature.openManual !== undefined)?.openManual;
+  if (path === undefined || openManual === undefined) return [];
+
+  return [{ label, key: path, run: () => openManual(path) }];
 }
 
 /** The correction keeps what stands around the step, such as a list marker or a comment. */

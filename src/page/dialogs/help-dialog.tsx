@@ -2,6 +2,7 @@ import { listPageCommands } from '../commands/page-commands.ts';
 import { CheckboxField } from '../controls/fields.tsx';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { formatShortcut } from '../input/keyboard-layout.ts';
+import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -32,6 +33,7 @@ export default function KeyboardHelpDialog() {
 
   return (
     <ModalDialog title={title}>
+      <FeatureSlot at="help" />
       {Object.entries(groups).map(([group, name]) => (
         <KeyTable key={group} title={name} rows={getRows(group)} />
       ))}

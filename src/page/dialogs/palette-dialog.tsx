@@ -43,8 +43,9 @@ export default function CommandPaletteDialog() {
   const named = searchItems(items, query, appStore.getState());
   const isNumber = named.found[0]?.palette === 'event';
   const library = useLibrarySearch(isNumber ? '' : query);
-  const found = appendLibraryItems(named.found, library?.entries ?? [], appStore.getState());
-  const isNear = named.isNear && library?.isNear !== false;
+  const { manual = [], entries = [] } = library ?? {};
+  const found = appendLibraryItems(named.found, [...manual, ...entries], appStore.getState());
+  const isNear = named.isNear && library?.isNear !== false && manual.length === 0;
   const current = Math.min(index, found.length - 1);
 
   const describeResults = (): string => {

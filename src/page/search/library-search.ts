@@ -10,6 +10,8 @@ import { compareMatches, EXACTNESS, type Match, SearchIndex } from './search-ind
 export interface SearchResults {
   /** In the order in which they are shown. The causes of failures are together, first or last. */
   readonly entries: readonly SearchEntry[];
+  /** The headings of the manual that have all words. They are about the tool, so they do not compete with the library. */
+  readonly manual: readonly SearchEntry[];
   readonly isNear: boolean;
   /** True if the best match has only some of the query's words. */
   readonly lacksWords: boolean;
@@ -24,6 +26,7 @@ export interface LibrarySearch {
 /** Exact matches are listed beyond these limits. */
 const MAX_EXPLANATIONS = 16;
 const MAX_CAUSES = 8;
+const MAX_MANUAL_HEADINGS = 4;
 /** A result needs this share of the best score in its group. */
 const MIN_SCORE_SHARE = 0.3;
 /** A result that lacks some words also needs this share of the first score, so that a group can be empty. */
@@ -42,8 +45,10 @@ export async function loadLibrarySearch(language: Language, features: readonly F
     scenes.status === 'fulfilled' ? scenes.value : LIBRARY.map((scene) => toSceneEntry(scene, language));
   const featureEntries = others.filter((result) => result.status === 'fulfilled').flatMap(({ value }) => value);
 
-  const entries: SearchEntry[] = [...sceneEntries, ...listBeliefEntries(language), ...featureEntries];
+  const all: SearchEntry[] = [...sceneEntries, ...listBeliefEntries(language), ...featureEntries];
+  const entries = all.filter(({ kind }) => kind !== 'manual');
   const index = await runWork(buildIndex(entries));
+  const manualIndex = await runWork(buildIndex(all.filter(({ kind }) => kind === 'manual')));
 
   return {
     isPartial: [...messages, scenes, ...others].some(({ status }) => status === 'rejected'),
@@ -55,6 +60,7 @@ export async function loadLibrarySearch(language: Language, features: readonly F
       const isRecognized = (rated[0]?.document.rate?.(query).bonus ?? 0) > 0;
       return {
         entries: arrangeResults(rated),
+        manual: findHeadings(manualIndex, query),
         isNear: isNear && !isRecognized,
         lacksWords: rated[0]?.hasAllWords === false,
       };
@@ -69,6 +75,14 @@ function* buildIndex(entries: readonly SearchEntry[]): Work<SearchIndex<SearchEn
     yield;
   }
   return index;
+}
+
+function findHeadings(index: SearchIndex<SearchEntry>, query: string): SearchEntry[] {
+  const { matches, isNear } = index.search(query, { isNameLookup: true });
+  if (isNear) return [];
+
+  const complete = matches.filter(({ hasAllWords }) => hasAllWords);
+  return complete.slice(0, MAX_MANUAL_HEADINGS).map(({ document }) => document);
 }
 
 type EntryMatch = Match<SearchEntry>;

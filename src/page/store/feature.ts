@@ -61,6 +61,8 @@ export interface Feature {
   readonly getCourseSteps?: () => CourseStepProvider | null;
   /** Loads what the feature adds to the library's search, with texts in English and in `language`. */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
+  /** Opens a page of the manual, by a path such as `scenario-format/#when`. */
+  readonly openManual?: (path: string) => void;
   /** Called when the user answers a question of the current scene. */
   readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
 }
@@ -156,6 +158,8 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   codeVerdict: { readonly runCode: (text: string) => void; readonly onShow: () => void; readonly children?: ReactNode };
   /** Where somebody's bug may not be on offer, for a button that opens the code editor, at the line of `rule`. */
   ownBug: { readonly className: string; readonly rule?: RuleName; readonly onOpen?: () => void };
+  /** At the top of the help dialog. */
+  help: object;
   /** In the share dialog. */
   share: object;
 }

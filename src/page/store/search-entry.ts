@@ -14,7 +14,7 @@ export interface SearchDocument {
 
 /** Something that the library's search and the command palette can find. */
 export interface SearchEntry extends SearchDocument {
-  readonly kind: 'scene' | 'article' | 'belief' | 'cause';
+  readonly kind: 'scene' | 'article' | 'belief' | 'cause' | 'manual';
   /** Unique within its kind. */
   readonly id: string;
   readonly getLabel: (language: Language) => string;

@@ -52,7 +52,7 @@ describe.each([
   });
 
   test('has a preview image of 1200 x 630 pixels', () => {
-    const png = Buffer.from(rasterize(preview));
+    const png = Buffer.from(rasterize(preview ?? ''));
     expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1200, 630]);
   });
 });

@@ -68,7 +68,7 @@ test('the next edit ends the search in the worker, which finds what no test does
 });
 
 test('a symptom without a match leads to the editor', async ({ page }) => {
-  await openScenePage(page, '#/learn/bugs');
+  await page.goto('./#/learn/bugs');
   await page.getByRole('searchbox').fill('zebra xylophone');
   await page.getByRole('button', { name: en.menus.editCode }).click();
   await expect(page.getByLabel(editing.editor)).toBeFocused();

@@ -10,7 +10,7 @@ import { runFigure } from '../model/figure.ts';
 import { drawPanels } from '../pictures/draw.ts';
 import { findChapterNumber, renderCourseLink } from './course-link.tsx';
 import { renderFigure } from './figure.tsx';
-import { renderBody, type StaticPage } from './layout.tsx';
+import { Contents, renderBody, type StaticPage } from './layout.tsx';
 import { drawPreview } from './preview.ts';
 
 interface Article {
@@ -68,20 +68,6 @@ async function expandFigure(token: Token): Promise<Token> {
   return { type: 'html', raw: token.raw, block: true, pre: false, text: await renderFigure(name, description) };
 }
 
-function Contents({ headings }: { readonly headings: readonly string[] }) {
-  return (
-    <nav className="contents" aria-label="Contents">
-      <ol>
-        {headings.map((heading) => (
-          <li key={heading}>
-            <a href={`#${toAnchor(heading)}`}>{heading}</a>
-          </li>
-        ))}
-      </ol>
-    </nav>
-  );
-}
-
 /** Renders a page for each part of the article. */
 export function renderArticlePages(): Promise<StaticPage[]> {
   return Promise.all(ARTICLES.map(renderArticlePage));
@@ -98,7 +84,7 @@ async function renderArticlePage(article: Article): Promise<StaticPage> {
   const first = blocks.indexOf(sections[0] as Token);
   const html = [
     markdown.parser(blocks.slice(0, first)),
-    renderToStaticMarkup(<Contents headings={sections.map(({ text }) => text)} />),
+    renderToStaticMarkup(<Contents headings={sections.map(({ text }) => text)} toId={toAnchor} />),
     markdown.parser(blocks.slice(first)),
   ].join('');
   // biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the project's own Markdown

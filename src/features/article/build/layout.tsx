@@ -15,8 +15,10 @@ export interface StaticPage {
   readonly body: string;
   /** Whether it needs the script of the live figures. */
   readonly isLive: boolean;
-  /** The standalone SVG from which its link preview is made. */
-  readonly preview: string;
+  /** The standalone SVG from which its link preview is made. Null takes the app's. */
+  readonly preview: string | null;
+  /** The project's files that are copied into its folder. */
+  readonly files?: readonly string[];
 }
 
 /** Renders a page's body around its content. `root` is the relative address of the app. */
@@ -33,6 +35,7 @@ export function renderBody(root: string, content: ReactNode): string {
           <a href={`${root}#/learn`}>Learn</a>
           <a href={`${root}#/learn/scenes`}>Scenes</a>
           <a href={`${root}#/teach`}>Teach</a>
+          <a href={`${root}manual/`}>Manual</a>
         </nav>
       </header>
       {content}
@@ -40,6 +43,25 @@ export function renderBody(root: string, content: ReactNode): string {
   );
   // A figure has tips only once the script has redrawn it.
   return html.replace(/ data-meaning="[^"]*"/g, '') + patterns;
+}
+
+interface ContentsProps {
+  readonly headings: readonly string[];
+  readonly toId: (heading: string) => string;
+}
+
+export function Contents({ headings, toId }: ContentsProps) {
+  return (
+    <nav className="contents" aria-label="Contents">
+      <ol>
+        {headings.map((heading) => (
+          <li key={heading}>
+            <a href={`#${toId(heading)}`}>{heading}</a>
+          </li>
+        ))}
+      </ol>
+    </nav>
+  );
 }
 
 interface PanelsProps {

@@ -2,6 +2,7 @@ import { stripMarkdownFence } from '#scenario/parse.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { ScriptDraft } from '#script/draft.ts';
+import type { ScriptProblem } from '#script/problems.ts';
 import { stripVerdict } from '#script/source-lines.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -17,11 +18,26 @@ export interface DescribedDraft extends Pick<ScriptDraft, 'scenario' | 'correcti
   /** Null if nothing comes before the first mistake. */
   readonly script: DescribedScript | null;
   readonly problems: readonly ScenarioProblem[];
+  /** The place in the manual that a line's mistake or note cites, by the number of the line. */
+  readonly manualPaths: ReadonlyMap<number, string>;
 }
+
+const MANUAL_PATHS: Partial<Record<ScriptProblem['key'], string>> = {
+  noTime: 'scenario-format/#when',
+  noRetries: 'scenario-format/#switches-and-presets',
+  noSessions: 'scenario-format/#switches-and-presets',
+};
 
 export function describeDraft(draft: ScriptDraft, texts: Texts): DescribedDraft {
   const script = draft.script === null ? null : describeScript(draft.script, texts);
-  return { ...draft, script, problems: describeScriptProblems(draft.problems, texts) };
+
+  const manualPaths = new Map<number, string>();
+  for (const { key, line } of [...draft.problems, ...(draft.script?.notes ?? [])]) {
+    const path = MANUAL_PATHS[key];
+    if (path !== undefined) manualPaths.set(line, path);
+  }
+
+  return { ...draft, script, manualPaths, problems: describeScriptProblems(draft.problems, texts) };
 }
 
 /** Describes the first violation in each line of a script's run, by the number of the line. */

@@ -70,6 +70,7 @@ const scriptEditor = {
   },
   typeLogs: 'You can also type just logs, such as “A: 1 1 2”.',
   correct: 'Correct it',
+  openManual: 'Open the manual',
   addSetup: 'Add “{setup}”',
   empty: 'New script',
   saved: 'Your recent scripts',

@@ -71,6 +71,7 @@ const scriptEditor = {
   },
   typeLogs: '也可以只写日志，例如“A: 1 1 2”。',
   correct: '改正',
+  openManual: '打开手册（英文）',
   addSetup: '添加“{setup}”',
   empty: '新建脚本',
   saved: '您最近的脚本',
