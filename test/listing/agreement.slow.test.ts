@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Line } from '#code/language/lines.ts';
 import { assembleListing, getListing } from '#code/listing.ts';
-import { BUG_PATCHES } from '#code/source/bugs.ts';
+import { BUG_PATCHES, BUG_PATCHES_WITH_SNAPSHOTS } from '#code/source/bugs.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { traceInput } from '#listing/path/path.ts';
 import type { HandledInput } from '#listing/path/replay.ts';
@@ -20,16 +20,16 @@ function requirePath(handled: HandledInput, seed: number) {
 }
 
 /** A seed has about 670 inputs, and 16 consecutive ones cover all combinations of the switches. */
-const SEEDS = Array.from({ length: sampleSize(64, 320) }, (_, index) => firstSeed() + index);
+const listSeeds = (least: number) => Array.from({ length: sampleSize(least, 320) }, (_, index) => firstSeed() + index);
 
 it.each([
-  ['basic Raft', () => ({})],
-  ['Raft with snapshots or pipelining', sampleExtensions],
-])('%s agrees with the engine on every line, and would not with any condition negated', (_, getSwitches) => {
+  ['basic Raft', () => ({}), 64],
+  ['Raft with snapshots or pipelining', sampleExtensions, 100],
+])('%s agrees with the engine on every line, and would not with any condition negated', (_, getSwitches, seedCount) => {
   const unreached = new Set<string>();
   const inputsByLine = new Map<string, HandledInput[]>();
 
-  for (const seed of SEEDS) {
+  for (const seed of listSeeds(seedCount)) {
     const timeline = createRandomRun(seed, {}, getSwitches(seed));
     const { lines } = getListing(timeline.spec.raft);
     const keys = new Map(lines.map((line) => [line.id, toKey(line)]));
@@ -77,16 +77,27 @@ it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])(
   'the diff of %s agrees with the engine, and Raft does not',
   (name) => {
     const minSeeds = sampleSize(4, 48, 8);
+    const needsSnapshots = getListing({ preVote: true }, { broken: [name] }).unwrittenBugs.length > 0;
     let hasMattered = false;
 
     for (let seed = 1; seed <= minSeeds || (!hasMattered && seed <= MAX_SEEDS); seed++) {
-      const switches = { snapshotEntries: seed % 3, ...NEEDED_SWITCHES[name] };
+      const switches = { snapshotEntries: needsSnapshots ? 1 + (seed % 3) : 0, ...NEEDED_SWITCHES[name] };
       for (const handled of listInputs(createRandomRun(seed, { broken: [name] }, switches))) {
         requirePath(handled, seed);
         hasMattered ||= 'reason' in traceInput(getListing(handled.context.config), handled);
       }
     }
     expect(hasMattered).toBe(true);
+  },
+);
+
+it.each(Object.keys(BUG_PATCHES_WITH_SNAPSHOTS) as BrokenRuleName[])(
+  'the second diff of %s agrees with the engine',
+  (name) => {
+    for (let seed = 1; seed <= 6; seed++) {
+      const inputs = listInputs(createRandomRun(seed, { broken: [name] }, sampleExtensions(seed)));
+      expect(inputs.map(trace).filter((path) => 'reason' in path)).toEqual([]);
+    }
   },
 );
 

@@ -223,6 +223,9 @@ export const BUG_PATCHES: { readonly [Name in BrokenRuleName]?: string } = {
 - @install.ignore
 `,
   keepConflictingLog: `
+- @start.compact
++  if snapshot.lastIndex > log.baseIndex:                          @start.checkBase
++    compactLog(snapshot.lastIndex, snapshot.lastTerm)             @start.compact
 - @install.compact
 +  if log.termAt(lastIncludedIndex) in [none, lastIncludedTerm]:   @install.checkConflict
 +    compactLog(lastIncludedIndex, lastIncludedTerm)               @install.compact
