@@ -2,6 +2,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { listGaps } from '#code/coverage.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
+import { getProgramText } from '#features/debugger/model/text-edits.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { compileDraft } from '#script/compile.ts';
@@ -73,7 +74,9 @@ it('plays the same actions under the unchanged listing', () => {
     // Only Raft's guarantees make an entry committed before a server knows it.
     if (/committed|anyway/.test(text)) continue;
 
-    expect.soft(compile(text, editCode({}, scenario.raft))?.scenario.actions, text).toEqual(scenario.actions);
+    expect
+      .soft(compile(text, getProgramText(scenarioToSpec(scenario)))?.scenario.actions, text)
+      .toEqual(scenario.actions);
   }
 });
 
