@@ -205,6 +205,20 @@ const SNAPSHOT_TESTS = {
     ],
   },
 
+  /** The snapshot is on disk, but the shortened log is not. The addition is answered long before, so it is not retried. */
+  crashWhileCompacting: {
+    servers: 1,
+    raft: PATIENT_CLIENT,
+    disks: { servers: { S1: 20 } },
+    actions: [
+      send(100, 'add x 1', 'S1'),
+      takeSnapshot(2000, 'S1'),
+      crash(2030, 'S1'),
+      restart(2040, 'S1'),
+      send(2500, 'get x', 'S1'),
+    ],
+  },
+
   /** Late and duplicated snapshots and entries overtake each other. */
   unreliableSnapshots: {
     raft: { snapshotEntries: 2, snapshotFactor: 0 },

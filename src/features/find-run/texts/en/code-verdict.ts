@@ -65,6 +65,7 @@ export const codeVerdict = {
     snapshotOverConflict: 'Snapshot over a conflicting log',
     electionAfterSnapshot: 'Election after a snapshot',
     restartFromSnapshot: 'Restart from a snapshot',
+    crashWhileCompacting: 'Crash during compaction',
     unreliableSnapshots: 'Snapshots on an unreliable network',
   },
   testTitle: (test: string) => `Test: ${test}`,

@@ -59,6 +59,7 @@ export const codeVerdict: typeof english = {
     snapshotOverConflict: '快照覆盖冲突的日志',
     electionAfterSnapshot: '快照之后的选举',
     restartFromSnapshot: '从快照重启',
+    crashWhileCompacting: '压缩日志时崩溃',
     unreliableSnapshots: '不可靠网络中的快照',
   },
   testTitle: (test) => `测试：${test}`,
