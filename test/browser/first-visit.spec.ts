@@ -113,7 +113,7 @@ for (const viewport of atLevel('release') ? [PHONE, LAPTOP, WIDE] : [PHONE, LAPT
 
 for (const [where, key, sign] of [
   ['a presentation', 'f', '.live-projector'],
-  ['the debugger', 'p', '.event-summary'],
+  ['the debugger', 'p', '.story-pane'],
 ] as const) {
   test(`${where} shows the same`, async ({ page }) => {
     await stopTheClock(page);

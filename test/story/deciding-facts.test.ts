@@ -99,7 +99,7 @@ function listKindsByRow(members: object): string[] {
 
 it('tells a frozen leader’s backlog first, and its answer apart from the rejection of the same entry', () => {
   const rows = listKindsByRow({ actions: [submit(50, 'a'), act(75, 'pause', 'S1'), act(700, 'resume', 'S1')] });
-  expect(rows.slice(-4)).toEqual(['receives commits', 'receives stepsDown votes', 'receives rejects', 'finishes']);
+  expect(rows.slice(-4)).toEqual(['receives commits', 'receives stepsDown votes', 'rejects', 'finishes']);
 });
 
 it('tells the answer to a queue of equal vote requests once', () => {

@@ -30,6 +30,7 @@ export const debuggerFeature: Feature = {
   panes: {
     story: preload(lazyComponent(() => import('./story/story-pane.tsx'))),
     code: lazyComponent(() => import('./code/code-pane.tsx')),
+    presentedCode: lazyComponent(() => import('./code/presented-code.tsx')),
     eventSummary: preload(lazyComponent(() => import('./event/event-summary.tsx'))),
     stepping: preload(lazyComponent(() => import('./story/follow-bar.tsx'))),
     details: preload(lazyComponent(() => import('./inspector/inspector.tsx'))),

@@ -170,7 +170,7 @@ function listParts(link: OpenableLink, task: LinkedTask | null): LinkPart[] {
     original: link.kind === 'run' && link.original !== undefined,
     language: view.language !== undefined,
     theme: view.theme !== undefined,
-    layout: [view.panels, view.mode, view.rule, panes, selection].some((part) => part !== undefined),
+    layout: [view.panels, view.mode, view.rule, panes, selection, link.debug].some((part) => part !== undefined),
   };
   return (Object.keys(isPresent) as LinkPart[]).filter((part) => isPresent[part]);
 }

@@ -97,7 +97,11 @@ export function HistoryList({ subject, isBrief = false, linkRole }: Props) {
         </Button>
       )}
       {rows.map((row) => (
-        <Button key={'kind' in row ? row.kind : row.step} role={linkRole} onClick={() => followHistoryLink(row.step)}>
+        <Button
+          key={'kind' in row ? row.kind : row.step}
+          role={linkRole}
+          onClick={() => followHistoryLink(row.step, subject)}
+        >
           <b>{formatRoundedPosition(timeline, row.step, name, texts)}</b>{' '}
           <span>
             {'before' in row && <strong>{describeValues(row)}</strong>} {describe(row)}
@@ -116,7 +120,7 @@ function formatRoundedPosition({ index }: Timeline, step: number, name: HostName
   return step === 0 ? texts.markCard.start : `${Math.round(usToMs(index.atUs(step)))} ms`;
 }
 
-function followHistoryLink(step: number): void {
+function followHistoryLink(step: number, subject: Props['subject']): void {
   closeMenu();
-  jumpToStep(step);
+  jumpToStep(step, 'field' in subject ? { variable: subject.field } : null);
 }

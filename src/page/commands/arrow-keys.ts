@@ -5,7 +5,7 @@ import { withScriptRuntime } from '../script/open.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { getSteppedLine } from '../store/script/script.ts';
-import { appStore, seekToCursor } from '../store/store.ts';
+import { appStore, isFollowing, seekToCursor } from '../store/store.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
 /** The keys that move through a run: the arrows, R, and the playback bar's buttons. */
@@ -37,10 +37,16 @@ export function navigateByArrowKey(direction: 1 | -1): void {
   if (getFeatures().some((feature) => feature.onArrowKey?.(direction))) return;
 
   const unit = getArrowUnit();
-  if (unit === 'lines') withScriptRuntime(({ stepByLine }) => stepByLine(direction));
+  if (unit === 'rows' && isFollowing(appStore.getState())) stepByEvent(direction);
+  else if (unit === 'lines') withScriptRuntime(({ stepByLine }) => stepByLine(direction));
   else if (unit === 'rows') stepByRow(direction);
   else if (appStore.getState().scenario.script === undefined) stepByStopOrRow(direction);
   else withScriptRuntime(() => stepByStopOrRow(direction));
+}
+
+function stepByEvent(direction: 1 | -1): void {
+  if (direction === 1) playNextEvent();
+  else playPreviousEvent();
 }
 
 function stepByStopOrRow(direction: 1 | -1): void {

@@ -18,12 +18,14 @@ import {
   startManualScheduling,
   stopManualScheduling,
   toggleDebugger,
+  togglePresentedCode,
 } from '../layout/panes.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { getAdjacentScene, getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
 import { exitPresentationMode, isAtSceneEnd, togglePresentationMode } from '../scene/presenting.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { startScriptFromLogs, toggleScriptEditor } from '../script/open.ts';
 import { findOtherVersion } from '../store/branches/branching.ts';
 import {
@@ -219,13 +221,17 @@ function steppingCommands({ store, item, why }: CommandContext): readonly UiComm
   ];
 }
 
-function presentationCommands({ store, item }: CommandContext): readonly UiCommand[] {
+function presentationCommands({ store, item, why }: CommandContext): readonly UiCommand[] {
+  const questionReason = isAwaitingAnswer(store) ? why.questionIsOpen : null;
+  const reasonIfNot = store.scenario.lesson === undefined ? questionReason : why.onlyRaft;
+
   return [
     item('goOn', () => navigateByArrowKey(1), { keys: ['Enter'] }),
     item('goBack', () => navigateByArrowKey(-1), { keys: ['Backspace'] }),
     item('pen', () => toggleAnnotationTool('pen'), { keys: ['I'] }),
     item('pointer', () => toggleAnnotationTool('pointer'), { keys: ['L'] }),
     item('storySoFar', () => updateOverlay({ showsStory: !store.overlay.showsStory }), { keys: ['T'] }),
+    item('presentCode', togglePresentedCode, { keys: ['S', 'P'], reasonIfNot }),
     item('leavePresentation', exitPresentationMode, { keys: ['Q'] }),
   ];
 }

@@ -36,7 +36,10 @@ export function listValueCommands(mark: DrawnMark, { store, texts, name }: Comma
   };
   const watch = (): void => {
     setWatches([...store.watches, value.query]);
-    openQueryList('watches');
+
+    // The debugger's column shows the value in its strip.
+    const { isDebugging, column } = getLayout(store);
+    if (!isDebugging || column !== 'debugger') openQueryList('watches');
   };
 
   const commands = [

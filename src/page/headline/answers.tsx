@@ -7,6 +7,7 @@ import { getChoiceText, isClaimChoice } from '#scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { Button } from '../controls/button.tsx';
 import { interceptSelectionClicks } from '../input/pointing.ts';
+import { stopStrayTap } from '../input/stray-taps.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { advanceScene } from '../scene/presenting.ts';
 import {
@@ -34,7 +35,11 @@ export function QuestionAnswers() {
   // An open-ended question has no options to choose from.
   return (
     stage === 'asked' && (
-      <Button className="button primary" onClick={() => revealAnswerWithoutGuess(stopIndex)}>
+      <Button
+        className="button primary"
+        onClickCapture={stopStrayTap}
+        onClick={() => revealAnswerWithoutGuess(stopIndex)}
+      >
         {quiz.show}
       </Button>
     )
@@ -69,7 +74,10 @@ function AnswerForm(question: DisplayedQuestion) {
   return (
     <fieldset
       tabIndex={-1}
-      onClickCapture={keepFocus}
+      onClickCapture={(click) => {
+        stopStrayTap(click);
+        keepFocus(click);
+      }}
       className="answers"
       data-choices={countShownChoices(question, right, isWrong)}
       aria-label={context.texts.presentation.answers}

@@ -1,5 +1,5 @@
 import './first-steps.css';
-import { useLayoutEffect, useRef } from 'react';
+import { useId, useLayoutEffect, useRef } from 'react';
 import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { performActions } from '../commands/action-command.ts';
@@ -62,10 +62,11 @@ function useFocusKeeper() {
 function Bet({ leader, servers }: { readonly leader: Address; readonly servers: readonly Address[] }) {
   const { bet, purpose } = useTexts().firstSteps;
   const name = useHostNamer();
+  const questionId = useId();
 
   return (
     <>
-      <p>
+      <p id={questionId}>
         <span className="first-purpose">{purpose} </span>
         {fillTemplate(bet.question, { leader: name(leader) })}
       </p>
@@ -77,6 +78,7 @@ function Bet({ leader, servers }: { readonly leader: Address; readonly servers: 
               key={server}
               className="button"
               aria-label={fillTemplate(bet.on, { who: name(server) })}
+              aria-describedby={questionId}
               onClick={() => placeBet(server, leader)}
             >
               {name(server)}

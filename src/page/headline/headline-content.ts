@@ -26,7 +26,13 @@ import {
   getDisplayedQuestion,
   REVEALED_WITHOUT_GUESS,
 } from '../scene/quiz.ts';
-import { findOriginalSceneBranch, findReceivedOriginal, getCurrentRun, getRunRules } from '../store/current-run.ts';
+import {
+  findOriginalSceneBranch,
+  findReceivedOriginal,
+  getRunRules,
+  getSnapshotBranch,
+  isShownToOthers,
+} from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
@@ -180,10 +186,10 @@ function describeStop(
 
 export function describeHomeworkResult(score: HomeworkScore, { quiz, betweenSentences }: Texts): HeadlineContent {
   const { homework } = quiz;
-  const count = score.right + score.corrected + score.wrong + score.skipped;
-  const others = (['corrected', 'wrong', 'skipped'] as const).filter((outcome) => score[outcome] > 0);
+  const count = Object.values(score).flat().length;
+  const others = (['corrected', 'wrong', 'skipped'] as const).filter((outcome) => score[outcome].length > 0);
   const below = others.map((outcome) => homework[outcome](score[outcome])).join(betweenSentences);
-  return { kind: 'result', tag: homework.result, main: homework.score(score.right, count), below };
+  return { kind: 'result', tag: homework.result, main: homework.score(score.right.length, count), below };
 }
 
 /** The scenes of the library introduce their broken rules themselves, sometimes only after a question. */
@@ -289,7 +295,7 @@ function describeFreePlay(state: AppStore, context: PageTextContext, moment: Tim
   const above = describeStall(moment, context);
   // The actions of a script are not the user's, who wrote lines.
   const ahead =
-    state.playing || getCurrentRun(state).base === 'script'
+    state.playing || state.scenario.script !== undefined
       ? 0
       : timeline.spec.actions.length - timeline.actionsUntil(step).length;
   const recorded = ahead > 0 ? texts.narration.ahead(ahead) : '';
@@ -338,6 +344,12 @@ function describeUserChanges(state: AppState, { texts, name }: PageTextContext):
   const plan = findOriginalSceneBranch(state);
   if (plan === null || findReceivedOriginal(state) !== null) return null;
   const timeline = currentTimeline(state);
+
+  // The actions of a counterexample, or of a scene that is replayed under other code, are not the speaker's.
+  const { name: title, isDetour = false } = getSnapshotBranch(state);
+  const presentsEdit = isShownToOthers(state) && timeline.spec.code?.text !== plan.timeline.spec.code?.text;
+  if (isDetour || presentsEdit) return { kind: 'whatIf', tag: texts.scenePlayback.whatIf, above: title };
+
   const own = timeline.appliedActions.filter(({ step }) => step > plan.cursor.step && step <= state.cursor.step);
   const named = own.slice(-MAX_NAMED_CHANGES).map(({ action, step }) => {
     const facts = 'message' in action ? timeline.eventsOf(step).map(({ fact }) => fact) : [];

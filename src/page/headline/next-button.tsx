@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { Button } from '../controls/button.tsx';
+import { recordTap } from '../input/stray-taps.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { useFollowUp } from '../scene/follow-up.ts';
@@ -48,7 +49,12 @@ export default function NextButton() {
   const step = findStep();
   return (
     step !== null && (
-      <Button ref={handFocusOn} className="button primary headline-next" onClick={() => void step.open()}>
+      <Button
+        ref={handFocusOn}
+        className="button primary headline-next"
+        onClickCapture={recordTap}
+        onClick={() => void step.open()}
+      >
         {step.label}
       </Button>
     )

@@ -5,11 +5,13 @@ import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { listMentions, splitMentions } from '#picture/layout/mentions.ts';
 import { getChoiceText } from '#scenario/types.ts';
+import type { HomeworkScore } from '../scene/homework-score.ts';
 import { narrator } from '../scene/narration.ts';
 import { REVEALED_WITHOUT_GUESS } from '../scene/quiz.ts';
 import { type SceneSurvey, withoutWhatIf } from '../scene/survey.ts';
 import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
+import { countGradedQuestions } from '../store/scene/homework-stops.ts';
 import { appStore, currentBranch } from '../store/store.ts';
 import { type PageTextContext, useTextContext } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
@@ -91,7 +93,10 @@ function listQuestionMoments({ positions }: SceneSurvey, stopIndex: number): Mom
 }
 
 /** The score of homework is not known in advance. */
-const LONGEST_SCORE = { right: 10, corrected: 10, wrong: 10, skipped: 10 };
+function getLongestScore({ stops }: SceneSurvey): HomeworkScore {
+  const all = Array.from({ length: countGradedQuestions(stops) }, (_, index) => index + 1);
+  return { right: [], corrected: all.slice(0, 1), wrong: all.slice(1, 2), skipped: all.slice(2) };
+}
 
 export const HeadlineSpacer = memo(function HeadlineSpacer({ survey, questionIndex }: Props) {
   const context = useTextContext();
@@ -107,7 +112,8 @@ export const HeadlineSpacer = memo(function HeadlineSpacer({ survey, questionInd
   const headlines = moments.map((moment) => {
     const { step } = moment.cursor;
     const content = buildHeadline({ ...paused, ...moment }, context, { timeline, step });
-    const tallest = content.kind === 'result' ? describeHomeworkResult(LONGEST_SCORE, context.texts) : content;
+    const tallest =
+      content.kind === 'result' ? describeHomeworkResult(getLongestScore(survey), context.texts) : content;
     return renderHeadline(tallest, timeline.worldAt(step), context);
   });
 

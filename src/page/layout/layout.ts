@@ -30,6 +30,8 @@ export interface SceneFacts {
   readonly isExercise: boolean;
   readonly isFirstVisit: boolean;
   readonly isComparing: boolean;
+  /** Whether a question is open. Its choices then keep their place, and a presentation shows no code. */
+  readonly isAwaitingAnswer?: boolean;
   readonly isScriptOpen: boolean;
   /** Whether the headline has more to say than the story: a stop's text, or that of a feature. */
   readonly hasOwnHeadline: boolean;
@@ -67,7 +69,7 @@ export interface Layout {
   readonly shell: 'app' | 'embed' | 'presentation' | 'speaker' | 'place' | 'opening';
   readonly screen: ScreenSize;
   /** What stands to the left of the picture. Null if the words are above and below it. */
-  readonly column: 'reading' | 'debugger' | null;
+  readonly column: 'reading' | 'debugger' | 'code' | null;
   /** The tabs of the debugger's column, or null without that column. */
   readonly tabs: PaneSlot | null;
   /** Whether two runs side by side take the place of the picture. */
@@ -169,19 +171,23 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const open = listOfferedPanes(scene).filter((pane) => isPaneOpen(pane, inputs));
   const toSlot = (panes: readonly PaneId[]): PaneSlot => createSlot(panes, inputs);
   const hasDebugger = (choice.isDebuggerOpen && !isSmall) || hasStoryBesideScript(inputs);
-  const [main = [], ...beside] = hasDebugger ? arrangeDebuggerPicture(open, inputs) : arrangePicture(open, inputs);
+  const toolColumn = hasDebugger ? 'debugger' : findCodeColumn(inputs);
+  const [main = [], ...beside] = arrangePanes(open, toolColumn, inputs);
   const besideSlots = beside.map(toSlot);
   const mainSlot = toSlot(main);
-  const hasHeadline = needsHeadline(hasDebugger || mainSlot.active === 'code', inputs);
+  // On a phone, the code needs the room of a stop's text. A question and a goal stay.
+  const isCodeAlone =
+    isSmall && mainSlot.active === 'code' && scene.needs !== null && !scene.showsQuestion && !scene.isExercise;
+  const hasHeadline = !isCodeAlone && needsHeadline(hasDebugger || mainSlot.active === 'code', inputs);
   const activePanes = [mainSlot, ...besideSlots].map(({ active }) => active);
-  const needs = hasDebugger ? null : scene.needs;
+  const needs = toolColumn === null && !isCodeAlone ? scene.needs : null;
   const stage = needs && arrangeStage(needs, activePanes, screen, scene.showsQuestion);
   const readingColumn = hasReadingColumn(inputs) && beside.length <= 1 ? 'reading' : null;
 
   return {
     shell: chooseShell(inputs),
     screen,
-    column: hasDebugger ? 'debugger' : readingColumn,
+    column: toolColumn ?? readingColumn,
     tabs: hasDebugger ? arrangeDebuggerTabs(inputs) : null,
     isComparison: scene.isComparing,
     main: mainSlot,
@@ -196,8 +202,22 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     ...describeFoot(inputs),
     foldsActions: isQuiz(inputs) && !hasDebugger && !view.areActionsUnfolded,
     hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
-    table: describeTable(hasDebugger || open.includes('logs'), inputs),
+    table: describeTable(toolColumn !== null || open.includes('logs'), inputs),
   };
+}
+
+function findCodeColumn({ view: { overlay }, scene, isPresenting }: Inputs): 'code' | null {
+  const isWanted = isPresenting && overlay.showsCode === true && !overlay.showsStory;
+  return isWanted && !scene.isSmallProtocol && scene.isAwaitingAnswer !== true ? 'code' : null;
+}
+
+function arrangePanes(
+  open: readonly PaneId[],
+  column: Layout['column'],
+  inputs: Inputs,
+): readonly (readonly PaneId[])[] {
+  if (column === 'code') return [['cluster'], ['logs']];
+  return column === 'debugger' ? arrangeDebuggerPicture(open, inputs) : arrangePicture(open, inputs);
 }
 
 function hasRoomForColumn({ screen, isPresenting, isFrame }: Inputs): boolean {

@@ -8,6 +8,7 @@ import { openDialog } from '../store/view/open-dialog.ts';
 import { restoreFocusTo } from '../store/view/open-menu.ts';
 import type { PaneChoice, PaneId } from '../store/view/pane-choice.ts';
 import { LIST_PANES, PICTURE_PANES, SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
+import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import {
   chooseDiagram,
   choosePanes,
@@ -58,6 +59,8 @@ export function showListInStrip(list: PaneId | null): void {
 /** Shows a pane, and opens the debugger if the pane belongs to it. */
 export function openPane(pane: PaneId): void {
   const state = appStore.getState();
+  if (pane === 'code' && isPresentationMode(state)) return updateOverlay({ showsCode: true, showsStory: false });
+
   const { shell, screen } = getLayout(state);
   const tabs = withTabsInFront(pane);
   const withPane = ({ isDebuggerOpen, sidePanes }: PaneChoice): PaneChoice => ({
@@ -101,6 +104,11 @@ export function toggleDebugger(): void {
     tabs: isDebuggerOpen ? withTabsInFront(first) : state.tabs.filter((name) => !isOwn(name)),
     table: null,
   });
+}
+
+export function togglePresentedCode(): void {
+  if (getLayout(appStore.getState()).column === 'code') updateOverlay({ showsCode: false });
+  else openPane('code');
 }
 
 /** Opens the story with an event as its subject. */

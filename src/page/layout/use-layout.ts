@@ -8,7 +8,7 @@ import { ClusterView } from '#timeline/cluster-view.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getRequestedView, getTablePlacement } from '../scene/focus.ts';
 import { narrator } from '../scene/narration.ts';
-import { getDisplayedQuestion } from '../scene/quiz.ts';
+import { getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
 import { getBesideBranch } from '../store/branches/comparison.ts';
@@ -93,6 +93,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     isExercise: ['task', 'lab'].includes(state.source.kind),
     isFirstVisit: state.firstVisit,
     isScriptOpen: state.scriptDraft !== null,
+    isAwaitingAnswer: isAwaitingAnswer(state),
     isComparing: getBesideBranch(state) !== null,
     hasOwnHeadline:
       hasStops(state) || getFeatures().some(({ headline }) => (headline?.(state, { main: '' }) ?? null) !== null),

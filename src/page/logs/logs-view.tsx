@@ -13,7 +13,7 @@ import { isCommitGuaranteed, listNotRaftReasons } from '#picture/not-raft.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { useCausalConeClassName } from '../hooks/cones.ts';
-import { useDisplayedStep } from '../hooks/displayed-step.ts';
+import { type TimelineStep, useDisplayedStep } from '../hooks/displayed-step.ts';
 import { isInFrame } from '../hooks/host-page.ts';
 import { useElementSize } from '../hooks/use-size.ts';
 import { watchLongPress } from '../input/long-press.ts';
@@ -61,6 +61,12 @@ export function LogsView() {
   );
 }
 
+function isElectionStep({ timeline, step }: TimelineStep): boolean {
+  return timeline
+    .eventsOf(step)
+    .some(({ fact }) => 'envelope' in fact && fact.envelope.message.type.startsWith('RequestVote'));
+}
+
 function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const drawn = useDisplayedStep('picture');
   const { timeline, step } = drawn;
@@ -77,7 +83,10 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const isFirstRun = useAppState((state) => state.source.kind === 'first');
   const isPresented = useAppState(isScriptPresented);
 
-  const progress = scenario.raft?.pipelining === true || (isDebugging && (selected !== null || isFollowing));
+  // Following shows the columns that the event is about, since there is no room for both kinds.
+  const followsVote = isDebugging && isFollowing && isElectionStep(drawn);
+  const followsLog = isFollowing && !followsVote;
+  const progress = scenario.raft?.pipelining === true || (isDebugging && (selected !== null || followsLog));
   return {
     ...drawn,
     columns: {
@@ -85,6 +94,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
       ...((isAlone || isAloneWithScript) && { role: true }),
       ...(isDebugging && { term: true }),
       ...(isDebugging && column === 'debugger' && { commitIndex: true }),
+      ...(followsVote && { votedFor: true }),
       progress,
       ...requestColumns(useAppStateShallow(listSceneColumns)),
       ...useAppState((state) => state.columns),
@@ -257,7 +267,7 @@ function Row({
     <g {...ariaRoleProps('row', labelParts.join(common.signs.part))}>
       {cells.map(({ x, y, ...cell }, position) => (
         <g key={cell.index} data-index={cell.index} transform={`translate(${x} ${y})`}>
-          <Cell {...cell} row={row} isTabStop={cells[position] === focus} />
+          <Cell {...cell} serverName={name} row={row} isTabStop={cells[position] === focus} />
         </g>
       ))}
     </g>
@@ -327,7 +337,7 @@ function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
  * it can move without re-rendering.
  */
 const Cell = memo(function Cell(
-  cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean },
+  cell: Omit<LogCell, 'x' | 'y'> & { readonly serverName: string; readonly row: number; readonly isTabStop: boolean },
 ) {
   const { index, term, command, look, isDimmed, width, height } = cell;
   const { logs: text, table, common } = useTexts();
@@ -346,6 +356,7 @@ const Cell = memo(function Cell(
     <g
       {...(term > 0 && { ...lights, 'data-entry': `${index} ${term}` })}
       {...ariaRoleProps('gridcell', label, { 'aria-selected': isSelected })}
+      aria-description={cell.serverName}
       data-cell={`${cell.row} ${index}`}
       tabIndex={cell.isTabStop ? 0 : -1}
     >

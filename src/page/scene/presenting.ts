@@ -39,7 +39,7 @@ const nextScene = pageState(() => ({ isLoading: false }));
 async function openOnce(ref: SceneRef): Promise<void> {
   nextScene().isLoading = true;
   // The story was the recap of the scene that ends here.
-  const showPicture = (): void => updateOverlay({ showsStory: false });
+  const showPicture = (): void => updateOverlay({ showsStory: false, showsCode: false });
   await openSceneByRef(ref, showPicture).finally(() => (nextScene().isLoading = false));
 }
 
@@ -61,7 +61,7 @@ export function startPresenting(mode: 'presentation' | 'speaker'): void {
 export function exitPresentationMode(): void {
   if (document.fullscreenElement) toggleFullScreen();
   if (isAudienceWindow(appStore.getState())) return;
-  updateOverlay({ blank: false, frozen: false, hand: 'none', showsStory: false, showsEditor: false });
+  updateOverlay({ blank: false, frozen: false, hand: 'none', showsStory: false, showsCode: false, showsEditor: false });
   leaveViewMode();
 }
 

@@ -42,6 +42,8 @@ export function* describeOriginal(state: AppState): Work<LinkOriginal | null, nu
 function describeRun(state: AppState, original: Branch): LinkOriginal['run'] | null {
   const scenario = getBranchScenario(state, original);
   const { source } = original.setup ?? state;
+
+  if (listLineage(state).some(({ isDetour }) => isDetour)) return null;
   if (source.kind === 'scene' && hasOnlyOwnActions(scenario, original.timeline))
     return { scene: source.id, variant: source.variant };
 

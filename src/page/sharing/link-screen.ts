@@ -1,3 +1,4 @@
+import { omit } from '#base/omit.ts';
 import type { AsyncWork, Work } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
@@ -12,6 +13,7 @@ import { findMatchingStep } from '#timeline/editing/comparison.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getPaneChoice } from '../layout/layout.ts';
+import { getLayout } from '../layout/use-layout.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { switchSides } from '../store/branches/comparison.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
@@ -19,9 +21,9 @@ import { getWorldAtCursor } from '../store/hooks.ts';
 import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
 import { appStore, chooseTiedStop, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import type { AppState, Branch, RunCursor } from '../store/types.ts';
-import { SIDE_PANES } from '../store/view/pane-choice.ts';
+import { SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
 import type { ViewFieldIn, ViewState } from '../store/view/view.ts';
-import { showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
+import { reorderTabs, showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
 
 /** Converts between the page's state and what a link says about the screen. */
 
@@ -39,6 +41,13 @@ export function getScreen(): LinkScreen {
     ...(tie !== undefined && { tie }),
   };
   return state.scriptDraft === null ? screen : { ...screen, scriptLine: getScriptLine(state) ?? 0 };
+}
+
+/** A link from a presentation opens the code if the audience sees it, and none of the speaker's other panes. */
+export function getPresentedScreen(state: AppState): LinkScreen {
+  const screen = omit(getScreen(), 'panes');
+  if (getLayout(state).column !== 'code') return screen;
+  return { ...omit(screen, 'scriptLine'), panes: { isOpen: true, tabs: ['code'], maximised: null } };
 }
 
 /** In a link, a pane is open if it is among the tabs. A frame names its panes in `view` instead. */
@@ -87,6 +96,18 @@ function showPanes({ isOpen, tabs: linkedTabs, maximised }: NonNullable<LinkScre
   const contents = { tabs: toCurrentTabs(tabs, maximised) };
 
   showLinkedPanes(panes, tabs.includes('logs') ? { ...contents, table: 'unfolded' } : contents);
+}
+
+/** A link is about its event. Its empty lists close, and the others go behind the event's tab, which a phone then shows. */
+export function putEventBeforeLists(): void {
+  const { tabs, breakpoints, watches } = appStore.getState();
+  const others = tabs.filter((name) => !STRIP_PANES.some((list) => list === name));
+  const openList = tabs.find((name) => !others.includes(name));
+  if (openList === undefined) return;
+
+  const items = openList === 'list-watches' ? watches : breakpoints;
+  const front = [...new Set([...others.filter((name) => name !== 'logs'), 'story', ...others])];
+  reorderTabs(items.length > 0 ? [...front, openList] : front);
 }
 
 /** Returns the cursor of either compared branch at the current branch's moment. */

@@ -1,33 +1,55 @@
 import { parseClaim, parseCondition, parseQuery, type Query } from '#scenario/conditions/compile.ts';
+import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import { createLineTrigger } from '../listing/line-trigger.ts';
 import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '../store/breakpoints/condition-trigger.ts';
-import { type SerializedDebugQueries, setClaims, setWatches } from '../store/breakpoints/debug-queries.ts';
+import { combineQueries, type SerializedDebugQueries, setClaims } from '../store/breakpoints/debug-queries.ts';
 import { getQueryServers } from '../store/breakpoints/query-servers.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { appStore, currentTimeline, selectQueries } from '../store/store.ts';
 import { getCurrentNamer } from '../store/texts.ts';
+import type { AppState } from '../store/types.ts';
+import { followServers } from '../store/view/view-actions.ts';
 
-/** Restores the breakpoints, watches and claims after a reload, skipping any that this version cannot parse. */
-export function restoreDebugQueries({ breakpoints, watches, claims }: SerializedDebugQueries): void {
-  const restored = breakpoints.flatMap(({ source, line, isOn, fromHit }) => {
-    const triggers =
-      line === undefined ? parseAll([source], parseCondition).map(createConditionTrigger) : [createLineTrigger(line)];
-    return triggers.map((trigger) => createBreakpoint(trigger, isOn, fromHit));
-  });
-
-  appStore.getState().setBreakpoints(restored);
-  setWatches(parseAll(watches, parseQuery));
-  setClaims(parseAll(claims, parseClaim));
+/** Restores the user's breakpoints, watches and claims after a reload, skipping any that this version cannot parse. */
+export function restoreDebugQueries(stored: SerializedDebugQueries): void {
+  combineQueries(parseQueries(stored), selectQueries(appStore.getState(), 'linked'));
+  setClaims(stored.claims.flatMap((source) => parseInRun(source, parseClaim) ?? []));
 }
 
-function parseAll(sources: readonly string[], parse: typeof parseQuery): readonly Query[] {
-  const state = appStore.getState();
-  // Without a script, a query may name a server that joins later.
-  const servers =
-    state.scenario.script === undefined ? undefined : getQueryServers(currentTimeline(state), getCurrentNamer(state));
+/** Follows a link's servers, and adds its breakpoints and watches. Returns those that cannot be parsed. */
+export function restoreLinkDebug(debug: LinkDebug): readonly string[] {
+  const linked = parseQueries(debug);
+  followServers(debug.follow);
+  combineQueries(selectQueries(appStore.getState(), 'own'), linked);
+  return linked.invalid;
+}
 
-  return sources.flatMap((source) => {
-    const parsed = parse(source, servers);
-    return 'query' in parsed ? [parsed.query] : [];
+interface ParsedQueries extends Pick<AppState, 'breakpoints' | 'watches'> {
+  readonly invalid: readonly string[];
+}
+
+function parseQueries(stored: Omit<SerializedDebugQueries, 'claims'>): ParsedQueries {
+  const invalid: string[] = [];
+  const read = (source: string, parse: typeof parseQuery): Query[] => {
+    const query = parseInRun(source, parse);
+    if (query === null) invalid.push(source);
+    return query === null ? [] : [query];
+  };
+
+  const breakpoints = stored.breakpoints.flatMap(({ source, line, isOn, fromHit }) => {
+    const triggers =
+      line === undefined ? read(source, parseCondition).map(createConditionTrigger) : [createLineTrigger(line)];
+    return triggers.map((trigger) => createBreakpoint(trigger, isOn, fromHit, false));
   });
+  const watches = stored.watches.flatMap((source) => read(source, parseQuery));
+  return { breakpoints, watches, invalid };
+}
+
+function parseInRun(source: string, parse: typeof parseQuery): Query | null {
+  const state = appStore.getState();
+  const withRunNames = parse(source, getQueryServers(currentTimeline(state), getCurrentNamer(state)));
+
+  // A query may name a server that joins later, or one of an earlier run.
+  const parsed = 'query' in withRunNames ? withRunNames : parse(source);
+  return 'query' in parsed ? parsed.query : null;
 }

@@ -17,6 +17,7 @@ import type {
 } from '#scenario/links/handwritten-link.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import {
+  appendLinkDebug,
   appendLinkOriginal,
   appendLinkScreen,
   encodeListLink,
@@ -53,12 +54,22 @@ import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
-import { appStore, currentBranch } from '../store/store.ts';
+import { appStore, currentBranch, isPresentationMode } from '../store/store.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
 import { applyLinkView } from '../store/view/page-actions.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
+import { ignoreSavedDebugger } from '../store/view/view-actions.ts';
+import { getSharedDebug, loadQueryRestorer } from './link-debug.ts';
 import { branchFromOriginal, describeOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
-import { describeBeside, getCursorIn, getScreen, openBeside, showScreen } from './link-screen.ts';
+import {
+  describeBeside,
+  getCursorIn,
+  getPresentedScreen,
+  getScreen,
+  openBeside,
+  putEventBeforeLists,
+  showScreen,
+} from './link-screen.ts';
 import { formatRouteLink } from './route-link.ts';
 import { hideSecretRules, revealsSecretRule } from './secret-rules.ts';
 
@@ -73,6 +84,8 @@ export type OpenLinkResult =
   | { readonly kind: 'badLink'; readonly problem: Exclude<LinkProblem, { readonly kind: 'scenario' }> }
   /** The run is open, but the part of the link about the screen is damaged. */
   | { readonly kind: 'badScreen' }
+  /** The run is open, but without these breakpoints and watches of the link. */
+  | { readonly kind: 'badQueries'; readonly sources: readonly string[] }
   /** The what-if is open, but without the run that it has left. */
   | { readonly kind: 'badOriginal' }
   /** A handwritten link was opened, ignoring the parts listed in `slips`. */
@@ -110,11 +123,13 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   const cursor = appStore.playhead.position();
   const { recorded } = currentBranch(state).timeline.spec;
   if (recorded !== undefined) return recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
-  const { panes, ...rest } = getScreen();
+  const { panes, ...rest } = isPresentationMode(state) ? getPresentedScreen(state) : getScreen();
   const screen = { ...rest, ...(panes && view.mode !== 'embed' && { panes }) };
   const pair = getComparedBranches(state);
   const first = pair?.[0] ?? currentBranch(state);
-  const run = await buildBranchHash(state, first, getCursorIn(state, first, cursor), view);
+  const moment = await buildBranchHash(state, first, getCursorIn(state, first, cursor), view);
+  const debug = view.mode === 'embed' ? undefined : getSharedDebug(state);
+  const run = debug === undefined ? moment : await appendLinkDebug(moment, debug, deflateCompression);
 
   // A comparison has both runs already, a frame shows one, and the rule editor opens runs of its own.
   const leadsBack = pair === null && view.mode !== 'embed' && view.rule === undefined;
@@ -123,9 +138,10 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   const beside = pair && (await runWork(describeBeside(state, pair, cursor)));
   const exact = await appendLinkScreen(hash, { ...screen, ...(beside && { beside }) }, deflateCompression);
 
-  // The text of a script is much shorter than the actions that it compiles to, but it does not hold edited code.
+  // The text of a script is much shorter than the actions that it compiles to, but it holds neither code nor breakpoints.
   const { script, code } = state.scenario;
-  const isOnlyScript = pair === null && code === undefined && getCurrentRun(state).kind === 'script';
+  const isOnlyScript =
+    pair === null && code === undefined && debug === undefined && getCurrentRun(state).kind === 'script';
   if (script === undefined || !isOnlyScript || !isLinkTooLong(getPageBaseUrl().url + exact)) return exact;
   return formatScriptLink(script.text, cursor.step, view);
 }
@@ -220,10 +236,31 @@ async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWor
   if (navigation.isSuperseded()) return SUPERSEDED;
   if (read.ok) {
     const link = hideSecretRules(read.value, getTexts(appStore.getState().language).shell.branchName);
-    return yield* openLinkScreen(link.screen, yield* openLink(link, navigation), navigation);
+    const opened = await openLinkDebug(link.debug, yield* openLink(link, navigation), navigation);
+    return yield* openLinkScreen(link.screen, opened, navigation);
   }
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
+}
+
+/** Whether the link's run is on the screen, perhaps without some other part of the link. */
+export function isRunOpen({ kind }: OpenLinkResult): boolean {
+  return ['fine', 'differs', 'written', 'badScreen', 'badOriginal', 'badQueries'].includes(kind);
+}
+
+async function openLinkDebug(
+  debug: PageLink['debug'],
+  opened: OpenLinkResult,
+  navigation: Navigation,
+): Promise<OpenLinkResult> {
+  if (debug === undefined || !isRunOpen(opened)) return opened;
+  if (debug === 'damaged') return { kind: 'badScreen' };
+
+  const { restoreLinkDebug } = await loadQueryRestorer();
+  if (navigation.isSuperseded()) return SUPERSEDED;
+
+  const sources = restoreLinkDebug(debug);
+  return sources.length > 0 && opened.kind !== 'differs' ? { kind: 'badQueries', sources } : opened;
 }
 
 /** Shows what a link says about the screen, once its run is open. */
@@ -232,12 +269,15 @@ async function* openLinkScreen(
   opened: OpenLinkResult,
   navigation: Navigation,
 ): AsyncWork<OpenLinkResult> {
-  if (screen === undefined || !['fine', 'differs', 'written', 'badOriginal'].includes(opened.kind)) return opened;
+  if (screen === undefined || !isRunOpen(opened)) return opened;
   if (screen === 'damaged') return { kind: 'badScreen' };
   await waitForSeekToFinish();
   if (navigation.isSuperseded()) return SUPERSEDED;
   const beside = screen.beside === undefined ? 'fine' : yield* openBeside(screen.beside);
-  if (!showScreen(screen) || beside === 'damaged') return { kind: 'badScreen' };
+  const isValid = showScreen(screen);
+  putEventBeforeLists();
+
+  if (!isValid || beside === 'damaged') return { kind: 'badScreen' };
   return beside === 'differs' ? { kind: 'differs', step: appStore.getState().cursor.step } : opened;
 }
 
@@ -265,6 +305,7 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
   if (navigation.isSuperseded()) return SUPERSEDED;
 
   applyLinkView(link.view);
+  ignoreSavedDebugger();
   if (link.kind === 'written') return yield* openHandwrittenLink(link, navigation);
   if (link.kind === 'scene') {
     const variant = await resolveLinkVariant(link);

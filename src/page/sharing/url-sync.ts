@@ -1,12 +1,12 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { findUnusedLinkInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
 import { FIRST_ENGINE_VERSION, parseLinkIncrementally } from '#scenario/links/link.ts';
-import type { LinkScreen } from '#scenario/links/link-screen.ts';
+import type { LinkDebug, LinkScreen } from '#scenario/links/link-screen.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { getPageSignal, onPageEnd, setPageTimeout, unlessPageEnds } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '#texts/describe/problems.ts';
-import { getTexts, loadTexts, withTranslations } from '#texts/index.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { isCorrectedRun } from '#timeline/older-links/corrected-run.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -20,18 +20,31 @@ import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
-import { appStore, currentTimeline, isEmbedded, isRunLong } from '../store/store.ts';
+import { appStore, currentTimeline, isEmbedded, isRunLong, selectQueries } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/view/page-actions.ts';
 import { findUrlLanguage } from '../store/view/preferences.ts';
 import { closeRoute, parseRouteHash } from '../store/view/route.ts';
 import { isTransientField } from '../store/view/view.ts';
-import { getKeptFeatureFields, type KeptFeatureFields, restoreFeatureFields } from '../store/view/view-actions.ts';
+import {
+  getKeptFeatureFields,
+  ignoreSavedDebugger,
+  type KeptFeatureFields,
+  restoreFeatureFields,
+} from '../store/view/view-actions.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
+import { loadQueryRestorer, toLinkDebug } from './link-debug.ts';
 import { getScreen, showScreen } from './link-screen.ts';
 import { reloadIfOutdated } from './offline.ts';
 import { formatRouteLink, parseResultLink } from './route-link.ts';
-import { applyLinkLanguage, buildLinkHash, type OpenLinkResult, openUrlHash, waitForSeekToFinish } from './share.ts';
+import {
+  applyLinkLanguage,
+  buildLinkHash,
+  isRunOpen,
+  type OpenLinkResult,
+  openUrlHash,
+  waitForSeekToFinish,
+} from './share.ts';
 
 /** Delay between a state change and the URL update, in wall-clock milliseconds. */
 const URL_UPDATE_DELAY_MS = 250;
@@ -44,8 +57,10 @@ interface EntryState {
   readonly raftlight?: unknown;
   /** The language that the link requested. */
   readonly language?: string;
-  /** Restored only on reload. Going back or forward does not change the breakpoints. */
+  /** The user's own queries. They are restored only when the page loads, so Back and Forward within it keep them. */
   readonly questions?: SerializedDebugQueries | undefined;
+  /** The followed servers, and the breakpoints and watches that came with the run's link. */
+  readonly debug?: LinkDebug | undefined;
   /** The panes, the selection and the open "why not" answer. */
   readonly screen?: LinkScreen;
   /** The open forms and results of features. */
@@ -137,12 +152,12 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   addEventListener('blur', onBlur, { signal });
 
   const onPageHide = (event: PageTransitionEvent): void => {
-    if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getUnloadState(), event);
+    if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getEntryState(), event);
   };
   addEventListener('pagehide', onPageHide, { signal });
 
   lateBindings.saveBeforeReload = () =>
-    entry.opening === null && writeHistoryEntry(false, getUnloadState(), location.href);
+    entry.opening === null && writeHistoryEntry(false, getEntryState(), location.href);
   onPageEnd(() => delete lateBindings.saveBeforeReload);
 
   // Show the linked run as soon as it is there, since seeking to its moment can take long.
@@ -299,22 +314,23 @@ function createSerialScheduler(work: () => Promise<void>): (delayMs: number) => 
 }
 
 function getEntryState(): EntryState {
-  const { language, languageOfLink } = appStore.getState();
-  const raftlight = serializeSession(appStore.getState(), appStore.playhead.position());
+  const state = appStore.getState();
   // The session has the script's line.
   const { scriptLine: _, ...screen } = getScreen();
-  return { raftlight, screen, tools: getKeptFeatureFields(), ...(languageOfLink && { language }) };
-}
 
-function getUnloadState(): EntryState {
-  return { ...getEntryState(), questions: serializeDebugQueries(appStore.getState()) };
+  const entry: EntryState = {
+    raftlight: serializeSession(state, appStore.playhead.position()),
+    screen,
+    tools: getKeptFeatureFields(),
+    questions: serializeDebugQueries(state),
+    debug: toLinkDebug({ followedServers: state.followedServers, ...selectQueries(state, 'linked') }),
+  };
+  return state.languageOfLink ? { ...entry, language: state.language } : entry;
 }
 
 async function restoreQuestions(questions: SerializedDebugQueries | undefined): Promise<void> {
   if (questions === undefined) return;
-  const { restoreDebugQueries } = await loadWithRetry('rest', () =>
-    withTranslations(import('./restore-debug-queries.ts')),
-  );
+  const { restoreDebugQueries } = await loadQueryRestorer();
   restoreDebugQueries(questions);
 }
 
@@ -331,8 +347,12 @@ async function openEntry(
   if (restored === null && recorded !== undefined) followUrlRoute(parseRouteHash(hash) ?? parseRouteHash(recorded));
   if (restored === null) return openFresh(redirectToResult(hash), startFresh, navigation);
   await applyLinkLanguage(state?.language);
+  const restorer = state?.debug === undefined ? null : await loadQueryRestorer();
   if (navigation.isSuperseded()) return;
+
+  if (state?.screen !== undefined && state.screen.panes?.isOpen !== true) ignoreSavedDebugger();
   appStore.getState().openSession(restored);
+  if (state?.debug !== undefined) restorer?.restoreLinkDebug(state.debug);
   restoreFeatureFields(state?.tools);
   const screen = state?.screen;
   if (screen !== undefined) void waitForSeekToFinish().then(() => showScreen(screen));
@@ -435,7 +455,7 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
   if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
 
-  const isOpen = ['fine', 'differs', 'written', 'badScreen', 'badOriginal'].includes(outcome.kind);
+  const isOpen = isRunOpen(outcome);
   if (!isOpen) startFresh();
 
   const { scenario, view } = appStore.getState();
@@ -470,7 +490,7 @@ async function reportCorrectedRun(hash: string, navigation: Navigation): Promise
 function mayNeedNewerVersion(outcome: OpenLinkResult): boolean {
   if (outcome.kind === 'written') return outcome.slips.length > 0;
   if (outcome.kind === 'badLink') return ['foreign', 'newer', 'noScene'].includes(outcome.problem.kind);
-  return ['problem', 'badScreen', 'badOriginal'].includes(outcome.kind);
+  return ['problem', 'badScreen', 'badOriginal', 'badQueries'].includes(outcome.kind);
 }
 
 /** Returns the notice to show for a link, or null if it opened correctly. */
@@ -489,6 +509,8 @@ function describeLinkProblem(outcome: OpenLinkResult, texts: Texts): string | nu
     case 'badScreen':
     case 'badOriginal':
       return texts.links[outcome.kind];
+    case 'badQueries':
+      return texts.links.badQueries(outcome.sources.join('; '));
     case 'written':
       return describeLinkMistakes(outcome.slips, texts);
     case 'differs':

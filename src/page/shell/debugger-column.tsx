@@ -1,19 +1,23 @@
 import './debugger-column.css';
 import { Activity, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
+import { getQueryScopeAt } from '#timeline/query-scan.ts';
 import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { Layout, PaneSlot } from '../layout/layout.ts';
 import { closePane, selectDebuggerTab, showListInStrip } from '../layout/panes.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane } from '../loading/feature-slot.tsx';
+import { isEventRequested } from '../scene/narration.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
 import { type PaneId, STRIP_PANES } from '../store/view/pane-choice.ts';
 import { createFixedSlot, PaneRegion, usePaneTitles } from './panels.tsx';
 
 const PANEL_ID = 'debugger-panel';
-const TABS_WITH_SUMMARY: readonly PaneId[] = ['story', 'spaceTime', 'details'];
+const TABS_WITH_SUMMARY: readonly PaneId[] = ['spaceTime', 'details'];
 
 interface Props {
   readonly layout: Layout;
@@ -30,6 +34,10 @@ export default function DebuggerColumn({ layout, tabs, children }: Props) {
   const titles = usePaneTitles();
   const comparison = isComparison ? <FeaturePane id="comparison" /> : undefined;
   useReturnFromDetails(tabs);
+
+  // The story's rows tell the run. A single event needs words of its own only once the user asks for it.
+  const isAtEvent = useAppState(isEventRequested);
+  const hasSummary = TABS_WITH_SUMMARY.includes(active) || (active === 'story' && isAtEvent);
 
   return (
     <div className="workbench">
@@ -50,7 +58,7 @@ export default function DebuggerColumn({ layout, tabs, children }: Props) {
           </Activity>
           {active !== 'story' && <PaneRegion slot={createFixedSlot(active)} isMain />}
         </div>
-        {isDebugging && TABS_WITH_SUMMARY.includes(active) && <FixedPart id="summary" />}
+        {isDebugging && hasSummary && <FixedPart id="summary" />}
         {isDebugging && <ListStrip />}
       </div>
     </div>
@@ -95,6 +103,7 @@ function ListStrip() {
   return (
     <>
       <div className="workbench-strip">
+        {isRaft && counts['list-watches'] > 0 && open !== 'list-watches' && <WatchValues />}
         {lists.map((list) => (
           <Button
             key={list}
@@ -111,4 +120,18 @@ function ListStrip() {
       {open !== undefined && <PaneRegion slot={createFixedSlot(open)} isMain />}
     </>
   );
+}
+
+/** The values of the watches at the cursor, unless they could answer an open question. */
+function WatchValues() {
+  const labels = useTexts().watches;
+  const { timeline, step } = useDisplayedStep();
+  const watches = useAppState((state) => state.watches);
+  const isHidden = useAppState(isAwaitingAnswer);
+
+  const scope = getQueryScopeAt(timeline, step);
+  const text = watches
+    .map(({ source, read }) => `${source} = ${isHidden ? '?' : labels.value(read(scope))}`)
+    .join('; ');
+  return <code className="workbench-watches">{text}</code>;
 }

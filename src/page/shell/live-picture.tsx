@@ -36,7 +36,29 @@ import { DebuggerButton, PaneRegion, PaneTabs, ScriptButton } from './panels.tsx
 export default function LivePicture({ screen }: { readonly screen?: ScreenSize }) {
   const layout = useLayout(screen);
   const isComparison = layout.isComparison && layout.column !== 'debugger';
-  return isComparison ? <ComparisonPicture layout={layout} /> : <Run layout={layout} />;
+  if (isComparison) return <ComparisonPicture layout={layout} />;
+  return layout.column === 'code' ? <RunWithCode layout={layout} /> : <Run layout={layout} />;
+}
+
+/** A presentation's code, with the picture and the way back from a what-if beside it. */
+function RunWithCode({ layout }: { readonly layout: Layout }) {
+  const rows = useAppState((state) => countTableRows(getWorldAtCursor(state)));
+
+  return (
+    <div className="live with-code" data-screen={layout.screen} style={{ '--rows': rows } as CSSProperties}>
+      <Head isVisible hasActions={false} />
+      <ErrorBoundary>
+        <FeaturePane id="presentedCode" />
+      </ErrorBoundary>
+      {[layout.main, ...layout.beside].map((slot) => (
+        <PaneRegion key={slot.active} slot={slot} isMain />
+      ))}
+      <div className="way-back">
+        <WhatIfActions />
+      </div>
+      <HeadlineAnnouncer />
+    </div>
+  );
 }
 
 /** One run in one of the two frames. The footer and the announcer stay mounted when the frame changes. */

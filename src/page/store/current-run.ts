@@ -52,13 +52,15 @@ export function getCurrentRun(state: RunState): CurrentRun {
   if (scene !== undefined) return whatIf('scene', scene);
   if (source.kind === 'task') return plain('task');
 
-  if (scenario.script !== undefined) {
+  // A counterexample in a presentation may be a script although the lecture is none, or the other way round.
+  if ((root?.setup ?? state).scenario.script !== undefined) {
     if (findScriptEnd(root?.timeline.spec ?? spec) === null) return whatIf('script', null);
     return root === undefined ? plain('script') : whatIf('script', root);
   }
 
   // The runs of features have their own ways back.
-  const [parent] = ancestors;
+  const detourPosition = listLineage(state).findIndex(({ isDetour }) => isDetour);
+  const parent = ancestors[Math.max(0, detourPosition)];
   return parent !== undefined && isStandaloneRun(state) ? whatIf('free', parent) : plain('free');
 }
 

@@ -89,6 +89,8 @@ export interface PaneProps extends Record<Exclude<PaneId, 'cluster' | 'picture' 
   comparison: object;
   /** The debugger's buttons for stepping and following. */
   stepping: object;
+  /** The code in a presentation. */
+  presentedCode: object;
   /** A few lines on the current event. */
   eventSummary: object;
   script: { readonly text: string };

@@ -30,6 +30,7 @@ import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/p
 import { precomputeStepData } from './playback/step-data.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
 import type { AppActions, AppState, AppStore, Branch, RunCursor, ScenarioOrigin, UndoSnapshot } from './types.ts';
+import { PLAIN_PICTURE } from './view/pane-choice.ts';
 import { getInitialLanguage } from './view/preferences.ts';
 import type { ViewFieldIn, ViewState } from './view/view.ts';
 import { createViewState, getViewStorage, PER_SCENE_DEFAULTS } from './view/view.ts';
@@ -61,13 +62,33 @@ onPageStart(() => onPageEnd(appStore.playhead.start()));
 
 // Clear view state once it is stale, such as a notice after the route has changed.
 watchStore(appStore, (state, before) => {
-  if (state.source !== before.source) appStore.setState(PER_SCENE_DEFAULTS);
+  if (state.source !== before.source) resetSceneView(state, before);
   if (state.whyNot !== null && state.selection !== before.selection) appStore.setState({ whyNot: null });
   if (state.route !== before.route && state.notice !== null && state.notice === before.notice)
     appStore.setState({ notice: null });
   if (state.notice?.holds?.() === false) appStore.setState({ notice: null });
   if (state.isChoosing && state.playing) appStore.setState({ isChoosing: false, hover: null });
 });
+
+function resetSceneView(state: AppState, before: AppState): void {
+  // A link without the debugger stays without it in the scenes that follow, until the user chooses panes.
+  const staysPlain = state.panes === PLAIN_PICTURE && state.source.kind !== 'first';
+  appStore.setState({ ...PER_SCENE_DEFAULTS, panes: staysPlain ? PLAIN_PICTURE : null });
+
+  // A what-if with other code or settings has a source of its own, but belongs to the same run.
+  const getRootSource = (each: AppState): ScenarioOrigin => (each.branches[0]?.setup ?? each).source;
+  if (getRootSource(state) === getRootSource(before)) appStore.setState({ followedServers: state.followedServers });
+  else if (state.linkedQueries.length > 0) appStore.setState({ ...selectQueries(state, 'own'), linkedQueries: [] });
+}
+
+/** Returns the user's own breakpoints and watches, or those that a link has brought. */
+export function selectQueries(state: AppState, owner: 'own' | 'linked'): Pick<AppState, 'breakpoints' | 'watches'> {
+  const wantsLinked = owner === 'linked';
+  return {
+    breakpoints: state.breakpoints.filter(({ trigger }) => state.linkedQueries.includes(trigger) === wantsLinked),
+    watches: state.watches.filter((watch) => state.linkedQueries.includes(watch) === wantsLinked),
+  };
+}
 
 // A small protocol must load with its texts, but the scenario layer knows neither texts nor the current language.
 setProtocolTextsLoader(() => loadProtocolTexts(appStore.getState().language));
@@ -134,15 +155,21 @@ export function findVisibleStep(state: AppState, step: number, direction: 1 | -1
   return showsEveryEvent(state) ? step : skipScaffolding(currentTimeline(state).spec, step, direction);
 }
 
+/** Following applies only while its control is in sight. */
+export function isFollowing(state: AppState): boolean {
+  const { isDebuggerOpen } = state.panes ?? state.savedPanes;
+  return state.followedServers.length > 0 && isDebuggerOpen && !isPresentationMode(state);
+}
+
 /** Stepping skips at most this many events of servers that are not followed. */
 const MAX_SKIPPED_STEPS = 2000;
 
 /** Returns the nearest step that stepping stops at, which may lie beyond the run's end. Null if none is near. */
 function findFollowedStep(state: AppState, from: number, direction: 1 | -1): number | null {
-  const { followedServers, panes, savedPanes } = state;
+  const { followedServers } = state;
   const timeline = currentTimeline(state);
   let step = findVisibleStep(state, from, direction);
-  if (followedServers.length === 0 || !(panes ?? savedPanes).isDebuggerOpen) return step;
+  if (!isFollowing(state)) return step;
 
   for (let skipped = 0; skipped < MAX_SKIPPED_STEPS; skipped++) {
     if (step === 0 || (direction === 1 && step > findSteppingLimit(state))) return step;
@@ -189,6 +216,7 @@ function createInitialState(): AppState {
     breakpoints: [],
     watches: [],
     claims: [],
+    linkedQueries: [],
     undoStack: [],
     redoStack: [],
     progress: null,

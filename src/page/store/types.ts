@@ -35,6 +35,8 @@ export interface Branch {
   readonly leftOut?: readonly ClusterAction[];
   /** Whether it is a what-if that a link has brought together with its original. */
   readonly isReceived?: boolean;
+  /** Whether it has nothing in common with its parent, like a counterexample in a lecture. Its link has no way back. */
+  readonly isDetour?: boolean;
 }
 
 /**
@@ -89,7 +91,7 @@ export interface BreakpointTrigger {
   readonly findCaveat?: (state: AppState) => string | null;
 }
 
-/** Pauses playback. Breakpoints belong to the user, not the scenario, and are never part of a link. */
+/** Pauses playback. A breakpoint outlives its run, unless a link has brought it. */
 export interface Breakpoint {
   readonly trigger: BreakpointTrigger;
   readonly isOn: boolean;
@@ -126,9 +128,11 @@ export interface AppState extends ViewState, UndoSnapshot {
   /** True if a link set the language. Links created on this page then carry it too. */
   readonly languageOfLink: boolean;
   readonly breakpoints: readonly Breakpoint[];
-  /** Watches are evaluated at each step, claims over the whole run. Like breakpoints, they are never part of a link. */
+  /** Watches are evaluated at each step, claims over the whole run. */
   readonly watches: readonly Query[];
   readonly claims: readonly Query[];
+  /** The triggers and watches among those above that a link has brought. They go when another run opens. */
+  readonly linkedQueries: readonly (BreakpointTrigger | Query)[];
   readonly undoStack: readonly UndoSnapshot[];
   readonly redoStack: readonly UndoSnapshot[];
   /** Progress of the current long-running task from 0 to 1, or null if there is none. */

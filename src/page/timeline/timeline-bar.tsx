@@ -52,6 +52,9 @@ export function PlaybackBar() {
       <Position plan={plan} />
       <TimelineScrubber plan={plan} />
       <SpeedButton />
+      <p className="visually-hidden" aria-live="polite">
+        {!hasStops && (playing ? transport.isPlaying : transport.isPaused)}
+      </p>
     </section>
   );
 }

@@ -67,8 +67,16 @@ const MAX_COMMAND_LETTERS = 6;
 /** The width of a story that is given none, unless it has too many lanes for that. */
 const DEFAULT_WIDTH = 1100;
 
-/** Lays out stories with the same lanes. Without `maxWidth`, they take what their logs need. */
-export function computeStoryLayout(stories: readonly Story[], maxWidth?: number, mustStack = false): StoryLayout {
+/**
+ * Lays out stories with the same lanes. Without `maxWidth`, they take what their logs need. `prefersText` narrows the
+ * lanes to their cells, so that more rows fit into a pane.
+ */
+export function computeStoryLayout(
+  stories: readonly Story[],
+  maxWidth?: number,
+  mustStack = false,
+  prefersText = false,
+): StoryLayout {
   const steps = stories.flatMap(({ items }) => items.flatMap(listRowsOf)).flatMap((row) => row.steps);
   const hosts = [...stories.flatMap(({ start }) => start.hosts), ...steps.flatMap(({ after }) => after ?? [])];
   const servers = [...new Set(hosts.map(({ address }) => address))].filter((id) => !isClient(id)).sort((a, b) => a - b);
@@ -88,12 +96,13 @@ export function computeStoryLayout(stories: readonly Story[], maxWidth?: number,
   const isStacked = mustStack || width < Math.max(MIN_UNSTACKED_WIDTH, getWidth(TIGHT_TEXT_WIDTH, TIGHT_LANE_WIDTH));
   // The sentences give way to the commands in the cells, if that is enough to show them.
   const neededCells = length > MAX_CELLS ? MIN_CELLS + 1 : Math.min(length, MIN_CELLS);
-  const commandLane = Math.max(MIN_LANE_WIDTH, neededCells * wideCell + LOG_GAP);
+  const minLane = prefersText ? TIGHT_LANE_WIDTH : MIN_LANE_WIDTH;
+  const commandLane = Math.max(minLane, neededCells * wideCell + LOG_GAP);
   const fitsCommands = wideCell > narrowCell && width >= getWidth(TIGHT_TEXT_WIDTH, commandLane);
   const neededLane = fitsCommands ? commandLane : MIN_LANE_WIDTH;
   const besideWidth = Math.max(
     fitsCommands ? 0 : Math.min(MIN_TEXT_WIDTH, width - getWidth(0, TIGHT_LANE_WIDTH)),
-    Math.min(TEXT_WIDTH, width - getWidth(0, neededLane)),
+    Math.min(prefersText ? MAX_TEXT_WIDTH : TEXT_WIDTH, width - getWidth(0, neededLane)),
     Math.min(MAX_TEXT_WIDTH, width - getWidth(0, wantedLane)),
   );
   const lanesLeft = isStacked ? MARGIN : textLeft + besideWidth + LOG_GAP;

@@ -73,6 +73,8 @@ export interface StoryDrawing {
 const FONT_SIZE = FontSize.body;
 const SMALL_FONT_SIZE = 12.5;
 const ROW_GAP = 8;
+/** Leaves a quiet stretch 24 px high, the least for something to click. */
+const COMPACT_QUIET_GAP = 3;
 export const PILL_HEIGHT = 17;
 
 export function paintStory(story: Story, layout: StoryLayout, options: StoryPaintOptions): StoryDrawing {
@@ -244,7 +246,8 @@ export class StoryPainter {
     const words = this.drawWords(item, text, wordsTop);
     const lanesTop = layout.isStacked ? top + words.height + 3 : top;
     const lanes = isRow ? this.drawRow(item, lanesTop) : { ...this.drawFold(item, lanesTop), handles: [] };
-    this.y = Math.max(top + words.height + 4, lanesTop + lanes.height) + ROW_GAP;
+    const gap = item.kind === 'quiet' && this.options.isCompact === true ? COMPACT_QUIET_GAP : ROW_GAP;
+    this.y = Math.max(top + words.height + 4, lanesTop + lanes.height) + gap;
     this.recordEnd(item);
     const marks = [...words.marks, ...lanes.marks];
 

@@ -102,6 +102,29 @@ export const linkOriginalSchema = objectSchema({
   fingerprint: textSchema(16),
 });
 
+const MAX_QUERIES = 1_000;
+const querySource = textSchema(10_000);
+const server = v.pipe(
+  integerSchema(1, MAX_STEP),
+  v.check((address) => !isClient(address)),
+);
+const serverList = v.pipe(listSchema(100, server), v.readonly());
+const breakpointOptions = { isOn: booleanSchema, fromHit: integerSchema(1, MAX_STEP) };
+
+/** What the sender was looking for in the debugger. */
+export const linkDebugSchema = objectSchema({
+  follow: serverList,
+  breakpoints: listSchema(
+    MAX_QUERIES,
+    v.union([
+      objectSchema({ source: querySource, ...breakpointOptions }),
+      objectSchema({ line: objectSchema({ id: textSchema(200), servers: serverList }), ...breakpointOptions }),
+    ]),
+  ),
+  watches: listSchema(MAX_QUERIES, querySource),
+});
+
+export type LinkDebug = v.InferOutput<typeof linkDebugSchema>;
 export type LinkOriginal = v.InferOutput<typeof linkOriginalSchema>;
 export type LinkScreen = v.InferOutput<typeof linkScreenSchema>;
 type ScenarioPatch = v.InferOutput<typeof scenarioPatchSchema>;

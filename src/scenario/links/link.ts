@@ -13,7 +13,14 @@ import { formatScenarioProblem } from '../problem.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
 import type { Scenario, ScheduledActionJson } from '../types.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
-import { type LinkOriginal, type LinkScreen, linkOriginalSchema, linkScreenSchema } from './link-screen.ts';
+import {
+  type LinkDebug,
+  type LinkOriginal,
+  type LinkScreen,
+  linkDebugSchema,
+  linkOriginalSchema,
+  linkScreenSchema,
+} from './link-screen.ts';
 import { hasCode, unpackLinkedCode, withPackedCode } from './linked-code.ts';
 import {
   decodeMangledLink,
@@ -88,6 +95,7 @@ export interface RunLink {
 export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | HandwrittenLink) & {
   /** What the link says about the screen. If that part is damaged, the run still opens. */
   readonly screen?: LinkScreen | 'damaged';
+  readonly debug?: LinkDebug | 'damaged';
 };
 
 export function isLinkTooLong(address: string): boolean {
@@ -176,12 +184,17 @@ export function appendLinkOriginal(hash: string, original: LinkOriginal, compres
 
 /** Removes that parameter from a generated link, for where every character counts. */
 export function withoutLinkOriginal(link: string): string {
-  return link.replace(/(#\/run\/v[\w.-]+)\?original=[\w-]+(&?)/, (_, run: string, more: string) =>
-    more === '' ? run : `${run}?`,
+  return link.replace(/(#\/run\/v[\w.?=-]+)([?&])original=[\w-]+(&?)/, (_, run: string, sign: string, more: string) =>
+    more === '' ? run : run + sign,
   );
 }
 
-type PartName = 'show' | 'original';
+/** Appends the `debug` parameter. It must be the first part, since released versions reject much text after the others. */
+export function appendLinkDebug(hash: string, debug: LinkDebug, compression: Compression): Promise<string> {
+  return appendPart(hash, 'debug', debug, compression);
+}
+
+type PartName = 'debug' | 'original' | 'show';
 
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
   const json = canonicalJson((await withPackedCode(value)) as Json);
@@ -197,9 +210,13 @@ function splitAtPart(hash: string, name: PartName): readonly [run: string, part:
   return found && [hash.slice(0, found.index), hash.slice(found.index + found[0].length)];
 }
 
-function splitOffScreen(hash: string): ReturnType<typeof splitAtPart> {
-  const parts = splitAtPart(hash, 'show');
-  return parts !== null && /scene\/|(run|list)\/v/.test(parts[0]) ? parts : null;
+/** Splits a generated link at a parameter. Without that parameter, returns only the link. */
+function splitOffPart(hash: string, name: PartName): readonly [rest: string, part?: string] {
+  for (const text of [hash, decodeMangledLink(hash)]) {
+    const parts = splitAtPart(text, name);
+    if (parts !== null && /scene\/|(run|list)\/v/.test(parts[0])) return [parts[0], decodeMangledLink(parts[1])];
+  }
+  return [hash];
 }
 
 const MAX_TRAILING_CHARACTERS = 200;
@@ -271,10 +288,18 @@ export async function* parseLinkIncrementally(
   compression: Compression,
 ): AsyncWork<Result<PageLink, LinkProblem>, number> {
   if (hash.length > MAX_DECODED_LENGTH) return failWithLinkProblem('tooLarge');
-  const [run, shown] = splitOffScreen(hash) ?? splitOffScreen(decodeMangledLink(hash)) ?? [];
-  const link = yield* parseRunAndMoment(run ?? hash, compression);
-  if (!link.ok || shown === undefined) return link;
-  return ok({ ...link.value, screen: await parsePart(decodeMangledLink(shown), linkScreenSchema, compression) });
+
+  const [beforeScreen, screen] = splitOffPart(hash, 'show');
+  const [run, afterRun] = splitOffPart(beforeScreen, 'debug');
+  const [debug, original] = splitAtPart(afterRun ?? '', 'original') ?? [afterRun];
+
+  const parsed = yield* parseRunAndMoment(original === undefined ? run : `${run}?original${original}`, compression);
+  if (!parsed.ok) return parsed;
+
+  let link = parsed.value;
+  if (debug !== undefined) link = { ...link, debug: await parsePart(debug, linkDebugSchema, compression) };
+  if (screen !== undefined) link = { ...link, screen: await parsePart(screen, linkScreenSchema, compression) };
+  return ok(link);
 }
 
 async function* parseRunAndMoment(

@@ -2,6 +2,7 @@ import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { isLogMismatch } from '../reasons.ts';
 import { isUserAction } from '../significance.ts';
 import { getReceived, type StoryStep } from '../story-step.ts';
 import { readAnswers, readRequests, readUnsentCommand } from './clients.ts';
@@ -34,7 +35,13 @@ function readStep(step: StoryStep, timeline: Timeline): Statement[] {
   if (effects.length === 0) return [arrival, ...readQuietOutcome(step)];
 
   const isImplied = effects.some((effect) => effect.kind === 'stores' && effect.senderChange === manner);
-  return isImplied ? effects : [arrival, ...effects];
+  // A rejection already says that the sender's term is out of date. A script's line tells the arrival that it asks for.
+  const isTurnedDown =
+    manner === 'deposed' &&
+    step.scriptLine === null &&
+    effects.some((effect) => effect.kind === 'rejects') &&
+    !isLogMismatch(step);
+  return isImplied || isTurnedDown ? effects : [arrival, ...effects];
 }
 
 function readRaftEffects(step: StoryStep, timeline: Timeline): Statement[] {

@@ -162,7 +162,7 @@ export const dialogs = {
     calledHere: (names: string) => `In conditions, servers are identified by number: ${names}.`,
     title: 'Breakpoints',
     about:
-      'The run stops when one of these conditions becomes true, or at a line that you mark in Code. Breakpoints stay in this browser and are not part of links.',
+      'The run stops when one of these conditions becomes true, or at a line that you mark in Code. Breakpoints stay in this tab, and go into the links that you share from the debugger.',
     condition: 'Stop when',
     example: 'leader(S3) && S3.commitIndex >= 5',
     examples: 'Or try:',

@@ -109,6 +109,8 @@ export const topbar = {
 /** Texts for the playback bar at the bottom. */
 export const transport = {
   region: 'Time',
+  isPlaying: 'Playing.',
+  isPaused: 'Paused.',
   stepBack: 'Step back',
   stepForward: 'Step forward',
   play: 'Play',

@@ -15,8 +15,10 @@ export const links = {
       'Some characters in this link were changed in transit. Copy it again from its source, or ask for the scenario as a file.',
     stopped: 'You cancelled loading this link. To see it, open it again.',
   },
+  badQueries: (sources: string) =>
+    `These breakpoints or watches of the link do not fit this run, and were left out: ${sources}`,
   badScreen:
-    'The run is open, but the end of this link is damaged, so its comparison, panes or selection are missing. Copy the whole link again.',
+    'The run is open, but the end of this link is damaged, so its comparison, panes, breakpoints or selection are missing. Copy the whole link again.',
   badOriginal:
     'This what-if is open without its original run. The end of the link is damaged, or the original has changed since. Copy the whole link again, or ask for a new one.',
   tooLongForAddress: 'This run is too long for the address bar. To send it, click Share and save it as a file.',

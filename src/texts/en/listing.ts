@@ -369,6 +369,26 @@ export const listing = {
   gaps: GAP_NAMES,
   namedGaps: NAMED_GAPS,
 
+  jumps: {
+    sentBy: (sender: string) => `← sent by ${sender}`,
+    toSender: 'Go to the event that sent this message',
+    toReceiver: (receiver: string) => `Go to the event in which ${receiver} receives this message`,
+    lost: (receiver: string) => `This message is lost, so ${receiver} never handles it.`,
+    toLoss: 'Go to the loss',
+    pending: (receiver: string, seconds: number) =>
+      `${receiver} does not handle this message within ${seconds} seconds.`,
+    unscripted: (receiver: string) => `No line of the script shows this message reaching ${receiver}.`,
+  },
+  breakpointSet: 'Breakpoint set.',
+  breakpointRemoved: 'Breakpoint removed.',
+  hasBreakpoint: 'has a breakpoint',
+  matchingLines: 'Or stop at a line of the code:',
+  switchIsOff: (name: string) => `This run does not use ${name}, so the code lacks those lines.`,
+  turnOn: (name: string) => `Turn on ${name}`,
+  showChange: 'Show the edit',
+  allLines: 'All lines',
+  decidingLines: 'Deciding lines',
+
   showCall: (name: string) => `Show this call of ${name}`,
   crashesHere: 'crashes here',
   editing: {
@@ -386,12 +406,13 @@ export const listing = {
     noDifference: (step: number) => `No difference in this run, checked up to event ${step}.`,
     atLine: (line: number, problem: string) => `Line ${line}: ${problem}`,
     lastValidRuns: 'The last valid code still runs.',
+    isNeeded: 'Other lines use this one, so the code cannot run without it. Remove those first.',
     hasGaps: 'You cannot edit the code of this run.',
     openBasicRaft: 'Open basic Raft',
   },
 
   diff: 'The mistake in the code',
-  diffMarks: { removed: 'Struck out: what Raft does.', wrong: 'Red: the mistake.' },
+  diffMarks: { removed: 'Raft (correct)', wrong: 'The bug', missing: 'Raft (the bug omits this)' },
   debug: 'Step through the mistake',
 };
 

@@ -91,11 +91,16 @@ export const quiz = {
     result: 'Your result',
     score: (right: number, count: number) =>
       fillTemplate('You got {right} of {count} {count:question|questions} right on the first try.', { right, count }),
-    corrected: (count: number) => `You got ${count} right after seeing the answer.`,
-    wrong: (count: number) => `You got ${count} wrong.`,
-    skipped: (count: number) => `You skipped ${count}.`,
+    corrected: (numbers: readonly number[]) => `You got ${nameQuestions(numbers)} right after seeing the answer.`,
+    wrong: (numbers: readonly number[]) => `You got ${nameQuestions(numbers)} wrong.`,
+    skipped: (numbers: readonly number[]) => `You skipped ${nameQuestions(numbers)}.`,
   },
 };
+
+function nameQuestions(numbers: readonly number[]): string {
+  const list = new Intl.ListFormat('en-GB').format(numbers.map(String));
+  return numbers.length === 1 ? `question ${list}` : `questions ${list}`;
+}
 
 /** Texts for navigating between a scene's stops. */
 export const scenePlayback = {

@@ -152,7 +152,7 @@ export const dialogs: Texts['dialogs'] = {
   breakpoints: {
     calledHere: (names: string) => `在条件中，服务器按编号称呼：${names}。`,
     title: '断点',
-    about: '其中一个条件成立、或某个事件符合时，运行就停下。断点只留在您这里，链接不携带。',
+    about: '其中一个条件成立、或某个事件符合时，运行就停下。断点保留在此标签页中，从调试器分享的链接也会带上它们。',
     condition: '停止条件',
     example: 'leader(S3) && S3.commitIndex >= 5',
     examples: '或者试试：',

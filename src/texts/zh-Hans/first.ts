@@ -100,6 +100,8 @@ export const topbar: Texts['topbar'] = {
 /** The bar at the foot: moving in time. */
 export const transport: Texts['transport'] = {
   region: '时间',
+  isPlaying: '正在播放。',
+  isPaused: '已暂停。',
   stepBack: '后退一步',
   stepForward: '前进一步',
   play: '播放',

@@ -347,6 +347,25 @@ const listing: typeof english = {
     customRule: (name) => `自定义规则“${name}”`,
   },
 
+  jumps: {
+    sentBy: (sender) => `← 由 ${sender} 发送`,
+    toSender: '转到发送这条消息的事件',
+    toReceiver: (receiver) => `转到 ${receiver} 收到这条消息的事件`,
+    lost: (receiver) => `这条消息丢失了，所以 ${receiver} 不会处理它。`,
+    toLoss: '转到丢失处',
+    pending: (receiver, seconds) => `${receiver} 在 ${seconds} 秒内没有处理这条消息。`,
+    unscripted: (receiver) => `脚本中没有哪一行显示这条消息到达 ${receiver}。`,
+  },
+  breakpointSet: '已设置断点。',
+  breakpointRemoved: '已移除断点。',
+  hasBreakpoint: '有断点',
+  matchingLines: '或停在代码的某一行：',
+  switchIsOff: (name) => `本次运行没有使用“${name}”，所以代码中没有相应的行。`,
+  turnOn: (name) => `开启“${name}”`,
+  showChange: '查看修改处',
+  allLines: '全部代码',
+  decidingLines: '关键的行',
+
   showCall: (name) => `展开这次 ${name} 调用`,
   crashesHere: '在此崩溃',
   editing: {
@@ -364,12 +383,13 @@ const listing: typeof english = {
     noDifference: (step) => `本次运行没有不同（已检查到事件 ${step}）。`,
     atLine: (line, problem) => `第 ${line} 行：${problem}`,
     lastValidRuns: '仍在运行上一份有效的代码。',
+    isNeeded: '其他行用到了这一行，没有它代码无法运行。请先删除那些行。',
     hasGaps: '本次运行的代码不能编辑。',
     openBasicRaft: '打开基础 Raft',
   },
 
   diff: '代码中的错误',
-  diffMarks: { removed: '划掉的是 Raft 的做法。', wrong: '红色的是错误。' },
+  diffMarks: { removed: 'Raft（正确）', wrong: '错误写法', missing: 'Raft（错误写法缺少此处）' },
   debug: '单步查看这个错误',
 };
 

@@ -77,9 +77,9 @@ export const quiz: Texts['quiz'] = {
     task: (count) => `请回答 ${count} 个问题。以第一次作答为准。`,
     result: '您的成绩',
     score: (right, count) => `${count} 题中，您第一次就答对了 ${right} 题。`,
-    corrected: (count) => `看过答案后答对 ${count} 题。`,
-    wrong: (count) => `答错 ${count} 题。`,
-    skipped: (count) => `跳过 ${count} 题。`,
+    corrected: (numbers) => `第 ${numbers.join('、')} 题在看过答案后答对。`,
+    wrong: (numbers) => `第 ${numbers.join('、')} 题答错。`,
+    skipped: (numbers) => `第 ${numbers.join('、')} 题被跳过。`,
   },
 };
 

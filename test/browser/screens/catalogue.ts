@@ -423,6 +423,16 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.answer',
     sizes: PRESENTED,
   },
+  'presenting-code': {
+    open: async (page) => {
+      await visit(
+        `${toScriptHash('S1 wins\nS1 commits x=1 with S2\nS1 crashes\nS3 tries to become leader')}&m=stage&stop=4`,
+      )(page);
+      await page.keyboard.press('s');
+    },
+    shows: '.code-handler',
+    sizes: PRESENTED,
+  },
   'presenting-on-a-tablet': {
     open: visit('#/scene/old-term-trap?stop=7&m=stage'),
     shows: 'button.answer',

@@ -184,7 +184,7 @@ for (const size of ['phone', 'lowLaptop'] as const) {
       expect(auditScreen(await measure(page))).toEqual([]);
 
       expect((await walkScene(page, false)).filter((move) => move !== null)).toEqual([]);
-      await expect(page.locator('.headline')).toContainText(en.quiz.homework.wrong(2));
+      await expect(page.locator('.headline')).toContainText(en.quiz.homework.wrong([1, 2]));
       expect(auditScreen(await measure(page))).toEqual([]);
     });
   });

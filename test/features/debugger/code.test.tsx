@@ -1,6 +1,6 @@
-import { act, render, screen, within } from '@testing-library/react';
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { BUG_PATCHES } from '#code/source/bugs.ts';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
@@ -16,7 +16,7 @@ import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { restoreDebugQueries } from '#page/sharing/restore-debug-queries.ts';
 import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
 import { createCommandContext } from '#page/store/command.ts';
-import { followServers } from '#page/store/view/view-actions.ts';
+import { followServers, jumpToStep } from '#page/store/view/view-actions.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { compileIfValid } from '#script/transcription/transcribe.ts';
@@ -280,4 +280,64 @@ it.each(DEMONSTRATIONS)('the demonstration of $rule leads to an event that shows
   expect(find('.code-diff [data-change]') !== null).toBe(hasDiff);
   expect(find('.code-path :is([data-mark][data-change="wrong"], [data-change="removed"])') !== null).toBe(hasDiff);
   expect(find('.code-fault, .handler-wrong')).toHaveTextContent('Raft');
+});
+
+it('starts at the path, and leads by keyboard to the line that sent a message and back', async () => {
+  showScript('A wins with C');
+  seekToFirstEvent('VoteDecided');
+  const { step } = app().cursor;
+
+  await userEvent.tab();
+  expect(row('vote').querySelector('.code-text')).toHaveFocus();
+  await userEvent.keyboard('{F9}');
+  expect(screen.getByText(listing.breakpointSet)).toBeInTheDocument();
+
+  await userEvent.keyboard('{Tab}{Enter}');
+  expect(find('[data-key]')).toHaveTextContent(/send\(peer, RequestVote.*to C/);
+  await userEvent.keyboard('{Tab}{Enter}');
+  expect(app().cursor.step).toBe(step);
+});
+
+it('says that a message is lost, and stays at its line', async () => {
+  openDefaultRun({ network: { lossPercent: 100 } });
+  seekToFirstEvent('RoleChanged');
+  const { step } = app().cursor;
+  render(<CodePane />);
+
+  await userEvent.click(screen.getByText(/^to S\d →$/));
+  expect(app().notice?.action?.label).toBe(listing.jumps.toLoss);
+  expect(app().cursor.step).toBe(step);
+});
+
+it('marks the assignment that a jump from a value is about', () => {
+  showScript('A wins');
+  seekToFirstEvent('VoteDecided');
+  act(() => jumpToStep(app().cursor.step, { variable: 'currentTerm' }));
+  expect(find('[data-key]')).toHaveTextContent('currentTerm = term');
+});
+
+it('copies selected rows as indented code, without values and open calls', () => {
+  showScript('A wins');
+  seekToFirstEvent('VoteDecided');
+  getSelection()?.setBaseAndExtent(row('vote.persist'), 0, row('vote.timer'), 1);
+
+  const setData = vi.fn();
+  fireEvent.copy(row('vote.timer'), { clipboardData: { setData } });
+  expect(setData.mock.lastCall?.[1]).toMatch(/^ {2}persist\(\)\n {2}resetElectionTimer\(\) {2}# .*\n$/);
+});
+
+it('offers the switch that a search names', async () => {
+  openDefaultRun();
+  render(<CodePane />);
+  await userEvent.type(screen.getByRole('searchbox'), 'check quorum');
+  await userEvent.click(screen.getByText(listing.turnOn(listing.switches.checkQuorum)));
+  expect(timeline().spec.raft.checkQuorum).toBe(true);
+});
+
+it('offers a line for a breakpoint that is typed in words', async () => {
+  openDefaultRun();
+  render(<BreakpointsPane />);
+  await userEvent.type(screen.getByRole('textbox'), 'back up');
+  await userEvent.click(screen.getByText(/# back up/));
+  expect(app().breakpoints[0]?.trigger.stored.line?.id).toBe('ack.back');
 });

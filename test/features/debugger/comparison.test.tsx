@@ -201,7 +201,7 @@ describe('a link', () => {
   });
 
   it('carries the panes', async () => {
-    act(() => openPane('list-watches'));
+    act(() => openPane('list-whatIfs'));
     const view = getScreen();
     await reopen(await buildLinkHash());
     expect(getScreen()).toEqual(view);

@@ -86,3 +86,40 @@ test('Ctrl K leads to the editor, also by way of Write a rule', async ({ page })
     await page.getByRole('button', { name: editing.done, exact: true }).click();
   }
 });
+
+test('a presentation shows the harm of a removed line, sends it to a phone, and returns with one key', async ({
+  page,
+  context,
+}) => {
+  await openScenePage(page, '#/scene/up-to-date-log?stop=3&mode=stage');
+  await page.keyboard.press('ArrowRight');
+  await waitUntilIdle(page);
+  const lectureHash = await getHash(page);
+
+  await page.keyboard.press('s');
+  await page.getByRole('button', { name: /if not isUpToDate/ }).click();
+  await page.getByRole('button', { name: editing.remove, exact: true }).click();
+  await expect(getVerdict(page)).toContainText(words.kinds.unsafe, SEARCH);
+  await press(page, words.showMe);
+  await expect(page.locator('.code-path [data-change="removed"]').first()).toBeInViewport();
+  await press(page, words.goToHarm);
+  await expect(page.locator('.presentation .headline')).toHaveAttribute('data-kind', 'broken');
+
+  await page.getByRole('button', { name: en.topbar.share }).click();
+  const link = page.getByRole('textbox', { name: en.dialogs.share.link, exact: true });
+  await expect(link).toHaveValue(/#\/run/);
+  const phone = await context.newPage();
+  await phone.setViewportSize({ width: 360, height: 640 });
+  await phone.goto(await link.inputValue());
+  await expect(phone.locator('.code-fault').first()).toBeInViewport();
+  expect(await getHash(phone)).toBe(await getHash(page));
+  expect((await phone.locator('.code-view').boundingBox())?.height).toBeGreaterThan(200);
+  await phone.getByRole('button', { name: en.listing.showChange }).click();
+  await expect(phone.locator('[data-change="removed"]').first()).toBeInViewport();
+  await phone.close();
+
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('r');
+  await expect.poll(() => getHash(page)).toBe(lectureHash);
+  await expect(page.locator('.presentation')).toBeVisible();
+});

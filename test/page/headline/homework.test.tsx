@@ -1,5 +1,5 @@
-import { act, render, screen } from '@testing-library/react';
-import { beforeEach, expect, it } from 'vitest';
+import { act, fireEvent, render, screen } from '@testing-library/react';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { advanceScene, isAtSceneEnd, seekToStop } from '#page/scene/presenting.ts';
 import { REVEALED_WITHOUT_GUESS, resetQuestion, submitGuess } from '#page/scene/quiz.ts';
 import { scriptRuntime } from '#page/script/open.ts';
@@ -44,11 +44,11 @@ it.each([SCRIPT, '# Week 3\nS1: 1 1\nS2: 1\nS3: 1'])('begins with the title and 
 
 it.each([
   ['right', [YES], 1, ''],
-  ['wrong', [NO], 0, homework.wrong(1)],
-  ['corrected', [NO, YES], 0, homework.corrected(1)],
-  ['skipped', [REVEALED_WITHOUT_GUESS], 0, homework.skipped(1)],
-  ['skipped, then right', [REVEALED_WITHOUT_GUESS, YES], 0, homework.corrected(1)],
-  ['wrong, then skipped', [NO, REVEALED_WITHOUT_GUESS], 0, homework.wrong(1)],
+  ['wrong', [NO], 0, homework.wrong([1])],
+  ['corrected', [NO, YES], 0, homework.corrected([1])],
+  ['skipped', [REVEALED_WITHOUT_GUESS], 0, homework.skipped([1])],
+  ['skipped, then right', [REVEALED_WITHOUT_GUESS, YES], 0, homework.corrected([1])],
+  ['wrong, then skipped', [NO, REVEALED_WITHOUT_GUESS], 0, homework.wrong([1])],
 ])('ends with the result: %s', async (_, guesses, right, remark) => {
   openHomework(SCRIPT);
   answer(guesses);
@@ -80,4 +80,26 @@ it('numbers the choices beside servers A and B, for screen readers too', async (
   answer([]);
   expect([...document.querySelectorAll('.answer b')].map((label) => label.textContent)).toEqual(['1', '2']);
   expect(await screen.findByText(/1: .* 2: /)).toHaveRole('status');
+});
+
+it('takes no answer from a finger that keeps tapping where Continue was', async () => {
+  openHomework(SCRIPT);
+  act(() => seekToStop(QUESTION_STOP - 1));
+  const next = await screen.findByText(en.scenePlayback.goOn);
+
+  onTestFinished(() => void vi.restoreAllMocks());
+  const coarse = matchMedia('all');
+  vi.spyOn(window, 'matchMedia').mockReturnValue(coarse);
+  const clock = vi.spyOn(performance, 'now');
+  const tap = (target: Element | null, atMs: number): void => {
+    clock.mockReturnValue(atMs);
+    fireEvent.click(target as Element, { detail: 1, clientX: 300, clientY: 500 });
+  };
+
+  tap(next, 0);
+  for (const atMs of [900, 1800, 2700]) tap(document.querySelector('button.answer'), atMs);
+  expect(app().firstGuesses).toEqual({});
+
+  tap(document.querySelector('button.answer'), 6000);
+  expect(app().firstGuesses).toEqual({ [QUESTION_STOP]: YES });
 });

@@ -40,6 +40,8 @@ export type Input =
   | { readonly kind: 'setSeed'; readonly seed: number }
   | { readonly kind: 'press'; readonly key: (typeof KEYS | typeof STEP_KEYS)[number] }
   | { readonly kind: 'act' | 'drop' | 'override' | 'drag' | 'clickLine' | 'seek' | 'answer'; readonly pick: number }
+  | { readonly kind: 'removeLine' | 'follow' | 'breakpoint' | 'watch'; readonly pick: number }
+  | { readonly kind: 'showCode' | 'backToRaft' | 'nextHit' | 'showTest' }
   | { readonly kind: 'togglePreVote' | 'play' | 'present' | 'addQuestion' }
   | { readonly kind: 'reload' }
   | { readonly kind: 'back' }
@@ -68,6 +70,9 @@ export const INPUTS: readonly fc.Arbitrary<Input>[] = [
   fc.constantFrom(...KEYS).map((key) => ({ kind: 'press', key })),
   ...(['act', 'drop', 'override', 'drag', 'clickLine', 'seek', 'answer'] as const).map(withPick),
   fc.constantFrom<Input>({ kind: 'play' }, { kind: 'addQuestion' }),
+  withPick('removeLine'),
+  fc.oneof(...(['follow', 'breakpoint', 'watch'] as const).map(withPick)),
+  fc.constantFrom<Input>({ kind: 'showCode' }, { kind: 'backToRaft' }, { kind: 'nextHit' }, { kind: 'showTest' }),
   fc.constant({ kind: 'present' }),
   fc.constantFrom<Input>({ kind: 'reload' }, { kind: 'back' }, { kind: 'forward' }),
 ];

@@ -1,19 +1,29 @@
+import { getListing } from '#code/listing.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import { removeCodeLine, returnToRaft } from '#features/debugger/code/editing/edit-actions.ts';
+import { allowsEditing } from '#features/debugger/code/editing/edit-store.ts';
+import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';
+import { getCodeSubject } from '#features/find-run/model/code/subject.ts';
+import { showPassedTest } from '#features/find-run/state/example-run.ts';
 import { addStopAtCursor } from '#features/lecture/editing.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
 import { listCommands } from '#page/commands/commands.ts';
 import { flipDecision, moveScriptLine } from '#page/commands/edit-commands.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import { getScenarioSettings, withSettings } from '#page/commands/settings-form.ts';
+import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts';
 import { getAnswerKeyHandler } from '#page/scene/quiz.ts';
 import { applyEdit, endTypedEdit } from '#page/script/editing.ts';
 import { followCaret } from '#page/script/typing.ts';
 import { ActionEdit } from '#page/store/branches/action-edit.ts';
+import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '#page/store/command.ts';
 import { findMovableLine, isEditorShown } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { closeRoute, openRoute, parseRouteHash } from '#page/store/view/route.ts';
+import { followServers } from '#page/store/view/view-actions.ts';
+import { parseQuery } from '#scenario/conditions/compile.ts';
 import { serverCount } from '#scenario/types.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { findMovable, planMove } from '#timeline/editing/move.ts';
@@ -123,6 +133,36 @@ function clickLink(address: string): void {
   if (route !== null && !isPresentationMode(app())) openRoute(route.place, route.part);
 }
 
+const CODE_LINES = ['vote.persist', 'vote.timer', 'append.delete', 'append.accept'];
+
+function editCode(input: Input): void {
+  if (!allowsEditing(app())) return;
+  const subject = getCodeSubject(app().scenario);
+
+  if (input.kind === 'removeLine') {
+    const { spec } = timeline();
+    const lines = getListing(spec.raft, spec).lines.filter(
+      ({ id, removedBy }) => CODE_LINES.includes(id) && !removedBy,
+    );
+    const line = choose(lines, input.pick);
+    if (line !== undefined) removeCodeLine(line.id);
+  } else if (subject !== null) {
+    // A test opens in the same way as a counterexample, and needs no search.
+    if (input.kind === 'showTest') showPassedTest('firstElection', subject);
+    else returnToRaft();
+  }
+}
+
+function setUpDebugger(kind: 'follow' | 'breakpoint' | 'watch', pick: number): void {
+  if (isPresentationMode(app())) return;
+  openPane('code');
+
+  const watch = parseQuery('logsDiffer');
+  if (kind === 'follow') followServers(choose([[1], [1, 2], []], pick) ?? []);
+  else if (kind === 'breakpoint') toggleLineBreakpoint(choose(CODE_LINES, pick) ?? '');
+  else if ('query' in watch) setWatches(app().watches.length === 0 ? [watch.query] : []);
+}
+
 /** The other inputs wait for the history, or for a rest in the typing. */
 type InstantInput = Exclude<Input, { kind: 'open' | 'clickLink' | 'type' | 'reload' | 'back' | 'forward' }>;
 
@@ -154,6 +194,18 @@ function playAtOnce(input: InstantInput): void {
       return app().play();
     case 'present':
       return isPresentationMode(app()) ? exitPresentationMode() : startPresenting('presentation');
+    case 'showCode':
+      return openPane('code');
+    case 'nextHit':
+      return pressKey('F8');
+    case 'removeLine':
+    case 'backToRaft':
+    case 'showTest':
+      return editCode(input);
+    case 'follow':
+    case 'breakpoint':
+    case 'watch':
+      return setUpDebugger(input.kind, input.pick);
     case 'addQuestion':
       return addStopAtCursor(true);
   }

@@ -37,8 +37,10 @@ const INTERVENTIONS: readonly Input['kind'][] = [
   'setServers',
   'setSeed',
   'togglePreVote',
+  'removeLine',
+  'showTest',
 ];
-const EDITS: readonly Input['kind'][] = [...INTERVENTIONS, 'type', 'addQuestion'];
+const EDITS: readonly Input['kind'][] = [...INTERVENTIONS, 'type', 'addQuestion', 'backToRaft'];
 
 class InputCommand implements fc.AsyncCommand<Model, Tab> {
   private readonly input: Input;

@@ -7,6 +7,7 @@ import { WhatIfActions } from '#page/headline/headline-actions.tsx';
 import { buildHeadline } from '#page/headline/headline-content.ts';
 import { getPlaylistLinkView } from '#page/scene/playlist.ts';
 import { isAtSceneEnd } from '#page/scene/presenting.ts';
+import { getSharedDebug, toLinkDebug } from '#page/sharing/link-debug.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { createCommandContext } from '#page/store/command.ts';
@@ -64,6 +65,7 @@ export function observe() {
     wayBack: renderOnce(<WhatIfActions />),
     mode: app().view.mode,
     form: app().sceneEditor,
+    debug: toLinkDebug(app()),
   };
 }
 
@@ -92,14 +94,14 @@ export async function expectHistoryKeepsPage(tab: Tab, now: Observation): Promis
   expect(observe(), 'rule 2: reload').toEqual(now);
 }
 
-/** Rule 3, after an input that has changed the run or its text. The mode and a form are not part of the work. */
+/** Rule 3, after an input that has changed the run or its text. The mode, a form and the debugger's setup are not part of the work. */
 export function expectUndoRestores(before: Observation, now: Observation): void {
-  const { mode, form } = now;
+  const { mode, form, debug } = now;
   const state = app();
   pressKey('Ctrl Z');
-  expect({ ...observe(), mode, form }, 'rule 3: undo').toEqual({ ...before, mode, form });
+  expect({ ...observe(), mode, form, debug }, 'rule 3: undo').toEqual({ ...before, mode, form, debug });
   pressKey('Ctrl Y');
-  expect({ ...observe(), form }, 'rule 3: redo').toEqual(now);
+  expect({ ...observe(), form, debug }, 'rule 3: redo').toEqual(now);
   // The sequence goes on as if nobody had undone anything.
   appStore.setState(state, true);
 }
@@ -109,7 +111,8 @@ function readLinkedScreen() {
   const { route } = app();
   if (route !== null) return { route };
 
-  const { line: _, ...position } = readMoment();
+  const { line: _, ...moment } = readMoment();
+  const position = { ...moment, debug: getSharedDebug(app()) };
   // A changed scene arrives as a run of its own, outside the course.
   const isUnchangedScene = app().source.kind === 'scene' && app().branches.length === 1;
   return isUnchangedScene ? { route, ...position, ...getPlaylistLinkView(app()) } : { route, ...position };

@@ -15,6 +15,12 @@ import { playInput, pressKey } from './play-input.ts';
 
 stubElementSize(1280, 720);
 
+// A verdict would take many seconds for each edit.
+vi.mock('#features/find-run/state/code-verdict-store.ts', async (load) => ({
+  ...(await load<object>()),
+  requestCodeVerdict: () => undefined,
+}));
+
 const INPUTS_PER_SEQUENCE = 20;
 /** The debugger, its code, "why not", the event's details and manual scheduling. */
 const PANE_KEYS = ['P', 'S', 'W', 'L', 'N'];

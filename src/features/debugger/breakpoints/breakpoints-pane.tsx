@@ -7,6 +7,7 @@ import { ScanProgressBar, useScans } from '#page/controls/scan-progress.tsx';
 import { describeStep } from '#page/headline/headline-content.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { openPane, showListInStrip } from '#page/layout/panes.ts';
+import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '#page/store/breakpoints/condition-trigger.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
@@ -20,6 +21,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { findMissingEventField, parseBreakpoint } from '../model/breakpoint.ts';
 import { getPrincipalEvents } from '../story/principal-events.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
+import { LineOffers } from './line-offers.tsx';
 import { QueryList } from './query-list.tsx';
 
 const MAX_HIT_COUNT = 999_999;
@@ -29,9 +31,11 @@ export default function BreakpointsPane() {
   const labels = useFeatureTexts(getDebuggerTexts).dialogs.breakpoints;
   const breakpoints = useAppState((state) => state.breakpoints);
   const { timeline } = useDisplayedStep();
-  const reasonsIfOff = useAppStateShallow((state) =>
-    state.breakpoints.map(({ trigger }) => trigger.findReasonIfOff?.(state) ?? null),
-  );
+  const { hiddenUntilAnswer } = useFeatureTexts(getDebuggerTexts).workbench;
+  const reasonsIfOff = useAppStateShallow((state) => {
+    const concealment = isAwaitingAnswer(state) ? hiddenUntilAnswer : null;
+    return state.breakpoints.map(({ trigger }) => trigger.findReasonIfOff?.(state) ?? concealment);
+  });
   const scans = breakpoints.map(({ trigger }, index) =>
     reasonsIfOff[index] === null ? trigger.getScan(timeline) : null,
   );
@@ -47,6 +51,7 @@ export default function BreakpointsPane() {
       kind="breakpoints"
       labels={labels}
       parse={parseBreakpoint}
+      renderOffers={(words, clear) => <LineOffers words={words} onChosen={clear} />}
       items={breakpoints}
       toItem={(query) => createBreakpoint(createConditionTrigger(query))}
       getLabel={getLabel}

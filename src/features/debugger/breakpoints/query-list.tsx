@@ -13,7 +13,7 @@ import type { parseQuery, Query } from '#scenario/conditions/compile.ts';
 import { getQueryCompletions } from '#scenario/conditions/complete.ts';
 import { listServerNames } from '#scenario/conditions/server-names.ts';
 
-interface Props<Item> extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse'> {
+interface Props<Item> extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse' | 'renderOffers'> {
   readonly labels: Record<'about' | 'condition' | 'example', string>;
   readonly items: readonly Item[];
   readonly toItem: (query: Query) => Item;
@@ -70,11 +70,13 @@ interface QueryFieldProps {
   readonly kind: QueryKind;
   /** Returns why a syntactically valid query is not allowed here, or null if it is. */
   readonly refuse?: (query: Query) => string | null;
+  /** Renders what else an invalid text could mean. `clear` empties the field. */
+  readonly renderOffers?: (source: string, clear: () => void) => ReactNode;
   readonly onAdd: (query: Query) => void;
 }
 
 /** Input field for a query, with completions and an error message that highlights the offending text. */
-function QueryField({ label, example, parse, kind, refuse, onAdd }: QueryFieldProps) {
+function QueryField({ label, example, parse, kind, refuse, renderOffers, onAdd }: QueryFieldProps) {
   const texts = useTexts();
   const labels = texts.dialogs.breakpoints;
   const [source, setSource] = useState('');
@@ -130,6 +132,7 @@ function QueryField({ label, example, parse, kind, refuse, onAdd }: QueryFieldPr
           {labels.add}
         </button>
       </QueryEditor>
+      {problem !== null && renderOffers?.(source, () => setSource(''))}
     </form>
   );
 }

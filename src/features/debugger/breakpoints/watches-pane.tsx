@@ -3,6 +3,7 @@ import { ClaimStatus } from '#page/controls/claim-state.tsx';
 import { ScanProgressBar, useScans } from '#page/controls/scan-progress.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { setClaims, setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
@@ -19,7 +20,9 @@ const PLAIN_QUERIES = { toItem: (query: Query) => query, getLabel: ({ source }: 
 
 /** Edits the watches, each with its value over time, and the properties of the run, each with its verdict so far. */
 export default function WatchesPane() {
-  const { watches, claims } = useFeatureTexts(getDebuggerTexts);
+  const { watches, claims, workbench } = useFeatureTexts(getDebuggerTexts);
+  const hidesValues = useAppState(isAwaitingAnswer);
+
   return (
     <>
       <div className="watches">
@@ -31,7 +34,7 @@ export default function WatchesPane() {
           {...PLAIN_QUERIES}
           items={useAppState((state) => state.watches)}
           onChange={setWatches}
-          renderDetails={(query) => <WatchRow query={query} />}
+          renderDetails={(query) => (hidesValues ? workbench.hiddenUntilAnswer : <WatchRow query={query} />)}
         />
       </div>
       <section className="claims" aria-label={claims.title}>

@@ -11,6 +11,7 @@ import { CodeLine } from './code-line.tsx';
 import { restoreCodeChange } from './editing/edit-actions.ts';
 import { formatVisit, type ValueContext } from './format-values.ts';
 import { LineCard } from './line-card.tsx';
+import { ReceiverButton, SenderButton } from './message-buttons.tsx';
 
 interface Props {
   readonly block: Block;
@@ -47,6 +48,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
     visit?.details.length === 0 &&
     mark !== 'failed' &&
     !breakpointIds?.has(block.id);
+  const startsPath = visit !== undefined && caller === undefined && block.depth === 0;
   const note = (
     <>
       <SwitchName line={block} listing={listing} />
@@ -58,11 +60,23 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
   return (
     <>
       {!isRedundant && (
-        <CodeLine line={block} row={row} depth={depth} mark={hasRun ? mark : undefined} note={note}>
+        <CodeLine
+          line={block}
+          row={row}
+          depth={depth}
+          mark={hasRun ? mark : undefined}
+          note={note}
+          isTabStop={startsPath}
+          isKey={visit !== undefined && visit === values?.keyStack.at(-1)}
+        >
           {roundCount > 1 && (
             <Button className="code-round" title={labels.nextRound} onClick={showNextRound}>
               {labels.round(position + 1, roundCount)}
             </Button>
+          )}
+          {startsPath && values !== undefined && <SenderButton values={values} />}
+          {visit?.details.some(({ kind }) => kind === 'sent') === true && values !== undefined && (
+            <ReceiverButton visit={visit} values={values} />
           )}
           <RestoreButton line={block} />
         </CodeLine>
@@ -98,7 +112,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
   );
 });
 
-function getMark(visit: Visit | undefined, values: ValueContext | undefined): 'ran' | 'decisive' | 'failed' {
+export function getMark(visit: Visit | undefined, values: ValueContext | undefined): 'ran' | 'decisive' | 'failed' {
   if (visit === undefined) return 'ran';
   if (visit === values?.crashStack.at(-1)) return 'failed';
   return isDecisive(visit) ? 'decisive' : 'ran';
@@ -125,7 +139,7 @@ function Call({ call, row, depth, values, within }: CallProps) {
   const name = getFunctionName(listing, call.block.id);
   const isRecursive = row.split('/').some((id) => getFunctionName(listing, id) === name);
   const startsFolded = isRecursive || countShownLines(call) > MAX_UNFOLDED_LINES;
-  const isOpen = !startsFolded || opened === call || values?.crashStack.includes(call) === true;
+  const isOpen = !startsFolded || opened === call || values?.keyStack.includes(call) === true;
   const caller = { row, depth: Math.min(call.details.length > 0 ? depth + 1 : depth, MAX_CALL_INDENT) };
 
   return (
@@ -144,7 +158,7 @@ function Call({ call, row, depth, values, within }: CallProps) {
 }
 
 /** Stands at the first line of each of the user's changes. */
-function RestoreButton({ line }: { readonly line: Line }) {
+export function RestoreButton({ line }: { readonly line: Line }) {
   const { editing } = useFeatureTexts(getListingTexts).listing;
   const { listing, canEdit } = useCodeView();
   const change = line.removedBy ?? line.addedBy;
@@ -173,9 +187,9 @@ function useRound(visit: Visit | undefined, values: ValueContext | undefined): r
     [visit, breakpointIds],
   );
 
-  const crashStack = values?.crashStack ?? [];
-  const crashed = visit?.passes.findIndex(({ visits }) => visits.some((inner) => crashStack.includes(inner))) ?? -1;
-  const initial = crashed < 0 ? picked : crashed;
+  const keyStack = values?.keyStack ?? [];
+  const keyRound = visit?.passes.findIndex(({ visits }) => visits.some((inner) => keyStack.includes(inner))) ?? -1;
+  const initial = keyRound < 0 ? picked : keyRound;
   const position = chosen !== null && chosen.visit === visit ? chosen.position : initial;
   return [position, () => setChosen({ visit, position: (position + 1) % (visit?.passes.length ?? 1) })];
 }
@@ -191,7 +205,11 @@ function SwitchName({ line, listing: { lines } }: { readonly line: Line; readonl
   return isFirst && <span className="code-switch">{switches[addedBy.name]}</span>;
 }
 
-function Values(props: { readonly visit: Visit; readonly round: Pass | undefined; readonly values: ValueContext }) {
+export function Values(props: {
+  readonly visit: Visit;
+  readonly round: Pass | undefined;
+  readonly values: ValueContext;
+}) {
   const { visit, round, values } = props;
   const { listing: labels, common } = values.texts;
   const { statement } = visit.block;

@@ -11,6 +11,8 @@ interface CodeView {
   /** The row whose card is open. A function has rows at its definition, and below each call that ran. */
   readonly openRow: string | null;
   readonly toggleRow: (row: string) => void;
+  /** Tells a screen reader what a key has done. */
+  readonly announce?: (text: string) => void;
 }
 
 export const CodeContext = createContext<CodeView | null>(null);

@@ -1,10 +1,11 @@
-import type { CSSProperties, ReactNode } from 'react';
+import { type CSSProperties, type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { Line } from '#code/language/lines.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { useCodeView } from './code-context.ts';
 import { CodeText, getChangeMark } from './code-text.tsx';
+import { isPartlySelected } from './copy-lines.ts';
 import { toggleLineBreakpoint } from './line-breakpoints.ts';
 
 interface Props {
@@ -14,6 +15,9 @@ interface Props {
   readonly mark?: 'ran' | 'decisive' | 'failed' | undefined;
   /** Stands at the end of the line, or below it. */
   readonly note?: ReactNode;
+  readonly isTabStop?: boolean;
+  /** Whether the listing scrolls to this row. */
+  readonly isKey?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -22,17 +26,31 @@ export function canRun({ statement, removedBy }: Line): boolean {
 }
 
 /** A row of the listing. Its margin toggles a breakpoint, and the rest its card. The arrow keys lead from row to row. */
-export function CodeLine({ line, row, depth, mark, note, children }: Props) {
+export function CodeLine({ line, row, depth, mark, note, isTabStop = false, isKey = false, children }: Props) {
   const { listing: labels } = useFeatureTexts(getListingTexts);
-  const { breakpointIds, openRow, toggleRow } = useCodeView();
+  const { breakpointIds, openRow, toggleRow, announce } = useCodeView();
+  // After a click, Space keeps playing and pausing the run.
+  const hasPointerFocus = useRef(false);
   const canBreak = breakpointIds !== null && canRun(line);
   const hasBreakpoint = canBreak && breakpointIds.has(line.id);
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'F9' && canBreak) {
+      toggleLineBreakpoint(line.id);
+      announce?.(hasBreakpoint ? labels.breakpointRemoved : labels.breakpointSet);
+    } else if (event.key === 'Enter' || (event.key === ' ' && !hasPointerFocus.current)) {
+      event.preventDefault();
+      toggleRow(row);
+    }
+  };
 
   return (
     <div
       className="code-line"
       style={{ '--depth': depth } as CSSProperties}
       data-row={row}
+      data-depth={line.depth}
+      data-key={isKey || undefined}
       data-mark={mark}
       data-outcome={line.isOutcome || undefined}
       data-change={getChangeMark(line)}
@@ -48,20 +66,27 @@ export function CodeLine({ line, row, depth, mark, note, children }: Props) {
           onClick={() => toggleLineBreakpoint(line.id)}
         />
       )}
-      <Button
+      {/* biome-ignore lint/a11y/useSemanticElements: browsers do not let a selection begin in a button. */}
+      <div
+        role="button"
         className="code-text"
-        tabIndex={-1}
+        tabIndex={isTabStop ? 0 : -1}
         aria-expanded={openRow === row}
         aria-keyshortcuts={canBreak ? 'F9' : undefined}
-        onClick={() => toggleRow(row)}
-        onKeyDown={({ key }) => {
-          if (key === 'F9' && canBreak) toggleLineBreakpoint(line.id);
+        onClick={({ currentTarget }) => {
+          hasPointerFocus.current = true;
+          if (!isPartlySelected(currentTarget)) toggleRow(row);
         }}
+        onBlur={() => {
+          hasPointerFocus.current = false;
+        }}
+        onKeyDown={onKeyDown}
       >
         <CodeText line={line} />
         {mark !== undefined && <span className="visually-hidden">{labels.ran}</span>}
+        {hasBreakpoint && <span className="visually-hidden">{labels.hasBreakpoint}</span>}
         {note}
-      </Button>
+      </div>
       {children}
     </div>
   );

@@ -1,13 +1,10 @@
 import './code.css';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { listGaps } from '#code/coverage.ts';
-import { getListing } from '#code/listing.ts';
-import { findPathAt } from '#listing/path/path.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
-import { findConcealment } from '#page/listing/line-trigger.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
@@ -16,11 +13,11 @@ import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
 import { EventDetails, EventHeader, EventPanel, EventSentence } from '../event/event-panel.tsx';
-import { listFaults } from '../event/handler-steps.ts';
 import { getProgramText } from '../model/text-edits.ts';
 import FollowBar from '../story/follow-bar.tsx';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { CodeContext } from './code-context.ts';
+import { copySelectedLines } from './copy-lines.ts';
 import { openCodeEditor, returnToRaft } from './editing/edit-actions.ts';
 import { EditStatus } from './editing/edit-status.tsx';
 import { allowsEditing, editStore } from './editing/edit-store.ts';
@@ -29,12 +26,11 @@ import { listBreakpointLineIds } from './line-breakpoints.ts';
 import { ListingView } from './listing-view.tsx';
 import { findLineInSight, moveFocusByArrowKey } from './navigation.ts';
 import { SearchResults } from './search-results.tsx';
+import { ShowEditButton } from './show-edit-button.tsx';
 import { useReadingPosition } from './use-reading-position.ts';
+import { useTracedEvent } from './use-traced-event.ts';
 
 const ProgramEditor = lazyComponent(() => import('./editing/program-editor.tsx'));
-
-/** A region that scrolls must be reachable by keyboard. */
-const SCROLLABLE = { tabIndex: 0 };
 
 /** Raft's code with the path of the current event. The small protocols have no code, and show only the event. */
 export default function CodePane() {
@@ -84,31 +80,6 @@ function StartFault() {
   return sentence === undefined ? null : <p className="insp-why code-fault">{sentence}</p>;
 }
 
-/** Returns the listing to show, and the current event's paths through it or the reason why there are none. */
-function useTracedEvent() {
-  const { timeline, step } = useCurrentEvent();
-  const isPlaying = useAppState((state) => state.playing);
-  const concealment = useAppState(findConcealment);
-
-  const isTraced = !isPlaying && concealment === null;
-  const path = useMemo(() => (isTraced ? findPathAt(timeline, step) : { handlers: [] }), [isTraced, timeline, step]);
-  const paths = 'handlers' in path ? path.handlers : [];
-  const noPathReason = 'reason' in path ? path.reason : null;
-
-  const texts = useFeatureTexts(getDebuggerTexts);
-  const name = useHostNamer();
-  const hasPath = paths.length > 0;
-  const faults = useMemo(
-    () => (hasPath ? listFaults(timeline, step, [], texts, name) : []),
-    [hasPath, timeline, step, texts, name],
-  );
-
-  // A server can have switches of its own.
-  const switches = paths[0]?.handled.context.config ?? timeline.spec.raft;
-  const listing = getListing(switches, concealment === null ? timeline.spec : undefined);
-  return { timeline, step, isPlaying, concealment, listing, paths, noPathReason, faults };
-}
-
 function RaftCode() {
   const { listing: labels } = useFeatureTexts(getListingTexts);
   const { column, isDebugging } = useLayout();
@@ -126,12 +97,25 @@ function RaftCode() {
   const hasCode = timeline.spec.code !== undefined;
   const isJustEdited = useStore(editStore, ({ lastEdit }) => lastEdit?.spec === timeline.spec);
 
+  const [announcement, announce] = useState('');
+
+  // An event that no server handles, such as a loss, is told above the code, which then stays where it is.
+  const lacksPath = !isPlaying && paths.length === 0;
+  const hasChecks = noPathReason !== null || concealment !== null;
+
   const edit = (): void => {
     if (view.current !== null) openCodeEditor(findLineInSight(view.current));
   };
 
   const context = useMemo(
-    () => ({ listing, breakpointIds: concealment === null ? new Set(lineIds) : null, canEdit, openRow, toggleRow }),
+    () => ({
+      listing,
+      breakpointIds: concealment === null ? new Set(lineIds) : null,
+      canEdit,
+      openRow,
+      toggleRow,
+      announce,
+    }),
     [listing, concealment, lineIds, canEdit, openRow, toggleRow],
   );
 
@@ -142,6 +126,7 @@ function RaftCode() {
         {isPlaying ? <p className="insp-note">{labels.playing}</p> : <EventHeader />}
         {paths.length > 0 && <EventSentence />}
         {concealment === null && <StartFault />}
+        {lacksPath && !hasChecks && <EventDetails />}
         {firstFault !== undefined && <p className="insp-why code-fault">{firstFault}</p>}
         {noPathReason !== null && <p className="insp-note">{labels.noPath[noPathReason]}</p>}
         {concealment !== null && <p className="insp-note">{labels.concealed[concealment]}</p>}
@@ -151,10 +136,16 @@ function RaftCode() {
         className="code-view"
         aria-label={labels.name}
         onKeyDown={moveFocusByArrowKey}
-        {...SCROLLABLE}
+        onCopy={copySelectedLines}
+        // With a path, Tab leads to its first row, where a screen reader then starts.
+        tabIndex={paths.length > 0 && !isSearching ? -1 : 0}
       >
         <CodeContext value={context}>
-          {!isSearching && !isPlaying && paths.length === 0 && <EventDetails />}
+          {!isSearching && lacksPath && hasChecks && (
+            <div className="code-checks">
+              <EventDetails />
+            </div>
+          )}
           {isSearching ? (
             <SearchResults query={query} />
           ) : (
@@ -162,6 +153,9 @@ function RaftCode() {
           )}
         </CodeContext>
       </section>
+      <p className="visually-hidden" aria-live="polite">
+        {announcement}
+      </p>
       {canEdit && (
         <VerdictSlot>{hasCode && <Button onClick={returnToRaft}>{labels.editing.backToRaft}</Button>}</VerdictSlot>
       )}
@@ -180,7 +174,12 @@ function RaftCode() {
           </Button>
         )}
         {canEdit && isJustEdited && <EditStatus />}
-        {concealment === null && lineIds.length === 0 && !isJustEdited && (
+        {hasCode && !isJustEdited && (
+          <CodeContext value={context}>
+            <ShowEditButton />
+          </CodeContext>
+        )}
+        {concealment === null && lineIds.length === 0 && !hasCode && !isJustEdited && (
           <span className="insp-note">{labels.hint}</span>
         )}
         {concealment === null && lineIds.length > 0 && (

@@ -1,4 +1,5 @@
 import './code-text.css';
+import { Fragment, type ReactNode } from 'react';
 import { isDeviation, type Line } from '#code/language/lines.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -15,6 +16,14 @@ export function getChangeMark(line: Line): 'removed' | 'wrong' | 'switch' | unde
   return line.addedBy === undefined ? undefined : 'switch';
 }
 
+/** Lets a narrow line wrap after an opening bracket, so that it need not break a name. */
+function withBreakOpportunities(code: string): ReactNode[] {
+  const pieces = code.split(/(?<=\()(?=\w)/);
+  return [...pieces.entries()].flatMap(([position, piece]) =>
+    position === 0 ? [piece] : [<wbr key={position} />, piece],
+  );
+}
+
 /** The code and the comment of a line. */
 export function CodeText({ line }: { readonly line: Line }) {
   const texts = useFeatureTexts(getListingTexts);
@@ -27,7 +36,11 @@ export function CodeText({ line }: { readonly line: Line }) {
       {isDeviation(line) && <span className="visually-hidden">{spokenChange}</span>}
       <code className="code-source" translate="no">
         {[...code.split(KEYWORD).entries()].map(([position, part]) =>
-          position % 2 === 1 ? <b key={position}>{part}</b> : part,
+          position % 2 === 1 ? (
+            <b key={position}>{part}</b>
+          ) : (
+            <Fragment key={position}>{withBreakOpportunities(part)}</Fragment>
+          ),
         )}
       </code>
       {comment !== undefined && <span className="code-comment">{`# ${comment}`}</span>}

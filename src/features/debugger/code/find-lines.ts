@@ -1,6 +1,7 @@
 import { createWeakCache } from '#base/memoize.ts';
 import type { Line } from '#code/language/lines.ts';
 import { getFunctionName, type Listing } from '#code/listing.ts';
+import { LISTED_SWITCHES, type ListedSwitch } from '#code/source/switches.ts';
 import { CLAUSES, findClauseForRule } from '#listing/clauses.ts';
 import { SearchIndex } from '#page/search/search-index.ts';
 import type { SearchDocument } from '#page/store/search-entry.ts';
@@ -24,6 +25,22 @@ export function searchLines(listing: Listing, query: string, texts: ListingTexts
   const { matches } = cacheIndex(listing, [texts], () => buildIndex(listing, texts)).search(query);
   const ranked = matches.slice(0, MAX_RANKED_MATCHES).map(({ document }) => document.line);
   return [...new Set([...literal, ...ranked])];
+}
+
+/** Returns the switch that the query names, such as "pre-vote", if the listing lacks its lines. */
+export function findMissingSwitch({ lines }: Listing, query: string, texts: ListingTexts): ListedSwitch | undefined {
+  const normalize = (text: string): string =>
+    text
+      .toLowerCase()
+      .replace(/[\s_-]/g, '')
+      .replace(/s$/, '');
+  const wanted = normalize(query);
+  const named = LISTED_SWITCHES.find((name) => [name, texts.listing.switches[name]].map(normalize).includes(wanted));
+
+  const isListed = lines.some(
+    ({ addedBy, code }) => (addedBy?.kind === 'switch' && addedBy.name === named) || normalize(code).includes(wanted),
+  );
+  return isListed ? undefined : named;
 }
 
 function buildIndex(listing: Listing, texts: ListingTexts): LineIndex {

@@ -5,6 +5,7 @@ import type { HandledInput } from '#listing/path/replay.ts';
 import { relabelHost } from '#texts/host-namer.ts';
 import type { ListingTexts } from '#texts/listing.ts';
 import type { HostNamer } from '#texts/types.ts';
+import type { SentDetail } from '../model/code-path.ts';
 
 export interface ValueContext {
   readonly texts: ListingTexts;
@@ -14,6 +15,10 @@ export interface ValueContext {
   readonly areMessagesHeld: boolean;
   /** The visits from the handler down to the line that crashed the server. Empty if none did. */
   readonly crashStack: readonly Visit[];
+  /** The visits down to the line that must be in sight: that one, or the one that a jump was about. */
+  readonly keyStack: readonly Visit[];
+  /** The messages of all handlers of the event. */
+  readonly sends: readonly SentDetail[];
 }
 
 /** Enough for all servers of a cluster. */
@@ -52,16 +57,16 @@ function formatDetail(detail: Detail, context: ValueContext): string {
   }
 }
 
-function formatSending({ to, fields, position }: Extract<Detail, { kind: 'sent' }>, context: ValueContext): string {
+/** The receiver stands on the button beside these values. */
+function formatSending({ fields, position }: SentDetail, context: ValueContext): string {
   const { listing, common } = context.texts;
   const content = fields.map((field) => formatValue(field, context)).join(', ');
-  const receiver = listing.sentTo(context.name(to));
-  const message = content === '' ? receiver : `(${content}) ${receiver}`;
+  const parts = content === '' ? [] : [`(${content})`];
 
-  const effect = context.handled.outcome.effects.filter((each) => each.type === 'Send')[position];
-  if (typeof effect?.leaves === 'object') return message;
-  if (effect?.leaves !== undefined) return message + common.signs.part + listing.leavesEarly;
-  return context.areMessagesHeld ? message + common.signs.part + listing.waitsForDisk : message;
+  const leaves = context.handled.outcome.effects.filter((each) => each.type === 'Send')[position]?.leaves;
+  if (typeof leaves === 'string') parts.push(listing.leavesEarly);
+  if (leaves === undefined && context.areMessagesHeld) parts.push(listing.waitsForDisk);
+  return parts.join(common.signs.part);
 }
 
 function formatWithIndex(value: Value, context: ValueContext): string {

@@ -5,6 +5,7 @@ import type { Line } from '#code/language/lines.ts';
 import { CUSTOM_RULES } from '#engine/custom-rules/definitions.ts';
 import { flipDecision } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';
+import { useLayout } from '#page/layout/use-layout.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
@@ -29,18 +30,24 @@ export function LineCard({ line, decision }: Props) {
   const texts = useFeatureTexts(getListingTexts);
   const { listing, breakpointIds, canEdit } = useCodeView();
   const change = line.removedBy ?? line.addedBy;
+  // A presentation offers only the changes that start a what-if.
+  const hasTools = useLayout().hasPaneControls;
 
   return (
     <div className="code-card">
       <p>{describeLine(line, listing, texts)}</p>
-      {line.addedBy?.kind !== 'edit' && <p className="insp-note">{texts.ruleAndSource(line.rule)}</p>}
-      {breakpointIds !== null && (
+      {hasTools && line.addedBy?.kind !== 'edit' && <p className="insp-note">{texts.ruleAndSource(line.rule)}</p>}
+      {(breakpointIds !== null || canEdit) && (
         <div className="text-buttons">
           {canEdit && change?.kind !== 'custom' && <EditButtons line={line} />}
-          {canRun(line) && <BreakpointButtons id={line.id} isSet={breakpointIds.has(line.id)} />}
+          {breakpointIds !== null && canRun(line) && (
+            <BreakpointButtons id={line.id} isSet={breakpointIds.has(line.id)} />
+          )}
           {decision !== undefined && <OverrideButton decision={decision} />}
-          {change?.kind === 'custom' && <FeatureSlot at="decision" rule={CUSTOM_RULES[change.name].decides} />}
-          {change?.kind === 'bug' && (
+          {hasTools && change?.kind === 'custom' && (
+            <FeatureSlot at="decision" rule={CUSTOM_RULES[change.name].decides} />
+          )}
+          {hasTools && change?.kind === 'bug' && (
             <FeatureSlot
               at="rule"
               goal={{ kind: 'anyRule' }}
@@ -57,6 +64,7 @@ export function LineCard({ line, decision }: Props) {
 function EditButtons({ line: { id, statement, addedBy, removedBy } }: { readonly line: Line }) {
   const { editing } = useFeatureTexts(getListingTexts).listing;
   const change = removedBy ?? addedBy;
+  const { hasPaneControls } = useLayout();
   const onlyDocuments = statement.kind === 'declaration' && statement.section === 'provided';
 
   return (
@@ -67,7 +75,7 @@ function EditButtons({ line: { id, statement, addedBy, removedBy } }: { readonly
       {change !== undefined && change.kind !== 'switch' && (
         <Button onClick={() => restoreCodeChange(change, id)}>{editing.restore}</Button>
       )}
-      <Button onClick={() => openCodeEditor(id)}>{editing.edit}</Button>
+      {hasPaneControls && <Button onClick={() => openCodeEditor(id)}>{editing.edit}</Button>}
     </>
   );
 }

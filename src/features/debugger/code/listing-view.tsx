@@ -1,13 +1,14 @@
+import { getFunctionName } from '#code/listing.ts';
 import type { HandlerPath } from '#listing/path/path.ts';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
-import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { EventActions } from '../event/event-panel.tsx';
 import { UnlistedChecks } from '../event/handler-view.tsx';
-import { findCrashStack } from '../model/code-path.ts';
 import { CodeBlock, getRowKey } from './code-block.tsx';
 import { useCodeView } from './code-context.ts';
 import { ExtensionRules } from './extension-rules.tsx';
+import { usePathValues } from './use-path-values.ts';
 
 interface Props extends TimelineStep {
   /** The paths of the event. Empty if it has none. */
@@ -18,17 +19,12 @@ interface Props extends TimelineStep {
 /** The whole listing. The event's path stands at its handler, followed by any other handler that it ran. */
 export function ListingView({ timeline, step, paths, faults }: Props) {
   const texts = useFeatureTexts(getListingTexts);
-  const name = useHostNamer();
+  const getValues = usePathValues({ timeline, step }, paths);
   const { listing } = useCodeView();
 
   const [first, ...later] = paths;
   const visitedIds = new Set(paths.flatMap((path) => [...path.visitedIds]));
-  const areMessagesHeld =
-    first !== undefined && timeline.eventsOf(step).some(({ fact }) => fact.type === 'MessagesHeldBack');
-  const getPathProps = (path: HandlerPath) => ({
-    visit: path.visit,
-    values: { texts, name, handled: path.handled, areMessagesHeld, crashStack: findCrashStack(path) },
-  });
+  const getPathProps = (path: HandlerPath) => ({ visit: path.visit, values: getValues(path) });
   const bugsOutside = listing.unwrittenBugs.filter(({ places }) => places.length === 0);
 
   return (
@@ -41,7 +37,11 @@ export function ListingView({ timeline, step, paths, faults }: Props) {
       <div className="code-lines" data-has-path={first !== undefined || undefined}>
         {listing.blocks.map((block) =>
           block === first?.visit.block ? (
-            <div key={block.id} className="code-function code-path">
+            <div
+              key={block.id}
+              className="code-function code-path"
+              data-handler={`on ${getFunctionName(listing, block.id)}`}
+            >
               <CodeBlock block={block} {...getPathProps(first)} />
               {[...later.entries()].map(([position, path]) => (
                 <div key={position} className="code-function">

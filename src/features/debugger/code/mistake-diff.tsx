@@ -21,9 +21,11 @@ export default function MistakeDiff({ scenario }: FeatureSlotProps['cause']) {
   const rows = listDiffRows(getListing(spec.raft, spec));
 
   const marks = rows.map(({ line }) => getChangeMark(line));
-  const caption = (['removed', 'wrong'] as const)
-    .filter((mark) => marks.includes(mark))
-    .map((mark) => labels.diffMarks[mark]);
+  const getLabel = (position: number): string | null => {
+    const mark = marks[position];
+    if (mark === marks[position - 1] || mark === undefined || mark === 'switch') return null;
+    return labels.diffMarks[marks.includes('wrong') ? mark : 'missing'];
+  };
 
   return (
     <>
@@ -31,6 +33,7 @@ export default function MistakeDiff({ scenario }: FeatureSlotProps['cause']) {
         <figure className="code-lines code-diff" aria-label={labels.diff}>
           {[...rows.entries()].map(([position, { line, followsGap }]) => {
             const style = { '--depth': line.depth } as CSSProperties;
+            const label = getLabel(position);
             return (
               <Fragment key={position}>
                 {followsGap && (
@@ -45,12 +48,12 @@ export default function MistakeDiff({ scenario }: FeatureSlotProps['cause']) {
                 >
                   <div className="code-text">
                     <CodeText line={line} />
+                    {label !== null && <b className="code-diff-label">{label}</b>}
                   </div>
                 </div>
               </Fragment>
             );
           })}
-          <figcaption>{caption.join(texts.betweenSentences)}</figcaption>
         </figure>
       )}
       <Button className="button" onClick={() => void opener.load().then(({ openMistake }) => openMistake(scenario))}>

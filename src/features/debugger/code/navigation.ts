@@ -2,7 +2,7 @@ import type { KeyboardEvent } from 'react';
 
 /** The row of a path that must be in sight, from the most to the least important. */
 const KEY_ROW_SELECTORS = [
-  '[data-mark="failed"]',
+  '[data-key]',
   '[data-mark][data-breakpoint]',
   '.code-overridden',
   '[data-mark][data-change="wrong"]',
@@ -13,23 +13,36 @@ const KEY_ROW_SELECTORS = [
 /** Leaves room below a key row for the lines that it leads to. */
 const SPACE_BELOW_PX = 70;
 
+/** The handler's name stays at the top while its path scrolls. */
+const HANDLER_NAME_PX = 22;
+
 /** These functions scroll the listing alone. `scrollIntoView` would also scroll the page that embeds it. */
 function getOffset(view: HTMLElement, element: Element): number {
-  return element.getBoundingClientRect().top - view.getBoundingClientRect().top + view.scrollTop;
+  const { top, width } = view.getBoundingClientRect();
+  // A presentation scales the page.
+  const scale = width / view.offsetWidth || 1;
+  return (element.getBoundingClientRect().top - top) / scale + view.scrollTop;
 }
 
-/** Scrolls to the start of the event's path, or further if its key row needs that. Without a path, scrolls to the top. */
+/** Scrolls to the start of the event's path, or further if its key row needs that. */
 export function scrollToEvent(view: HTMLElement): void {
   const path = view.querySelector('.code-path');
   if (path === null) {
-    view.scrollTop = 0;
+    // Search results and an event's checks stand above the listing. Any other event leaves it where it is.
+    if (view.querySelector('.code-results, .code-checks') !== null) view.scrollTop = 0;
     return;
   }
 
   const [keyRow] = KEY_ROW_SELECTORS.flatMap((selector) => path.querySelector(selector) ?? []);
   const spaceBelow = Math.min(SPACE_BELOW_PX, view.clientHeight / 2);
-  const neededBottom = keyRow === undefined ? 0 : getOffset(view, keyRow) + keyRow.clientHeight + spaceBelow;
-  view.scrollTop = Math.max(getOffset(view, path), neededBottom - view.clientHeight);
+  const keyTop = keyRow === undefined ? 0 : getOffset(view, keyRow);
+  const neededTop = keyTop + (keyRow?.clientHeight ?? 0) + spaceBelow - view.clientHeight;
+  view.scrollTop = Math.max(getOffset(view, path), Math.min(neededTop, keyTop - HANDLER_NAME_PX));
+
+  if (document.activeElement === view) {
+    const row = path.querySelector('[data-key]') ?? path;
+    row.querySelector<HTMLElement>('.code-text')?.focus({ preventScroll: true });
+  }
 }
 
 /** Scrolls a row and its card into sight, unless they are there already. */
@@ -40,7 +53,7 @@ export function scrollToRow(view: HTMLElement, name: string): void {
   const top = getOffset(view, row);
   const bottom = top + row.clientHeight + (view.querySelector('.code-card')?.clientHeight ?? 0);
   const isInSight = top >= view.scrollTop && bottom <= view.scrollTop + view.clientHeight;
-  if (!isInSight) view.scrollTop = Math.min(top, (top + bottom - view.clientHeight) / 2);
+  if (!isInSight) view.scrollTop = Math.min(top - HANDLER_NAME_PX, (top + bottom - view.clientHeight) / 2);
 }
 
 /** Returns the ID of the line in the middle of the view, or of the first one below. */
@@ -51,7 +64,7 @@ export function findLineInSight(view: HTMLElement): string {
   return /[\w.]*$/.exec(row?.dataset['row'] ?? '')?.[0] ?? '';
 }
 
-/** The listing is one tab stop. ↑ and ↓ move the focus between its rows, starting at the first one in sight. */
+/** ↑ and ↓ move the focus between the rows, starting at the first one in sight. */
 export function moveFocusByArrowKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
   event.preventDefault();

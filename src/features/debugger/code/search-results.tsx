@@ -1,17 +1,23 @@
 import { useMemo } from 'react';
 import { getFunctionName } from '#code/listing.ts';
+import type { ListedSwitch } from '#code/source/switches.ts';
+import { applySettings } from '#page/commands/apply-settings.ts';
+import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { getRowKey } from './code-block.tsx';
 import { useCodeView } from './code-context.ts';
 import { CodeLine } from './code-line.tsx';
-import { searchLines } from './find-lines.ts';
+import { findMissingSwitch, searchLines } from './find-lines.ts';
 
 /** The lines that match a query, each with the name of its function. */
 export function SearchResults({ query }: { readonly query: string }) {
   const texts = useFeatureTexts(getListingTexts);
   const { listing } = useCodeView();
   const lines = useMemo(() => searchLines(listing, query, texts), [listing, query, texts]);
+
+  const missingSwitch = findMissingSwitch(listing, query, texts);
+  if (missingSwitch !== undefined) return <SwitchOffer name={missingSwitch} />;
   if (lines.length === 0) return <p role="status">{texts.listing.nothingFound}</p>;
 
   return (
@@ -24,6 +30,21 @@ export function SearchResults({ query }: { readonly query: string }) {
         );
         return <CodeLine key={getRowKey(line)} line={line} row={getRowKey(line)} depth={0} note={place} />;
       })}
+    </div>
+  );
+}
+
+function SwitchOffer({ name }: { readonly name: ListedSwitch }) {
+  const { switches, switchIsOff, turnOn } = useFeatureTexts(getListingTexts).listing;
+  const { canEdit } = useCodeView();
+  const title = switches[name];
+  const apply = (): void =>
+    applySettings((scenario) => ({ ...scenario, raft: { ...scenario.raft, [name]: true } }), title);
+
+  return (
+    <div className="text-buttons code-results">
+      <p role="status">{switchIsOff(title)}</p>
+      {canEdit && name !== 'snapshots' && <Button onClick={apply}>{turnOn(title)}</Button>}
     </div>
   );
 }

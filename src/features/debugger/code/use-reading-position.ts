@@ -52,6 +52,13 @@ export function useReadingPosition(listing: Listing, moment: object | null): Rea
     if (requestedRule !== null) requestRule(null);
   }, [openRow, requestedRule]);
 
+  // Edited code that opens without a path, as from a link, opens at its first change.
+  useLayoutEffect(() => {
+    const firstChange = listing.lines.find(({ addedBy, removedBy }) => (removedBy ?? addedBy)?.kind === 'edit');
+    if (firstChange !== undefined && view.current?.querySelector('.code-path') === null)
+      scrollToRow(view.current, getRowKey(firstChange));
+  }, [listing]);
+
   // An edit that changes no event leaves the user at its line.
   const lastEdit = useStore(editStore, (state) => state.lastEdit);
   useLayoutEffect(() => {

@@ -1,3 +1,4 @@
+import { createContext, use } from 'react';
 import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import { type TimelineStep, useDisplayedStep } from '#page/hooks/displayed-step.ts';
@@ -14,9 +15,13 @@ interface CurrentEvent extends TimelineStep {
   readonly isSelected: boolean;
 }
 
+/** The event that a view is about, if that is not the cursor's. */
+export const ShownStepContext = createContext<number | null>(null);
+
 export function useCurrentEvent(): CurrentEvent {
   const { timeline, step: cursorStep } = useDisplayedStep();
-  const step = useAppState((state) => findVisibleStep(state, cursorStep, -1));
+  const shownStep = use(ShownStepContext);
+  const step = useAppState((state) => shownStep ?? findVisibleStep(state, cursorStep, -1));
   const i = useAppState(({ selection }) =>
     selection?.kind === 'event' && selection.step === step ? selection.i : null,
   );

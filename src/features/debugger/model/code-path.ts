@@ -1,5 +1,6 @@
 import type { Pass, Visit } from '#code/language/interpreter.ts';
 import { isDeviation } from '#code/language/lines.ts';
+import type { Detail } from '#code/language/values.ts';
 import type { HandlerPath } from '#listing/path/path.ts';
 
 /** How much a line that ran adds to the interest of its round. Each weight outranks any number of the next. */
@@ -37,15 +38,31 @@ export function isDecisive({ block, passes }: Visit): boolean {
 /** Returns the visits from the handler down to the line that crashed the server. Empty if none did. */
 export function findCrashStack({ handled, visit }: HandlerPath): Visit[] {
   for (const effect of handled.outcome.effects) {
-    if (effect.type === 'Note' && effect.note.type === 'CodeFailed') return findLastVisit(visit, effect.note.line);
+    if (effect.type !== 'Note' || effect.note.type !== 'CodeFailed') continue;
+
+    const row = effect.note.line;
+    return findLastVisit(visit, ({ block }) => block.origin?.firstRow === row);
   }
   return [];
 }
 
-function findLastVisit(visit: Visit, row: number): Visit[] {
-  for (const inner of [...visit.calls, ...visit.passes.flatMap((pass) => pass.visits)].toReversed()) {
-    const stack = findLastVisit(inner, row);
+function listInnerVisits({ calls, passes }: Visit): Visit[] {
+  return [...calls, ...passes.flatMap((pass) => pass.visits)];
+}
+
+/** Returns the visits from `visit` down to the last one that matches. Empty if none does. */
+export function findLastVisit(visit: Visit, matches: (each: Visit) => boolean): Visit[] {
+  for (const inner of listInnerVisits(visit).toReversed()) {
+    const stack = findLastVisit(inner, matches);
     if (stack.length > 0) return [visit, ...stack];
   }
-  return visit.block.origin?.firstRow === row ? [visit] : [];
+  return matches(visit) ? [visit] : [];
+}
+
+export type SentDetail = Extract<Detail, { kind: 'sent' }>;
+
+/** Lists the messages that a visit and the lines within it have sent, in order. */
+export function listSends(visit: Visit): SentDetail[] {
+  const own = visit.details.filter((detail) => detail.kind === 'sent');
+  return [...own, ...listInnerVisits(visit).flatMap(listSends)].sort((a, b) => a.position - b.position);
 }

@@ -53,7 +53,9 @@ function OpenStory() {
   );
   const isChoosing = useAppState((state) => state.isChoosing);
   const stepsByLines = useAppState((state) => getSteppedLine(state) !== null);
-  const isPlaying = useAppState((state) => state.playing);
+  const isAtEvent = useAppState(
+    ({ playing, cursor }) => !playing && cursor.atUs === timeline.index.atUs(displayed.step),
+  );
   const showsEvery = useAppState(showsEveryEvent);
   const [openFolds, setOpenFolds] = useState<ReadonlySet<number>>(new Set());
   const [openItems, setOpenItems] = useState<ReadonlySet<number>>(new Set());
@@ -69,9 +71,9 @@ function OpenStory() {
     () => step === 0 || story.items.some((item) => listStepNumbers(item).includes(step)),
     [story, step],
   );
-  // A step without a row gets a line while the cursor is on it.
+  // A step without a row gets a line while the cursor is on it, and not in the quiet after it.
   const ownStep =
-    hasRow || isPlaying || stepsByLines || !hasPaneControls || step < firstStep || step > lastStep ? null : step;
+    hasRow || !isAtEvent || stepsByLines || !hasPaneControls || step < firstStep || step > lastStep ? null : step;
   const events = useMemo(
     () =>
       listEvents(story, lastStep, {

@@ -40,7 +40,10 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
   const texts = useFeatureTexts(getDebuggerTexts);
   const { hasPaneControls } = useLayout();
   const [scroller, size] = useElementSize<HTMLElement>();
-  const layout = useMemo(() => computeStoryLayout([story], Math.max(MIN_WIDTH, size.width)), [story, size.width]);
+  const layout = useMemo(
+    () => computeStoryLayout([story], Math.max(MIN_WIDTH, size.width), false, true),
+    [story, size.width],
+  );
   // The first render only measures the pane, so its rows would be painted for nothing.
   const isMeasured = size.width > 0;
   const painted = useMemo(() => (isMeasured ? story : sliceStory(story, 0, 0)), [story, isMeasured]);

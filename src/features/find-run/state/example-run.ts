@@ -1,7 +1,8 @@
 import { omit } from '#base/omit.ts';
 import { openPane } from '#page/layout/panes.ts';
+import { withDetour } from '#page/store/branches/branching.ts';
 import { getSnapshotBranch } from '#page/store/current-run.ts';
-import { appStore, createInitialSnapshot } from '#page/store/store.ts';
+import { appStore, createInitialSnapshot, isPresentationMode } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { CodeFinding } from '../model/code/finding.ts';
@@ -33,8 +34,10 @@ function openExample(scenario: Scenario, test: CodeTestName | undefined, finding
 
   reviseRun((_, now) => {
     setExampleRun(source, { finding, timeline, causeStep: step, ownRun: getExampleRun(now)?.ownRun ?? now });
-    return { ...opened, cursor: { step, atUs: timeline.index.atUs(step) } };
+    const example = { ...opened, cursor: { step, atUs: timeline.index.atUs(step) } };
+    return isPresentationMode(appStore.getState()) ? withDetour(now, example, title) : example;
   }, false);
+  appStore.getState().seekStep(step);
   openPane('code');
 }
 

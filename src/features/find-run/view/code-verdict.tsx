@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { Button } from '#page/controls/button.tsx';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { describeFinding } from '../describe/code-finding.ts';
 import { type CodeFinding, isAtLeast } from '../model/code/finding.ts';
@@ -23,6 +23,7 @@ export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureS
   const isExample = useAppState((state) => getExampleRun(state) !== undefined);
   const verdict = useStore(codeVerdictStore, (latest) => (isVerdictOn(latest, scenario) ? latest : null));
   const [showsTests, setShowsTests] = useState(false);
+  const isPresenting = useAppState(isPresentationMode);
   const hasCode = scenario.code !== undefined;
 
   useEffect(() => {
@@ -48,15 +49,17 @@ export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureS
         <p className="code-verdict-summary">{words.underRaft}</p>
       )}
       {showsTests && verdict !== null && <TestList tests={verdict.tests} onOpen={openTest} />}
-      <div className="text-buttons">
-        {hasCode && (
-          <Button aria-expanded={showsTests} onClick={() => setShowsTests(!showsTests)}>
-            {words.passed(passed, listCodeTests(scenario).length)}
-          </Button>
-        )}
-        {isExample && <Button onClick={() => leaveExample(runCode)}>{words.backToRun}</Button>}
-        {children}
-      </div>
+      {!isPresenting && (
+        <div className="text-buttons">
+          {hasCode && (
+            <Button aria-expanded={showsTests} onClick={() => setShowsTests(!showsTests)}>
+              {words.passed(passed, listCodeTests(scenario).length)}
+            </Button>
+          )}
+          {isExample && <Button onClick={() => leaveExample(runCode)}>{words.backToRun}</Button>}
+          {children}
+        </div>
+      )}
     </section>
   );
 }
@@ -150,7 +153,9 @@ function HarmButton({ causeStep, harmStep }: { readonly causeStep: number; reado
 }
 
 function takeLostFocus(button: HTMLButtonElement | null): void {
-  if (document.activeElement === document.body) button?.focus({ preventScroll: true });
+  // In a presentation, Enter belongs to the clicker.
+  if (document.activeElement === document.body && !isPresentationMode(appStore.getState()))
+    button?.focus({ preventScroll: true });
 }
 
 interface TestListProps {

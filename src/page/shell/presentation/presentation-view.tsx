@@ -3,13 +3,17 @@ import { navigateByArrowKey } from '../../commands/arrow-keys.ts';
 import { Button } from '../../controls/button.tsx';
 import { useElementSize } from '../../hooks/use-size.ts';
 import { usePointerRest } from '../../input/use-pointer-rest.ts';
+import { togglePresentedCode } from '../../layout/panes.ts';
+import { useLayout } from '../../layout/use-layout.ts';
 import { syncPresentationWindows } from '../../scene/audience.ts';
 import { exitPresentationMode } from '../../scene/presenting.ts';
+import { isAwaitingAnswer } from '../../scene/quiz.ts';
 import { toggleScriptEditor } from '../../script/open.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { isEditorShown } from '../../store/script/script.ts';
 import { appStore, isAudienceWindow } from '../../store/store.ts';
 import { useScenarioTitle, useTexts } from '../../store/texts.ts';
+import { openDialog } from '../../store/view/open-dialog.ts';
 import { clearPenStrokes, updateOverlay } from '../../store/view/presentation-overlay.ts';
 import type { OverlayPoint } from '../../store/view/view-types.ts';
 import { PlaybackBar } from '../../timeline/timeline-bar.tsx';
@@ -20,10 +24,12 @@ import './presentation.css';
 
 /** Presentation mode: the picture fills the window. Touch devices get buttons in place of the keys. */
 export default function PresentationView() {
-  const { actionBar, presentation } = useTexts();
+  const { actionBar, presentation, shell, topbar } = useTexts();
   const { fullScreen, leave, next } = presentation;
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
   const showsEditor = useAppState(isEditorShown);
+  const showsCode = useLayout().column === 'code';
+  const offersCode = useAppState((state) => state.scenario.lesson === undefined && !isAwaitingAnswer(state));
   const isSecond = useAppState(isAudienceWindow);
   const isFrozen = useAppState((state) => state.overlay.frozen);
   const isPointerResting = usePointerRest(!isSecond);
@@ -40,6 +46,22 @@ export default function PresentationView() {
         <Button className="quiet presentation-touch" onClick={() => navigateByArrowKey(1)}>
           {next}
         </Button>
+        {!isSecond && showsCode && (
+          <Button className="quiet" onClick={() => openDialog({ kind: 'share' })}>
+            {topbar.share}
+          </Button>
+        )}
+        {!isSecond && offersCode && (
+          <Button
+            className="quiet"
+            aria-pressed={showsCode}
+            aria-keyshortcuts="S"
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={togglePresentedCode}
+          >
+            {shell.code}
+          </Button>
+        )}
         {!isSecond && hasScript && (
           <Button className="quiet" aria-pressed={showsEditor} aria-keyshortcuts="J" onClick={toggleScriptEditor}>
             {actionBar.script}

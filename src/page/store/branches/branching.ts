@@ -5,7 +5,7 @@ import { canReplayAfter, insertActions } from '#timeline/editing/edit.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
 import { findScriptEnd, listScriptReleases } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { getRunRules, getSnapshotBranch } from '../current-run.ts';
+import { getCurrentRun, getRunRules, getSnapshotBranch } from '../current-run.ts';
 import { findStopList, withStopsOrNone } from '../scene/stop-list.ts';
 import type { AppState, Branch, RunCursor, UndoSnapshot } from '../types.ts';
 
@@ -165,6 +165,25 @@ export function withVariantBranch(
     ...next,
     branches: next.branches.map((other) => (other.id === next.branchId ? { ...other, parent: null } : other)),
   };
+}
+
+/** Opens an unrelated run as a what-if of the presented one, so that the usual way back leads to the lecture. */
+export function withDetour(snapshot: UndoSnapshot, detour: UndoSnapshot, name: string): UndoSnapshot {
+  const { original } = getCurrentRun(snapshot);
+  const lecture = (original && withCurrentBranch(snapshot, original.id)) ?? snapshot;
+  const shared = { scenario: lecture.scenario, source: lecture.source };
+  const branches = lecture.branches.map((branch) => ({ setup: shared, ...branch }));
+
+  const setup = { scenario: detour.scenario, source: detour.source };
+  const branch = {
+    timeline: getSnapshotBranch(detour).timeline,
+    forkStep: 0,
+    name,
+    cursor: detour.cursor,
+    setup,
+    isDetour: true,
+  };
+  return { ...withNewBranch({ ...lecture, branches }, branch), ...setup };
 }
 
 /** Removes a branch. Its children are reattached to its parent, forking no later than it did. */

@@ -5,20 +5,30 @@ import type { QueryHit } from '#timeline/query-scan.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { hasStops } from '../current-run.ts';
 import { extendTimeline } from '../playback/playhead.ts';
-import { appStore, currentTimeline } from '../store.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../store.ts';
 import type { AppState, Breakpoint, BreakpointTrigger } from '../types.ts';
 
 /** Creates a breakpoint. By default it is enabled and stops at every hit. */
-export function createBreakpoint(trigger: BreakpointTrigger, isOn = true, fromHit = 1): Breakpoint {
+export function createBreakpoint(
+  trigger: BreakpointTrigger,
+  isOn = true,
+  fromHit = 1,
+  isSetWhilePresenting = isPresentationMode(appStore.getState()),
+): Breakpoint {
   const { source } = appStore.getState();
+
+  // A breakpoint that is left over must not interrupt a lecture, or a scene in which it is out of sight.
+  const pausesPlayback = (state: AppState): boolean => {
+    if (isPresentationMode(state)) return isSetWhilePresenting && state.source === source;
+    return state.source === source || !hasStops(state) || isDebuggerOpen(state);
+  };
 
   return {
     trigger,
     isOn,
     fromHit,
     firstStop: (timeline, from, to) => findBreakpointHits(timeline, { trigger, fromHit }, from, to)[0]?.step ?? null,
-    // A breakpoint that is left over from another run must not interrupt a scene while it is out of sight.
-    pausesPlayback: (state) => state.source === source || !hasStops(state) || isDebuggerOpen(state),
+    pausesPlayback,
     announce: () => announceHit(trigger),
   };
 }

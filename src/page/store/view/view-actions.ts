@@ -3,9 +3,9 @@ import type { ColumnChoices } from '#picture/logs/logs.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
-import type { PaneChoice } from './pane-choice.ts';
+import { type PaneChoice, PLAIN_PICTURE } from './pane-choice.ts';
 import type { FeatureViewField, ViewState } from './view.ts';
-import type { QueryKind } from './view-types.ts';
+import type { JumpSubject, QueryKind } from './view-types.ts';
 
 /** Actions that change which panes are open and what they show. */
 
@@ -19,6 +19,11 @@ export function choosePanes(panes: PaneChoice, contents: PaneContents): void {
 
 export function showLinkedPanes(panes: PaneChoice, contents: PaneContents): void {
   appStore.setState({ panes, ...contents });
+}
+
+/** Keeps a debugger that the user once left open out of the run that opens next. The stored choice stays. */
+export function ignoreSavedDebugger(): void {
+  if (appStore.getState().savedPanes.isDebuggerOpen) appStore.setState({ panes: PLAIN_PICTURE });
 }
 
 export function showEveryEvent(everyEvent: boolean): void {
@@ -137,7 +142,7 @@ export function setLegendOpen(isLegendOpen: boolean): void {
 }
 
 /** Follows a link to an event of the run. Unlike a seek, the browser's Back button undoes it. */
-export function jumpToStep(step: number): void {
-  appStore.setState(({ jumpCount }) => ({ jumpCount: jumpCount + 1, selection: null }));
+export function jumpToStep(step: number, subject: JumpSubject | null = null): void {
+  appStore.setState(({ jumpCount }) => ({ jumpCount: jumpCount + 1, lastJump: { step, subject }, selection: null }));
   appStore.getState().seekStep(step);
 }

@@ -104,6 +104,8 @@ export interface OverlayState {
   readonly frozen: boolean;
   /** Shows the story so far in place of the picture. */
   readonly showsStory: boolean;
+  /** Shows the code beside the picture. */
+  readonly showsCode?: boolean;
   /** Shows the script editor in a presentation, which otherwise hides it. */
   readonly showsEditor?: boolean;
   /** The active annotation tool. */
@@ -143,3 +145,6 @@ export interface Viewport {
 }
 
 export type QueryKind = 'breakpoints' | 'watches' | 'properties';
+
+/** What a jump to an event was looking for: the change of a variable, or the message to a receiver. */
+export type JumpSubject = { readonly variable: string } | { readonly receiver: Address };

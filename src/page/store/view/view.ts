@@ -12,6 +12,7 @@ import type { Preferences } from './preferences.ts';
 import { persistedPreferences } from './preferences.ts';
 import type {
   DialogRequest,
+  JumpSubject,
   LeaderBet,
   MenuRequest,
   Notice,
@@ -61,6 +62,8 @@ export interface ViewState {
   readonly areActionsUnfolded: boolean;
   /** Counts the jumps along links in the run. Each gets a history entry, so that Back returns. */
   readonly jumpCount: number;
+  /** The code shows the line that the latest jump was about, while the cursor is on its step. */
+  readonly lastJump: { readonly step: number; readonly subject: JumpSubject | null } | null;
   readonly notice: Notice | null;
   readonly hover: Selection | null;
   readonly overlay: OverlayState;
@@ -121,6 +124,7 @@ const VIEW_FIELDS = {
   isLegendOpen: { home: 'nowhere', initial: false },
   areActionsUnfolded: { home: 'nowhere', initial: false },
   jumpCount: { home: 'nowhere', initial: 0 },
+  lastJump: { home: 'nowhere', initial: null, isPerScene: true },
   notice: { home: 'nowhere', initial: null },
   hover: { home: 'nowhere', initial: null },
   overlay: {
@@ -131,7 +135,7 @@ const VIEW_FIELDS = {
   bet: { home: 'nowhere', initial: { after: 0, server: null } },
   isChoosing: { home: 'nowhere', initial: false },
   everyEvent: { home: 'nowhere', initial: null },
-  followedServers: { home: 'nowhere', initial: [], isPerScene: true },
+  followedServers: { home: 'link', initial: [], isPerScene: true },
   storySubject: { home: 'nowhere', initial: null },
   glide: { home: 'nowhere', initial: null },
   insertionPoint: { home: 'nowhere', initial: null },

@@ -4,7 +4,9 @@ import { getListing } from '#code/listing.ts';
 import { compileProgram } from '#code/program.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { exitPresentationMode } from '#page/scene/presenting.ts';
+import { withDetour } from '#page/store/branches/branching.ts';
+import { appStore, createInitialSnapshot, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
@@ -29,7 +31,7 @@ function getSpec(): ClusterSpec {
 }
 
 /** If the run uses something that the code has no lines for, says so and returns true. */
-function reportGaps(): boolean {
+function reportGaps(removedId?: string): boolean {
   const gaps = listGaps(getSpec());
   if (gaps.length === 0) return false;
 
@@ -37,25 +39,41 @@ function reportGaps(): boolean {
   const texts = getListingTexts(language);
   const { hasGaps, openBasicRaft: label } = texts.listing.editing;
   const text = hasGaps + texts.betweenSentences + describeGaps(gaps, texts);
-  setNotice({ kind: 'info', text, action: { label, run: openBasicRaft } });
+  setNotice({ kind: 'info', text, action: { label, run: () => openBasicRaft(removedId) } });
   return true;
 }
 
-function openBasicRaft(): void {
-  appStore.getState().openScenario(defaultScenario, { kind: 'custom' });
-  openPane('code');
+/** A presentation keeps its way back, and goes on with the removal that was refused. */
+function openBasicRaft(removedId?: string): void {
+  const state = appStore.getState();
+  if (!isPresentationMode(state)) {
+    state.openScenario(defaultScenario, { kind: 'custom' });
+    openPane('code');
+    return;
+  }
+
+  const { shell, listing } = getListingTexts(state.language);
+  const basicRaft = createInitialSnapshot(defaultScenario, { kind: 'custom' }, shell);
+  state.reviseRun((_, now) => withDetour(now, basicRaft, listing.name), false);
+
+  const line = getListing(getSpec().raft).lines.find(({ id }) => id === removedId);
+  if (line !== undefined) removeCodeLine(line.id);
 }
 
-/** Runs a text or, if it is invalid, opens the editor at its first error. */
+/** Runs a text or, if it is invalid, opens the editor at its first error. A presentation has no editor. */
 function applyText(text: string, lineId?: string): void {
   const spec = getSpec();
+  const state = appStore.getState();
   const compiled = compileProgram(text, spec.raft);
+
   if (compiled.ok) void runCode(text, { lineId });
+  else if (isPresentationMode(state))
+    state.setNotice({ kind: 'info', text: getListingTexts(state.language).listing.editing.isNeeded });
   else setDraft({ text, row: compiled.error[0]?.line ?? 1, running: getProgramText(spec) });
 }
 
 export function removeCodeLine(lineId: string): void {
-  if (!reportGaps()) applyText(removeLine(getSpec(), lineId), lineId);
+  if (!reportGaps(lineId)) applyText(removeLine(getSpec(), lineId), lineId);
 }
 
 export function restoreCodeChange(change: Change, lineId: string): void {
@@ -76,6 +94,7 @@ export function openCodeEditor(lineId: string): void {
 
 /** Opens the editor from anywhere, at a rule's line. A run that cannot be edited gives way to basic Raft. */
 export function tryOwnBug(rule: RuleName = 'voteRule'): void {
+  if (isPresentationMode(appStore.getState())) exitPresentationMode();
   endFirstVisit();
   closeRoute();
   if (allowsEditing(appStore.getState()) && listGaps(getSpec()).length === 0) openPane('code');

@@ -9,8 +9,8 @@ import type { Variant } from '#timeline/editing/variant.ts';
  */
 export function findUneditedBranch(snapshot: UndoSnapshot): Branch | null {
   const { branches } = snapshot;
-  const { id, parent, timeline } = getSnapshotBranch(snapshot);
-  if (branches.some((other) => other.parent === id)) return null;
+  const { id, parent, timeline, isDetour = false } = getSnapshotBranch(snapshot);
+  if (isDetour || branches.some((other) => other.parent === id)) return null;
 
   // The versions of a script have no parents.
   const before = branches.findLast((other) =>

@@ -7,7 +7,13 @@ import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { getRunRules } from '#page/store/current-run.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
-import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '#page/store/store.ts';
+import {
+  appStore,
+  currentBranch,
+  currentTimeline,
+  isPresentationMode,
+  MAX_SYNC_SEEK_STEPS,
+} from '#page/store/store.ts';
 import type { AppState, Branch, UndoSnapshot } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { loadInterpreter } from '#scenario/code.ts';
@@ -65,6 +71,8 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
   const name = isRaft ? listing.name : edits.code;
   const isVersion = getRunRules(state).action === 'line';
   showRun((now) => withEditedRun(now, { variant: variant.value, name, cursor, isVersion }), isTyped);
+  // The headline of a presentation then tells the event whose lines are shown.
+  if (effect.differs && isPresentationMode(state)) appStore.getState().seekStep(cursor.step);
   setLastEdit({ ...effect, spec: timeline.spec, lineId });
   if (isTyped) updateDraft({ running: text });
 
@@ -81,8 +89,8 @@ export function cancelPendingRun(): AbortSignal {
 
 /** Whether the run is its script and nothing else. A what-if may have settings that the script does not state. */
 function followsScript(state: AppState): boolean {
-  const { parent } = findUneditedBranch(state) ?? currentBranch(state);
-  return parent === null && findScriptEnd(currentTimeline(state).spec) !== null;
+  const { parent, isDetour = false } = findUneditedBranch(state) ?? currentBranch(state);
+  return (parent === null || isDetour) && findScriptEnd(currentTimeline(state).spec) !== null;
 }
 
 /** Whether returning to the unedited branch would lose none of the user's actions, settings and script lines. */

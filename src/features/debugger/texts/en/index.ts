@@ -147,7 +147,7 @@ const events = {
 const claims = {
   title: 'Properties',
   about:
-    'A property is a claim about the whole run: always, sometimes or eventually, followed by a condition. Properties stay in this browser and are not part of links.',
+    'A property is a claim about the whole run: always, sometimes or eventually, followed by a condition. Properties stay in this tab and are not part of links.',
   condition: 'Claim',
   example: 'always count(role == "leader") <= 1',
 };
@@ -155,7 +155,7 @@ const claims = {
 const watches = {
   title: 'Watches',
   about:
-    'A watch shows a value at this moment and how it has changed during the run. Watches stay in this browser and are not part of links.',
+    'A watch shows a value at this moment and how it has changed during the run. Watches stay in this tab, and go into the links that you share from the debugger.',
   condition: 'Watch',
   example: 'S3.commitIndex',
   noEvents: 'A watch can refer only to the state, not to an event.',
@@ -194,6 +194,7 @@ const workbench = {
   ruleInCode: 'Show in the code',
   missingField: (type: string, field: string) =>
     `A ${type} event has no ${field}, so event.${field} is always none here. To stop at one outcome, click its line in Code.`,
+  hiddenUntilAnswer: 'Hidden until you answer the question.',
   checksHidden: 'The details are hidden until you answer or skip the question.',
   againstRaft: 'violates Raft',
   flip: 'Override decision',

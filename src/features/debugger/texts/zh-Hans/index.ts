@@ -152,7 +152,7 @@ const claims: (typeof english)['claims'] = {
 
 const watches: (typeof english)['watches'] = {
   title: '监视',
-  about: '它们在此刻的值，以及在运行中的变化。监视只留在您这里，链接不携带。',
+  about: '它们在此刻的值，以及在运行中的变化。监视保留在此标签页中，从调试器分享的链接也会带上它们。',
   condition: '监视',
   example: 'S3.commitIndex',
   noEvents: '两个事件之间没有事件可看：监视只能询问状态。',
@@ -188,6 +188,7 @@ const workbench: (typeof english)['workbench'] = {
   ruleInCode: '在代码中显示',
   missingField: (type, field) =>
     `${type} 事件没有 ${field}，所以这里的 event.${field} 总是 none。要在某种结果处停下，请在“代码”中点击对应的行。`,
+  hiddenUntilAnswer: '回答问题后才会显示。',
   checksHidden: '回答或跳过问题后才会显示细节。',
   againstRaft: '违反 Raft',
   flip: '作相反的决定',

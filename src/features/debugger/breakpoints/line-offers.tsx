@@ -1,0 +1,44 @@
+import { useMemo } from 'react';
+import { getListing } from '#code/listing.ts';
+import { Button } from '#page/controls/button.tsx';
+import { createLineTrigger, findConcealment } from '#page/listing/line-trigger.ts';
+import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { getListingTexts } from '#texts/listing.ts';
+import { canRun } from '../code/code-line.tsx';
+import { searchLines } from '../code/find-lines.ts';
+import { setLineBreakpoint } from '../code/line-breakpoints.ts';
+
+const MAX_OFFERS = 3;
+/** Anything with digits or operators is a condition that is still being typed. */
+const PLAIN_WORDS = /^[\p{L} .()]{2,}$/u;
+
+/** Offers the lines of the code that match words which are no condition, such as "truncate". */
+export function LineOffers({ words, onChosen }: { readonly words: string; readonly onChosen: () => void }) {
+  const texts = useFeatureTexts(getListingTexts);
+  const { spec } = useCurrentTimeline();
+  const isConcealed = useAppState((state) => findConcealment(state) !== null);
+
+  const lines = useMemo(() => {
+    if (isConcealed || !PLAIN_WORDS.test(words)) return [];
+    return searchLines(getListing(spec.raft, spec), words, texts).filter(canRun).slice(0, MAX_OFFERS);
+  }, [isConcealed, spec, words, texts]);
+  if (lines.length === 0) return null;
+
+  const choose = (id: string): void => {
+    setLineBreakpoint(id);
+    onChosen();
+  };
+
+  return (
+    <div className="text-buttons query-lines">
+      <span>{texts.listing.matchingLines}</span>
+      {lines.map(({ id }) => (
+        <Button key={id} onClick={() => choose(id)}>
+          <code>{createLineTrigger({ id, servers: [] }).getLabel(appStore.getState())}</code>
+        </Button>
+      ))}
+    </div>
+  );
+}

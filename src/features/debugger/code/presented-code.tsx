@@ -1,0 +1,121 @@
+import './code.css';
+import './presented-code.css';
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { describeOutcome, flipDecision } from '#page/commands/edit-commands.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { isEventRequested } from '#page/scene/narration.ts';
+import { hasStops } from '#page/store/current-run.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import { getListingTexts } from '#texts/listing.ts';
+import { isAgainstRaft, isRoutineDecision, listDecisionsAt } from '#timeline/decisions.ts';
+import { ShownStepContext, useCurrentEvent } from '../event/current-event.ts';
+import { EventSentence } from '../event/event-panel.tsx';
+import { findDecidingStep } from '../model/deciding-lines.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
+import { CodeContext } from './code-context.ts';
+import { DECIDING_ROW_PREFIX, DecidingLines } from './deciding-lines.tsx';
+import { EditStatus } from './editing/edit-status.tsx';
+import { allowsEditing, editStore } from './editing/edit-store.ts';
+import { VerdictSlot } from './editing/verdict-slot.tsx';
+import { ListingView } from './listing-view.tsx';
+import { moveFocusByArrowKey } from './navigation.ts';
+import { SearchResults } from './search-results.tsx';
+import { useReadingPosition } from './use-reading-position.ts';
+import { useTracedEvent } from './use-traced-event.ts';
+
+/** The code in a presentation. At a stop, it is about the latest event that the story tells. */
+export default function PresentedCode() {
+  const { timeline, step } = useDisplayedStep();
+  const looksBack = useAppState((state) => hasStops(state) && !state.playing && !isEventRequested(state));
+  const shownStep = useMemo(() => (looksBack ? findDecidingStep(timeline, step) : null), [looksBack, timeline, step]);
+
+  return (
+    <ShownStepContext value={shownStep}>
+      <LargeCode />
+    </ShownStepContext>
+  );
+}
+
+function LargeCode() {
+  const { listing: labels } = useFeatureTexts(getListingTexts);
+  const { timeline, step, isPlaying, concealment, listing, paths, noPathReason } = useTracedEvent();
+  const canEdit = useAppState(allowsEditing);
+  const isInHeadline = useAppState((state) => !hasStops(state) && isEventRequested(state));
+  const changesNothing = useStore(editStore, ({ lastEdit }) => lastEdit?.spec === timeline.spec && !lastEdit.differs);
+
+  // Each event begins with its deciding lines, unless the speaker has just removed a line that none of them shows.
+  const event = useMemo(() => ({ timeline, step }), [timeline, step]);
+  const [choice, setChoice] = useState<{ readonly event: object; readonly showsAll: boolean } | null>(null);
+  const moment = useMemo(() => (isPlaying ? null : { event, choice }), [isPlaying, event, choice]);
+  const { view, query, search, openRow, toggleRow } = useReadingPosition(listing, moment);
+
+  const isSearching = query.trim() !== '';
+  const wantsAll = choice?.event === event ? choice.showsAll : changesNothing;
+  const showsAll = wantsAll || paths.length === 0 || openRow?.startsWith(DECIDING_ROW_PREFIX) === false;
+  const context = useMemo(
+    () => ({ listing, breakpointIds: null, canEdit, openRow, toggleRow }),
+    [listing, canEdit, openRow, toggleRow],
+  );
+
+  return (
+    <div className="presented-code">
+      {paths.length > 0 && !isInHeadline && !showsAll && !isSearching && <EventSentence />}
+      {noPathReason !== null && <p>{labels.noPath[noPathReason]}</p>}
+      {concealment !== null && <p>{labels.concealed[concealment]}</p>}
+      {changesNothing && <EditStatus />}
+      <section
+        ref={view}
+        className="code-view"
+        aria-label={labels.name}
+        onKeyDown={moveFocusByArrowKey}
+        tabIndex={showsAll || isSearching ? 0 : -1}
+      >
+        <CodeContext value={context}>
+          {isSearching && <SearchResults query={query} />}
+          {!isSearching && showsAll && !isPlaying && (
+            <ListingView timeline={timeline} step={step} paths={paths} faults={[]} />
+          )}
+          {!isSearching && !showsAll && <DecidingLines paths={paths} />}
+        </CodeContext>
+      </section>
+      {paths.length > 0 && canEdit && timeline.spec.code === undefined && <OppositeDecisionButton />}
+      {canEdit && <VerdictSlot />}
+      <div className="text-buttons code-tools">
+        <input
+          type="search"
+          className="text-input"
+          aria-label={labels.search}
+          placeholder={labels.search}
+          value={query}
+          onChange={({ target }) => search(target.value)}
+          onKeyDown={({ key, currentTarget }) => key === 'Escape' && currentTarget.blur()}
+        />
+        {paths.length > 0 && (
+          <Button onClick={() => setChoice({ event, showsAll: !showsAll })}>
+            {showsAll ? labels.decidingLines : labels.allLines}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Answers "what if it did the opposite?" for the event's last decision. The cards of the lines have the others. */
+function OppositeDecisionButton() {
+  const context = { texts: useFeatureTexts(getDebuggerTexts), name: useHostNamer() };
+  const { timeline, step } = useCurrentEvent();
+  const checks = useMemo(() => listDecisionsAt(timeline, step), [timeline, step]);
+  const check = checks.findLast(({ canBeFlipped, decision }) => canBeFlipped && !isRoutineDecision(decision));
+  if (check === undefined || isAgainstRaft(check.decision)) return null;
+
+  const { rule, outcome } = check.decision;
+  const opposite = describeOutcome(rule, !outcome, context.texts, timeline.spec.raft.preVote);
+  return (
+    <Button className="quiet" onClick={() => flipDecision(step, check, false, context)}>
+      {context.texts.workbench.flip + context.texts.common.signs.colon + opposite}
+    </Button>
+  );
+}

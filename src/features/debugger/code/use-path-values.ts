@@ -1,0 +1,37 @@
+import type { Visit } from '#code/language/interpreter.ts';
+import type { HandlerPath } from '#listing/path/path.ts';
+import type { TimelineStep } from '#page/hooks/displayed-step.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import type { JumpSubject } from '#page/store/view/view-types.ts';
+import { getListingTexts } from '#texts/listing.ts';
+import { findCrashStack, findLastVisit, listSends } from '../model/code-path.ts';
+import type { ValueContext } from './format-values.ts';
+
+/** Returns a function that gives each path of an event what its values are shown with. */
+export function usePathValues(
+  { timeline, step }: TimelineStep,
+  paths: readonly HandlerPath[],
+): (path: HandlerPath) => ValueContext {
+  const texts = useFeatureTexts(getListingTexts);
+  const name = useHostNamer();
+  const subject = useAppState(({ lastJump }) => (lastJump?.step === step ? lastJump.subject : null));
+
+  const areMessagesHeld =
+    paths.length > 0 && timeline.eventsOf(step).some(({ fact }) => fact.type === 'MessagesHeldBack');
+  const sends = paths.flatMap(({ visit }) => listSends(visit));
+
+  return (path) => {
+    const crashStack = findCrashStack(path);
+    const showsSubject = subject !== null && crashStack.length === 0;
+    const keyStack = showsSubject ? findLastVisit(path.visit, (visit) => isAbout(visit, subject)) : crashStack;
+    return { texts, name, handled: path.handled, areMessagesHeld, crashStack, keyStack, sends };
+  };
+}
+
+function isAbout({ block, details }: Visit, subject: JumpSubject): boolean {
+  if ('receiver' in subject) return details.some((detail) => detail.kind === 'sent' && detail.to === subject.receiver);
+
+  const [assignedName] = block.code.split(/\W/);
+  return assignedName === subject.variable && details.some(({ kind }) => kind === 'change');
+}

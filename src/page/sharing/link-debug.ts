@@ -1,0 +1,31 @@
+import type { LinkDebug } from '#scenario/links/link-screen.ts';
+import { withTranslations } from '#texts/index.ts';
+import { getLayout } from '../layout/use-layout.ts';
+import { serializeQueries } from '../store/breakpoints/debug-queries.ts';
+import { loadWithRetry } from '../store/resource-loading.ts';
+import type { AppState } from '../store/types.ts';
+
+/** Converts the followed servers, the breakpoints and the watches to the `debug` part of a link. */
+
+/** Returns undefined if there are none. */
+export function toLinkDebug(
+  state: Pick<AppState, 'followedServers' | 'breakpoints' | 'watches'>,
+): LinkDebug | undefined {
+  const { followedServers, breakpoints, watches } = state;
+  if (followedServers.length + breakpoints.length + watches.length === 0) return undefined;
+
+  const stored = serializeQueries(state);
+  return { follow: followedServers, breakpoints: [...stored.breakpoints], watches: [...stored.watches] };
+}
+
+/** They are shared only while the debugger shows them. They could also point to a hidden rule, or to a task's solution. */
+export function getSharedDebug(state: AppState): LinkDebug | undefined {
+  const hasSecret = state.branches.some(({ timeline }) => timeline.spec.secret === true);
+  const isExercise = state.source.kind === 'task' || state.source.asksForRule === true;
+  return getLayout(state).isDebugging && !hasSecret && !isExercise ? toLinkDebug(state) : undefined;
+}
+
+/** A line breakpoint needs the listing, for which other links should not wait. */
+export function loadQueryRestorer() {
+  return loadWithRetry('rest', () => withTranslations(import('./restore-debug-queries.ts')));
+}

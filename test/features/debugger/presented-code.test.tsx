@@ -1,0 +1,82 @@
+import { act, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
+import PresentedCode from '#features/debugger/code/presented-code.tsx';
+import { type CodeSubject, getCodeSubject } from '#features/find-run/model/code/subject.ts';
+import { showPassedTest } from '#features/find-run/state/example-run.ts';
+import { returnToOriginal } from '#page/commands/arrow-keys.ts';
+import { openPane } from '#page/layout/panes.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
+import { scriptRuntime } from '#page/script/open.ts';
+import { restoreLinkDebug } from '#page/sharing/restore-debug-queries.ts';
+import LivePicture from '#page/shell/live-picture.tsx';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import { getDraft } from '#page/store/script/script-drafts.ts';
+import { enterViewMode, leaveViewMode } from '#page/store/view/page-actions.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { en } from '../../english.ts';
+import { app, getRaftState } from '../../page/page.tsx';
+
+const LECTURE = 'servers: A B C\nA wins\nA commits k=1 with B\nA crashes\nC tries to become leader\nwho can win?';
+const REFUSAL_STOP = 3;
+
+async function present(stopIndex: number): Promise<void> {
+  await scriptRuntime.load();
+  app().openScenario(getDraft(LECTURE).scenario, { kind: 'custom' });
+  enterViewMode('presentation');
+  seekToStop(stopIndex);
+  openPane('code');
+}
+
+it('shows the lines of the refusal that a stop tells of, and overrides it in a what-if', async () => {
+  await present(REFUSAL_STOP);
+  render(<PresentedCode />);
+  expect(screen.getByText('on RequestVote')).toBeInTheDocument();
+  expect(document.querySelector('.code-path')).toHaveTextContent('0 > 1');
+  expect(document.querySelectorAll('.code-line').length).toBeLessThan(8);
+
+  await userEvent.click(screen.getByText(en.workbench.flip, { exact: false }));
+  expect(getRaftState(2).votedFor).toBe(3);
+  expect(getCurrentRun(app()).kind).toBe('whatIf');
+  expect(app().savedPanes.isDebuggerOpen).toBe(false);
+});
+
+it('shows neither code nor the value of a watch while a question is open', async () => {
+  await present(REFUSAL_STOP + 1);
+  expect(getLayout(app()).column).toBeNull();
+
+  leaveViewMode();
+  app().openScenario(app().scenario, { kind: 'link' });
+  seekToStop(REFUSAL_STOP);
+  restoreLinkDebug({ follow: [], breakpoints: [], watches: ['B.currentTerm'] });
+  openPane('story');
+  render(<LivePicture />);
+  await screen.findByText('B.currentTerm = 2');
+
+  act(() => seekToStop(REFUSAL_STOP + 1));
+  expect(document.body).not.toHaveTextContent('B.currentTerm = 2');
+});
+
+it.each([
+  ['a script', LECTURE],
+  ['free play', null],
+  ['a script that the code has no lines for', 'with: reads=readIndex\nS1 wins'],
+])('returns with one press from an edit and its example to %s', async (_, script) => {
+  await scriptRuntime.load();
+  const lecture = script === null ? defaultScenario : getDraft(script).scenario;
+  app().openScenario(lecture, { kind: 'custom' });
+  enterViewMode('presentation');
+  app().seekStep(5);
+
+  removeCodeLine('vote.timer');
+  app().notice?.action?.run();
+  await expect.poll(() => app().scenario.code, { timeout: 60_000 }).toBeDefined();
+  showPassedTest('oneCommand', getCodeSubject(app().scenario) as CodeSubject);
+  expect(getLayout(app()).column).toBe('code');
+
+  returnToOriginal();
+  expect(app().scenario).toEqual(lecture);
+  expect(app().cursor.step).toBe(5);
+});
