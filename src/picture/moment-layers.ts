@@ -1,8 +1,10 @@
 import { findRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
-import { parseAddressOrThrow } from '#engine/cluster/names.ts';
+import { parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import { isClaimChoice } from '#scenario/types.ts';
+import { completesCount } from '#story/moment/deciding-messages.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
 import { getAnswerFocus, getSubjectIndex, isRefusedForLeader } from '#story/moment/subject.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
@@ -33,17 +35,36 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
   // Such an answer has listed all that it is about. Of the messages in flight, only the reply to its event belongs to it.
   const hasAnswerFocus = isAnswer && getAnswerFocus(topic) !== undefined;
 
-  const isSubject = ({ sentStep, to, message }: ClusterEnvelope): boolean => {
-    if (isProtocolAnswer || sentStep !== subject?.step) return false;
-    return !hasAnswerFocus || (to === messages[0]?.from && getMessageAppearance(message).reply);
+  const isRaftStop = topic.kind === 'stop' && view.timeline.spec.smallProtocol === undefined;
+  // What a server sends once it has won or committed belongs to the next stop.
+  const omitsEffects =
+    isRaftStop && subject !== null && messages.length > 0 && completesCount(view.timeline, subject.step);
+
+  const isOfAccentedRound = (envelope: ClusterEnvelope): boolean =>
+    isReplyToSender(envelope) || envelope.sentStep === messages[0]?.sentStep;
+  const named = view.emphasis.messages?.flatMap((name) => parseMessageRef(name) ?? []) ?? [];
+  const isReplyToSender = ({ to, message }: ClusterEnvelope): boolean =>
+    to === messages[0]?.from && getMessageAppearance(message).reply;
+  const isNamed = (envelope: ClusterEnvelope): boolean => named.some((other) => isSameMessage(other, envelope));
+  const isSubject = (envelope: ClusterEnvelope): boolean => {
+    if (isRaftStop && isNamed(envelope)) return true;
+    if (isProtocolAnswer || omitsEffects || envelope.sentStep !== subject?.step) return false;
+    return !hasAnswerFocus || isReplyToSender(envelope);
   };
   const isAside = (envelope: ClusterEnvelope): boolean => {
     if (isProtocolAnswer) return !messages.some((other) => isSameBroadcast(other, envelope));
     if (hasAnswerFocus) return !isSubject(envelope);
-    if (subject === null || topic.kind === 'event' || isSubject(envelope) || envelope.held) return false;
+    if (topic.kind === 'event' || isSubject(envelope) || envelope.held) return false;
+
+    const isHeartbeat = getMessageAppearance(envelope.message).kind === 'heartbeat';
+    const isLostOnTheSide = envelope.doomed && view.emphasis.entries !== undefined;
+    // Any message may be a premise of an open question.
+    if (subject === null) return isRaftStop && !view.hidden.outcomes && (isHeartbeat || isLostOnTheSide);
+    if (isHeartbeat) return true;
+    // A stop often tells of a whole round, as in "S1, S2 and S3 refuse".
+    if (isRaftStop && messages.length > 0) return !isOfAccentedRound(envelope);
     // A later message on an accented arrow could be taken for the one that the arrow stands for.
-    const isOnAccent = messages.some(({ from, to }) => from === envelope.from && to === envelope.to);
-    return isOnAccent || getMessageAppearance(envelope.message).kind === 'heartbeat';
+    return messages.some(({ from, to }) => from === envelope.from && to === envelope.to);
   };
 
   const addTrail = createRingTrail(view.trail);
@@ -56,6 +77,7 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
     asideServers: hasAnswerFocus ? listAsideServers(view) : [],
     subjectStep: subject?.step,
     isAnswer,
+    isStop: isRaftStop,
     namesOnlySubject:
       (hasAnswerFocus || messages.length > 0) &&
       topic.kind !== 'event' &&
@@ -154,6 +176,10 @@ function findRequestedComparison(view: MomentView, { name, texts }: TableLayerOp
 function findSubjectComparison(view: MomentView, { name, texts }: TableLayerOptions): LogComparison | undefined {
   const { timeline, step, topic, subject } = view;
   if (subject === null || view.isMoving) return undefined;
+
+  // That a deposed leader also refuses its vote is not what its stop is about.
+  if (topic.kind === 'stop' && topic.stop.when?.['type'] === 'RoleChanged' && view.trail.deposal !== null)
+    return undefined;
 
   // A voter that hears from a leader refuses whatever the logs are, and its label says so.
   if (isRefusedForLeader(subject.namedFact)) return undefined;

@@ -97,7 +97,7 @@ function DragPreview({ drag, layout }: { readonly drag: ServerDrag; readonly lay
     ring,
   );
 
-  const marks = groups.map((group) => drawPartitionRegion(layout, group, group === own && changes ? 'lit' : 'region'));
+  const marks = groups.map((group) => drawPartitionRegion(layout, group, group === own && changes ? 'lit' : 'wash-0'));
   if (changes) marks.push(labelAt(position, label, 13, { ink: 'accent-text', hasHalo: true }));
   return <SvgMarks marks={marks} />;
 }

@@ -10,8 +10,9 @@ interface ShownName {
   readonly element: SVGElement;
 }
 
-function getKey({ name, envelope }: PlacedName): string {
-  return `${name} ${envelope.from} ${envelope.to}`;
+/** A name in another place is another element, so that it fades there and does not jump. */
+function getKey({ name, envelope, centre }: PlacedName): string {
+  return [name, envelope.from, envelope.to, Math.round(centre.x), Math.round(centre.y)].join(' ');
 }
 
 /** The names of the messages in flight. Each fades in and out in its place. */
@@ -37,7 +38,7 @@ export class NameLayer {
       const element = before?.element ?? createSvgElement('g', {});
       this.shown.set(getKey(placed), { placed, element });
 
-      if (placed.centre !== before?.placed.centre) patchMarksIntoElement(element, [drawMessageName(placed)]);
+      if (before === undefined) patchMarksIntoElement(element, [drawMessageName(placed)]);
       if (element.parentNode !== this.ref.current) this.ref.current?.append(element);
       if (before === undefined && fades) this.fadeIn(element);
     }

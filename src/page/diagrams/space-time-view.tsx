@@ -101,6 +101,12 @@ function isAboutBars(state: AppState): boolean {
   return isRequested && !getLayout(state).isDebugging && dependsOnDurations(currentTimeline(state).spec);
 }
 
+/** Whether all messages fade but those that the stop names. */
+function fadesOtherMessages(state: AppState): boolean {
+  const namesMessages = state.scenario.lesson === undefined && getStopFocus(state).messages.length > 0;
+  return isAboutBars(state) || (namesMessages && !getLayout(state).isDebugging);
+}
+
 /** The share of the window that lies ahead of the cursor. The least leaves space for the last bar's label. */
 const SHARE_AHEAD = { min: 0.25, max: 0.62, margin: 0.04 };
 
@@ -173,7 +179,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const keptStep = useAppState((state) => (hidesIdle && !state.playing ? step : -1));
   const focus = useAppStateShallow((state) => ({
     hidden: state.playing && hidesFuture(state) ? FUTURE_HIDDEN : getHiddenValues(state),
-    keptMessages: isAboutBars(state) ? getStopFocus(state).messages : undefined,
+    keptMessages: fadesOtherMessages(state) ? getStopFocus(state).messages : undefined,
   }));
   const drawn = useMemo(() => {
     const range = getVisibleStepRange(timeline, shown.lastStep, frame);

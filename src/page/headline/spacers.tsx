@@ -155,7 +155,7 @@ function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, cont
   }
 
   const choices = stop.choices?.map((choice) => context.localize(getChoiceText(choice)));
-  if (choices === undefined) return [renderForm([quiz.show], null)];
+  if (choices === undefined) return [renderForm([quiz.show], skip)];
 
   const longest = choices.toSorted((a, b) => b.length - a.length).slice(0, 2);
   const answered = choices.map((_, guess) =>

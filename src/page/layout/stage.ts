@@ -2,14 +2,14 @@ import type { SceneSubject } from '../scene/survey.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
 
-/** What a scene needs from its first stop to its last. Nothing in here depends on the cursor. */
+/** What a scene needs from its first stop to its last. */
 export interface StageNeeds {
   readonly subject: SceneSubject;
   /** The length of the longest log. */
   readonly entries: number;
   /** The number of narrow columns that the table needs besides its logs and its standard columns. */
   readonly extraColumns: number;
-  /** The most columns of seats at any stop. */
+  /** The most columns of seats at the displayed question, or else at any ordinary stop. */
   readonly tallyColumns: number;
   readonly hasQuestions: boolean;
 }

@@ -2,7 +2,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { createWeakCache } from '#base/memoize.ts';
-import type { Scenario, TableColumn } from '#scenario/types.ts';
+import type { TableColumn } from '#scenario/types.ts';
 import { areLogsPremise, findPremises } from '#story/moment/premises.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
@@ -43,14 +43,14 @@ const MAX_ENTRIES_BESIDE_CLUSTER = 4;
 /** The columns that the table has only on request. */
 const EXTRA_COLUMNS: readonly TableColumn[] = ['lastApplied', 'disk', 'progress', 'sessions'];
 
-function getStageNeeds(survey: SceneSurvey, scenario: Scenario): StageNeeds {
+function getStageNeeds(survey: SceneSurvey, state: AppState): StageNeeds {
   const { subject, entries, stops } = survey;
-  const columns = stops.flatMap(({ focus }) => focus?.columns ?? []).concat(scenario.view?.columns ?? []);
+  const columns = stops.flatMap(({ focus }) => focus?.columns ?? []).concat(state.scenario.view?.columns ?? []);
   return {
     subject,
     entries,
     extraColumns: new Set(columns.filter((column) => EXTRA_COLUMNS.includes(column))).size,
-    tallyColumns: narrator.peek()?.countSceneTallyColumns(survey, scenario) ?? 0,
+    tallyColumns: narrator.peek()?.countSceneTallyColumns(survey, state) ?? 0,
     hasQuestions: stops.some(({ question }) => question !== undefined),
   };
 }
@@ -78,7 +78,7 @@ function getSceneFacts(state: AppState): SceneFacts {
   const presentsLongLogs = isScriptPresented(state) && (survey?.entries ?? 0) > MAX_ENTRIES_BESIDE_CLUSTER;
 
   return {
-    needs: survey && getStageNeeds(survey, state.scenario),
+    needs: survey && getStageNeeds(survey, state),
     isSmallProtocol: protocolPanes !== null,
     hasDiagram: getSceneDiagram(state) !== 'none' || protocolPanes?.drawing !== undefined,
     mainPane: protocolPanes?.main ?? 'cluster',

@@ -1,6 +1,7 @@
 import './logs.css';
 import { type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
+import { MAX_SERVERS_WITH_ROLES } from '#picture/cluster/ring.ts';
 import { expandBox, type Size } from '#picture/layout/point.ts';
 import { drawLogCell, type LogCell } from '#picture/logs/log-cell.ts';
 import { formatRole } from '#picture/logs/log-columns.ts';
@@ -128,6 +129,8 @@ function useFirstVisibleIndex() {
 }
 
 const MAX_ZOOM = 1.5;
+/** Beside a laptop's ring, a larger table would outweigh it, and its key would rival the headline. */
+const MAX_ZOOM_BESIDE_RING = 1.3;
 const FREE_PLAY_SIZE = { width: 620, height: 300 };
 /** A scene's table is scaled up once its rows have this height, and this much is left for the lines around them. */
 const SCENE_HEIGHTS = {
@@ -136,17 +139,36 @@ const SCENE_HEIGHTS = {
   logs: { row: 36, margins: 96 },
 };
 
-function getZoom({ width, height }: Size, rows: number, { table, stage }: Layout): number {
+function getZoom({ width, height }: Size, rows: number, { table, stage, screen, main }: Layout): number {
   if (!table.canScale) return 1;
   const withoutLogs = stage?.hasTallies === true ? SCENE_HEIGHTS.tallies : SCENE_HEIGHTS.cluster;
   const { row, margins } = stage?.subject === 'cluster' ? withoutLogs : SCENE_HEIGHTS.logs;
   const needed = stage === null ? FREE_PLAY_SIZE : { width: stage.tableWidth, height: rows * row + margins };
-  return clamp(Math.min(width / needed.width, height / needed.height), 1, MAX_ZOOM);
+  const maxZoom = screen === 'laptop' && main.active === 'cluster' ? MAX_ZOOM_BESIDE_RING : MAX_ZOOM;
+  return clamp(Math.min(width / needed.width, height / needed.height), 1, maxZoom);
+}
+
+/** Beside a table with a larger share of a 4:3 projector, five discs have room only for their names. */
+const MAX_SHARE_BESIDE_FULL_DISCS = 53;
+
+/** Whether the ring can be too small to show the terms, so that the table has to. */
+function mayRingLackTerms(
+  { screen, stage, column, main, isEnlarged }: Layout,
+  rows: number,
+  tableHeight: number,
+): boolean {
+  if (screen === 'phone' && tableHeight < rows * PHONE_ROW_HEIGHT + PHONE_MARGINS) return true;
+  if (main.active !== 'cluster') return false;
+  if (column === 'reading') return true;
+  if (stage === null || (screen !== 'phone' && !isEnlarged)) return false;
+
+  const isNarrow = isEnlarged && stage.tableShare > MAX_SHARE_BESIDE_FULL_DISCS;
+  return isNarrow || stage.answers === 'below' || rows > MAX_SERVERS_WITH_ROLES;
 }
 
 function Logs({ width, height }: Size) {
   const layout = useLayout();
-  const { screen, table, stage, hasPaneControls, isEnlarged } = layout;
+  const { table, stage, hasPaneControls, isEnlarged } = layout;
   const survey = useAppState((state) => (stage === null ? null : getSceneSurvey(state)));
   const options = useLogViewOptions(table.isDetailed);
   const [from, setFrom] = useFirstVisibleIndex();
@@ -156,13 +178,9 @@ function Logs({ width, height }: Size) {
   const zoom = getZoom({ width, height }, rowCount, layout);
   const toolbarHeight = hasTools ? TOOLBAR_HEIGHT : 0;
   const size = { width: width / zoom, height: (height - toolbarHeight) / zoom };
-  // In these cases the ring can be too small to show the terms.
-  const isSqueezed = screen === 'phone' && height < rowCount * PHONE_ROW_HEIGHT + PHONE_MARGINS;
-  const isAboveAnswers =
-    stage?.answers === 'below' && layout.main.active === 'cluster' && (screen === 'phone' || isEnlarged);
-  const isBesideColumn = layout.column === 'reading' && layout.main.active === 'cluster';
-  const columns =
-    isSqueezed || isAboveAnswers || isBesideColumn ? { term: true, ...options.columns } : (options.columns ?? {});
+  const columns = mayRingLackTerms(layout, rowCount, height)
+    ? { term: true, ...options.columns }
+    : (options.columns ?? {});
   const scene = { fullestWorld: survey?.fullestWorld, sceneWorlds: survey?.worlds };
   const picture = drawLogs({ ...options, ...scene, columns, from, omitsKey: isEnlarged }, size);
   const { grid, rows, lastIndex } = picture;

@@ -15,6 +15,7 @@ interface TableMoment extends PlacedTable {
 
 interface RenderedTable extends TableMoment {
   readonly source: ScenarioOrigin;
+  readonly scriptDraft: string | null;
   readonly seats: readonly Element[];
 }
 
@@ -51,7 +52,8 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
     if (frame === null) return;
 
     const before = rendered.current;
-    const after = { ...moment, source: appStore.getState().source, seats: [...frame.querySelectorAll('.seat')] };
+    const { source, scriptDraft } = appStore.getState();
+    const after = { ...moment, source, scriptDraft, seats: [...frame.querySelectorAll('.seat')] };
     rendered.current = after;
     if (before === null) return;
 
@@ -60,7 +62,10 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
     const isScrollingFast = hasScrolled && performance.now() - lastScrollMs.current < DURATIONS.fade * 1000;
     if (hasScrolled) lastScrollMs.current = performance.now();
 
-    const isCut = !shouldEase() || !isContinuous(before, after) || isScrollingFast;
+    // Columns that glide while a command is being typed would delay the paint of the next letter.
+    const isTyped = before.scriptDraft !== scriptDraft && before.step === after.step;
+
+    const isCut = !shouldEase() || isTyped || !isContinuous(before, after) || isScrollingFast;
     if (isCut) moves.finish();
     else glideTable(frame, before, after, moves);
 

@@ -4,7 +4,7 @@ import type { RingLayer } from '#picture/cluster/cluster.ts';
 import type { TableLayers } from '#picture/logs/logs.ts';
 import { countTallyColumns } from '#picture/logs/tallies.ts';
 import { createRingLayer, createTableLayers } from '#picture/moment-layers.ts';
-import type { Scenario, StopJson } from '#scenario/types.ts';
+import type { StopJson } from '#scenario/types.ts';
 import { deriveMomentView, type MomentView } from '#story/moment/moment-view.ts';
 import type { Topic } from '#story/moment/subject.ts';
 import { getTexts } from '#texts/index.ts';
@@ -18,6 +18,7 @@ import { currentTimeline } from '../store/store.ts';
 import { getCurrentNamer } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { getHiddenValues } from './focus.ts';
+import { getDisplayedQuestion } from './quiz.ts';
 import type { SceneSurvey } from './survey.ts';
 
 /** Derives what the page's moment shows. Store selectors call these functions, so their results are cached. */
@@ -28,9 +29,11 @@ const MAX_UNHURRIED_SPEED = 1;
 
 const cacheColumns = createWeakCache<SceneSurvey, number>();
 
-/** Returns the most columns of seats that a scene has at any of its stops, questions and answers. */
-export function countSceneTallyColumns(survey: SceneSurvey, { view }: Scenario): number {
+/** Returns the most columns of seats from the displayed question to its answer, or else at any ordinary stop. */
+export function countSceneTallyColumns(survey: SceneSurvey, state: AppState): number {
   const { run, stops, positions } = survey;
+  const { view } = state.scenario;
+  const questionIndex = getDisplayedQuestion(state)?.stopIndex ?? -1;
   const countAt = (step: number | undefined, outcomes: boolean, topic?: Topic): number => {
     if (step === undefined) return 0;
     const hidden = { ...NOTHING_HIDDEN, outcomes };
@@ -40,11 +43,15 @@ export function countSceneTallyColumns(survey: SceneSurvey, { view }: Scenario):
     );
   };
 
-  return cacheColumns(survey, [], () => {
-    const counts = positions.flatMap(({ asked, decided }, index) => {
-      const stop = stops[index];
-      if (stop?.question === undefined) return countAt(decided?.step, false);
-      return [countAt(decided?.step, false, { kind: 'answer', stop }), countAt(asked?.step, true)];
+  return cacheColumns(survey, [questionIndex], () => {
+    const { asked, decided } = positions[questionIndex] ?? {};
+    const counts = stops.flatMap((stop, index) => {
+      if (index === questionIndex)
+        return [countAt(asked?.step, true), countAt(decided?.step, false, { kind: 'answer', stop })];
+
+      const step = positions[index]?.asked?.step ?? Infinity;
+      const isInFrame = index > questionIndex && step < (decided?.step ?? Infinity);
+      return isInFrame && stop.question === undefined ? countAt(step, false, { kind: 'stop', stop }) : [];
     });
     return Math.max(0, ...counts);
   });
@@ -90,7 +97,7 @@ export function getTableLayers(state: AppState, topic: Topic, survey: SceneSurve
   const options = {
     name: getCurrentNamer(state),
     texts: getTexts(state.language),
-    reservedColumns: survey === null ? 0 : countSceneTallyColumns(survey, state.scenario),
+    reservedColumns: survey === null ? 0 : countSceneTallyColumns(survey, state),
     isLimited: survey !== null && hasStops(state) && view.isMoving && topic.kind === 'nothing',
     isHurried: state.playing && (getFixedSpeed(state) ?? 0) > MAX_UNHURRIED_SPEED,
   };

@@ -2,7 +2,7 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRe
 import { clamp } from '#base/clamp.ts';
 import { US_PER_MS, US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
-import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
+import { findLeaderPeriods, placeTermLabel } from '#picture/layout/term-band.ts';
 import { getTermCssVariables, getTermPatternFill } from '#picture/marks/term-pattern.ts';
 import { meaningProps } from '#picture/svg/drawing.tsx';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
@@ -213,13 +213,16 @@ interface Scale {
 /** If not all terms fit, only the last term that starts within each bucket of this many px is drawn. */
 const MIN_TERM_WIDTH = 8;
 /** A term that has just begun reaches out from under the thumb. */
-const MIN_LATEST_TERM_WIDTH = 32;
+const MIN_LATEST_TERM_WIDTH = 44;
 
 /** Draws the terms twice: pale for the future, and stronger up to the thumb. The thumb is moved through a ref. */
 function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
   const { run, endUs, span, width, xOf } = props;
   const { cluster } = useTexts();
   const cursorStep = useDisplayedStep().step;
+  // During playback, the labels make way for the thumb as often as the terms are rendered.
+  const pausedUs = useAppState(({ playing, cursor }) => (playing ? null : cursor.atUs));
+  const thumbX = xOf(pausedUs ?? appStore.playhead.displayUs);
   const clip = useId();
   const past = useRef<SVGRectElement>(null);
   const thumb = useRef<SVGGElement>(null);
@@ -244,6 +247,7 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
   );
   // Leave gaps, so that two terms of the same colour with omitted terms between them do not look like one.
   const gap = isCrowded ? 1.5 : 0;
+  const leaderPeriods = isCrowded ? null : findLeaderPeriods(run.laneChanges);
 
   const terms = shown.map(({ term, atUs, step }, index, all) => {
     const x = xOf(atUs);
@@ -252,17 +256,24 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
     if (step <= cursorStep && (all[index + 1]?.step ?? Infinity) > cursorStep && nextUs >= endUs)
       right = Math.max(right, Math.min(width, x + MIN_LATEST_TERM_WIDTH));
     const band = { x, y: TERMS_Y - 7, width: right - x - gap, height: 14 };
-    const isUnderThumb = right > xOf(endUs);
     if (term === 0 || band.width < 1) return null;
+
+    // A band that stands for several terms is filled throughout. What happens after `endUs` must not show.
+    const led = leaderPeriods === null ? { fromUs: atUs, untilUs: Infinity } : leaderPeriods.get(term);
+    const toBandX = (us = Infinity): number => Math.min(us > endUs ? Infinity : xOf(us), x + band.width);
+    const filled = { ...band, x: toBandX(led?.fromUs), width: toBandX(led?.untilUs) - toBandX(led?.fromUs) };
+
     const pattern = getTermPatternFill(term);
+    const label = placeTermLabel([cluster.term(term), String(term)], x, x + band.width, thumbX);
     return (
       <g key={`${term} ${atUs}`} style={getTermCssVariables(term)} {...meaningProps({ kind: 'termBand', term })}>
-        <rect className="scrub-term" {...band} />
+        <rect className="scrub-leaderless" {...band} y={band.y + 0.5} />
+        <rect className="scrub-term" {...filled} />
         <rect className="scrub-edge" {...band} y={band.y + band.height} height={1.5} />
         {pattern !== null && <rect {...band} fill={pattern} />}
-        {band.width > 14 + 8 * String(term).length && (
-          <text x={isUnderThumb ? right - 3 : x + 6} y={TERMS_Y + 4.3} textAnchor={isUnderThumb ? 'end' : undefined}>
-            {band.width > 12 + estimateTextWidth(cluster.term(term), 12) ? cluster.term(term) : term}
+        {label !== null && (
+          <text x={label.x} y={TERMS_Y + 4.3}>
+            {label.text}
           </text>
         )}
       </g>

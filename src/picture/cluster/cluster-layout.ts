@@ -192,6 +192,12 @@ export function isOnArrow(box: Box, { arrows }: OccupiedAreas): boolean {
   return arrows.some((point) => distanceToBox(point, box) < MIN_DISTANCE_TO_ARROW);
 }
 
+const MIN_DISTANCE_TO_CUT = 5;
+
+export function isOnCut(box: Box, cuts: readonly Point[]): boolean {
+  return cuts.some((point) => distanceToBox(point, box) < MIN_DISTANCE_TO_CUT);
+}
+
 export function isAreaFree(box: Box, { paper, circles, boxes }: OccupiedAreas): boolean {
   return (
     isBoxInside(box, paper) &&

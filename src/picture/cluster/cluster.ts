@@ -3,6 +3,7 @@ import { isServerHost, listServerHosts } from '#engine/cluster/hosts.ts';
 import type { ClusterHost, World } from '#engine/cluster/types.ts';
 import { formsRing, isEmptyChordPosition } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
@@ -115,6 +116,7 @@ export interface RingLayer extends Required<MessageEmphasis> {
   readonly addMarks: ClusterOverlay;
   readonly subjectStep: number | undefined;
   readonly isAnswer: boolean;
+  readonly isStop: boolean;
   /** The clients that are drawn without their status. */
   readonly asideClients: readonly Address[];
   /** The servers that recede. */
@@ -169,8 +171,10 @@ export function buildClusterAnnotations(
 
   for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(annotations, raft, context);
 
-  // Timers are not labelled in a script, or while the picture shows the answer to a question.
-  const labelsTimers = !isWithinScript(spec, world.step) && layer?.isAnswer !== true;
+  // Timers are not labelled in a script, at the answer to a question, or at a stop that is about messages.
+  const isAboutMessages = (layer?.accented.length ?? 0) > 0;
+  const hasOtherSubject = layer !== undefined && (layer.isAnswer || (layer.isStop && isAboutMessages));
+  const labelsTimers = !isWithinScript(spec, world.step) && !hasOtherSubject;
   for (const host of world.hosts) {
     if (labelsTimers || host.paused) addFrozenAnnotation(annotations, host, context);
     if (!isServerHost(host)) continue;
@@ -184,16 +188,23 @@ export function buildClusterAnnotations(
   if (detail.hasCaptions) addPartitionLabels(annotations, network, context);
   addStatusAnnotations(annotations, world, context);
 
+  // The line from a client to its server would bring back the path of a message that has receded.
+  const receded = layer === undefined ? [] : messagesInFlight(world).filter(layer.isAside);
+  const pointing = hosts.filter(
+    ({ address, state }) => state.kind !== 'client' || receded.every(({ to }) => to !== address),
+  );
+
   const lines = [
     ...drawMajorityOutlines(layout, majorities),
     ...annotations.backdrop,
     ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(layout)] : []),
-    ...hosts.flatMap((host) => drawHostPointers(host, layout, host.address === highlights.selected)),
+    ...pointing.flatMap((host) => drawHostPointers(host, layout, host.address === highlights.selected)),
     ...withMeaning({ kind: 'subject' }, overlayLines),
   ];
 
-  const isAboutMessages = (layer?.accented.length ?? 0) > 0;
-  if (labelsTimers && detail.hasCaptions && !isAboutMessages)
+  // Many scenes cut a follower off only to keep its log short.
+  const isStopWithLeader = layer?.isStop === true && servers.some(({ up, raft }) => up && raft.role === 'leader');
+  if (labelsTimers && detail.hasCaptions && !isAboutMessages && !isStopWithLeader)
     addTimeoutLabel(annotations, world, highlights.timeline, context);
   return { lines, annotations };
 }

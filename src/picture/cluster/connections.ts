@@ -113,7 +113,7 @@ export function buildNetworkFigure(
   const sides =
     layout.servers.length >= LARGE_CLUSTER_SIZE || cuts.every(({ isCircle }) => isCircle) ? [] : layout.groups;
   const partition = [
-    ...sides.map((group) => drawPartitionRegion(layout, group, 'region')),
+    ...sides.map((group) => drawPartitionRegion(layout, group, 'wash-0')),
     ...cuts.map(({ points }): FigureMark => ({ kind: 'line', points, ...PARTITION_LINE_STYLE, className: 'cut-line' })),
   ];
   return { connections, cuts, partition, boxes: taken.boxes };

@@ -29,7 +29,7 @@ export const SMALL_DETAIL: DetailLevel = {
   spellsOutCounts: false,
 };
 
-const MIN_LARGE_SCALE = 0.76;
+export const MIN_LARGE_SCALE = 0.76;
 /** Below this, "term 1" reaches the rim of a follower's disc. */
 export const MIN_MEDIUM_SCALE = 0.64;
 /** A disc that holds only a name shrinks to this, which leaves the space to the messages. */

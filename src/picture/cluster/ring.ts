@@ -14,7 +14,14 @@ import {
   polarToPoint,
   type Size,
 } from '../layout/point.ts';
-import { type DetailLevel, getStandaloneDetail, MIN_MEDIUM_SCALE, SMALL_DETAIL, SMALL_SCALE } from './detail-level.ts';
+import {
+  type DetailLevel,
+  getStandaloneDetail,
+  MIN_LARGE_SCALE,
+  MIN_MEDIUM_SCALE,
+  SMALL_DETAIL,
+  SMALL_SCALE,
+} from './detail-level.ts';
 
 const MAX_SIDE_SPACE = 90;
 /** The ring is at most this many times as high as it is wide. */
@@ -22,6 +29,10 @@ const MAX_TALLNESS = 1.3;
 /** The least distance between neighbours, in diameters of a server. */
 const TIGHT_SPACING = 1.4;
 const SPACING = 1.6;
+/** Up to five servers move this close together before their discs lose the role, unless the ring is low. */
+const ROLE_SPACING = 1.3;
+export const MAX_SERVERS_WITH_ROLES = 5;
+const MIN_HEIGHT_WITH_ROLES = 225;
 const FULL_SCALE_HEIGHT = 310;
 const SMALL_FULL_SCALE_WIDTH = 360;
 const FULL_SCALE_WIDTH = 410;
@@ -120,8 +131,19 @@ function layOutRingAtScale({ width, height }: Size, count: number, scale: number
 /** Lays out the ring. `hasTable` says that the server table has what a small ring leaves out. */
 export function layOutRing(size: Size, count: number, hasTable = false): RingLayout {
   const ring = layOutLargestRing(size, count);
-  if (!hasTable || ring.scale >= MIN_MEDIUM_SCALE) return ring;
+  if (!hasTable || ring.scale >= MIN_LARGE_SCALE) return ring;
+
+  if (count <= MAX_SERVERS_WITH_ROLES && size.height >= MIN_HEIGHT_WITH_ROLES) {
+    const withRoles = layOutRingAtScale(size, count, MIN_LARGE_SCALE);
+    if (hasSpacing(withRoles, ROLE_SPACING)) return withRoles;
+  }
+  if (ring.scale >= MIN_MEDIUM_SCALE) return ring;
   return { ...layOutRingAtScale(size, count, SMALL_SCALE), detail: SMALL_DETAIL };
+}
+
+function hasSpacing({ places, scale }: RingLayout, spacing: number): boolean {
+  const gaps = places.slice(1).map((position, slot) => distance(position, places[slot] ?? position));
+  return Math.min(...gaps) >= 2 * OUTER_RADIUS * scale * spacing;
 }
 
 /** Returns the ring with the largest servers that still leaves space for messages between them. */
@@ -135,8 +157,7 @@ function layOutLargestRing(size: Size, count: number): RingLayout {
   const smallest = count >= LARGE_CLUSTER_SIZE ? LARGE_CLUSTER_MIN_SCALE : MIN_SCALE;
   for (let scale = largest; scale > smallest; scale *= SHRINK_FACTOR) {
     const ring = layOutRingAtScale(size, count, scale);
-    const gaps = ring.places.slice(1).map((position, slot) => distance(position, ring.places[slot] ?? position));
-    if (Math.min(...gaps) >= 2 * OUTER_RADIUS * scale * apart) return ring;
+    if (hasSpacing(ring, apart)) return ring;
   }
   return layOutRingAtScale(size, count, smallest);
 }

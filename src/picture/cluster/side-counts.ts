@@ -33,13 +33,15 @@ export function addSideCounts(
     const count = texts.table.counts.all(counted.length, voters.length);
     const forms = buildTextAnnotationVariants(texts.trail.side(count, counted.length >= majority(configuration)), {
       ink: 'text',
-    }).slice(0, 2);
+    }).slice(0, 3);
     const positions = group.map((id) => getHostPosition(layout, id));
     const getMean = (axis: 'x' | 'y'): number => positions.reduce((sum, point) => sum + point[axis], 0) / group.length;
     const middle = { x: getMean('x'), y: getMean('y') };
 
     const meaning = { kind: 'partition' } as const;
     if (!forms.some((form) => annotations.addAt(middle, 'side-count', form, meaning)))
-      [middle, ...counted].some((owner) => annotations.add(owner, 'side-count', forms, meaning));
+      [middle, ...counted].some((owner) =>
+        annotations.addClearOf(annotations.taken.cuts, owner, 'side-count', forms, meaning),
+      );
   }
 }

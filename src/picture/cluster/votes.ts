@@ -15,6 +15,9 @@ import type { ClusterDrawContext } from './hosts.ts';
 /** The rim lies at about this share of the way from a server's centre to its tag. */
 const RIM_SHARE = 0.7;
 
+/** How far a vote or its request reaches to each side of its lane. */
+const GLYPH_REACH = 7;
+
 const TALLY_SIDES = {
   all: ['bottom', 'top', 'left', 'right'],
   old: ['top', 'left', 'right', 'bottom'],
@@ -55,7 +58,10 @@ export function addVoteAnnotations(
       ...shortest,
       middle: interpolatePoint(getHostPosition(layout, candidate.id), shortest.middle, RIM_SHARE),
     };
-    const chosen = fitting.find((option) => isClearOfLanes(option, lanes)) ?? onRim;
+    const chosen =
+      fitting.find((option) => isClearOfLanes(option, lanes, GLYPH_REACH)) ??
+      fitting.find((option) => isClearOfLanes(option, lanes)) ??
+      onRim;
 
     const descriptions = voters.map((voter) => {
       const missing = poll.refused.includes(voter) ? 'refused' : 'silent';

@@ -3,7 +3,7 @@ import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { expandBox, type Size } from '../layout/point.ts';
 import { countDisplayColumns, truncateWithEllipsis } from '../layout/text-metrics.ts';
-import { type FigureMark, roundToTenth, type TextMark } from '../marks/mark.ts';
+import { type ColourToken, type FigureMark, roundToTenth, type TextMark } from '../marks/mark.ts';
 import { MIN_TWO_LINE_CELL_HEIGHT, MONO_LETTER_WIDTH, ONE_LINE_CELL_PADDING } from './log-grid.ts';
 
 /** No cell is made wider for a command that is longer than this. */
@@ -15,13 +15,20 @@ const CONFIGURATION_ROUNDING = 0.45;
 const MAX_CONFIGURATION_RADIUS = 10;
 /** The width that a configuration's round ends take from its text. */
 const CONFIGURATION_PADDING = 6;
-const OUTLINE_INSET = 0.8;
+const OUTLINE_INSET = 0.6;
 const SMALL_CELL_HEIGHT = 20;
+/** A tab that has no room for its number is a strip this wide. */
+const STRIP_WIDTH = 4;
+/** The least width beside a tab in which a body still shows its look. */
+const MIN_BODY_WIDTH = 9;
+const TAB_PADDING = { min: 2, max: 6 };
+/** A tab at the top takes this share of its cell's height. */
+const TOP_TAB_SHARES = { aboveCommand: 0.48, alone: 0.68 };
 const STRIKE_THICKNESS = 1.2;
-/** A cell recedes by thinner lines in the same colour. */
+/** A cell recedes by a pale tab, and by thinner lines in the same colour. */
 const WEIGHTS = {
-  normal: { band: 2.2, dashes: 1.5, border: 1.4 },
-  small: { band: 1.8, dashes: 1.2, border: 1.2 },
+  normal: { band: 1.4, dashes: 1.2, border: 1.1 },
+  small: { band: 1.4, dashes: 1.1, border: 1 },
   dimmed: { band: 1, dashes: 0.9, border: 0.6 },
 };
 /** A shorter stump, with its ellipsis, would say nothing. */
@@ -30,9 +37,9 @@ const MIN_CUT_LETTERS = 3;
 const LETTER_ASPECT = 0.6;
 
 /**
- * `committed` (tinted, on a band) and `uncommitted` (hollow and dashed) show what one server knows. `neutral` is neither
- * tinted nor dashed, and makes no claim about commitment.
- * `removed` is an entry that has just been erased.
+ * The look of a cell's body. `committed` (tinted, on a band) and `uncommitted` (dashed) show what one server knows.
+ * `neutral` is neither tinted nor dashed, and makes no claim about commitment.
+ * `removed` is an entry that has just been erased, which has lost its tab.
  */
 export type EntryLook = 'committed' | 'uncommitted' | 'neutral' | 'removed';
 
@@ -68,6 +75,8 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
     : Math.min(CORNER_RADIUS, height / 5);
   const box = { kind: 'rect', x: 0, y: 0, width, height, radius } as const;
   const outline = { ...box, ...expandBox(box, -OUTLINE_INSET) };
+  const { tab, labels } = layOutEntry(cell);
+
   if (look === 'removed') {
     const ghost = { ...outline, stroke: 'line-strong', thickness: 1.5, dash: [2, 4] } as const;
     // The stroke has less contrast than the text, so the text stays legible. A halo around the text would hide the
@@ -83,10 +92,27 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
       thickness: STRIKE_THICKNESS,
       className: 'entry-strike',
     };
-    return [ghost, strike, ...drawEntryLabels(cell, { ink: 'text' })];
+    return [ghost, strike, ...labels.map((label): TextMark => ({ ...label, ink: 'text' }))];
   }
 
-  if (cell.isUnwritten === true) {
+  const { isDimmed = false, isUnwritten = false } = cell;
+  const isPale = isDimmed || isUnwritten;
+  const getInk = (label: TextMark): ColourToken => {
+    const isOnTab = label.x < tab.width && label.y < tab.height;
+    if (isOnTab) return isPale ? 'text' : `on-term-${term}`;
+    return isPale ? 'text-2' : 'text';
+  };
+  const content: FigureMark[] = [
+    {
+      kind: 'path',
+      d: buildTabPath(tab, cell, radius),
+      fill: isPale ? `tint-${term}` : `term-${term}`,
+      className: 'entry-tab',
+    },
+    ...labels.map((label) => ({ ...label, ink: getInk(label) })),
+  ];
+
+  if (isUnwritten) {
     const dots = {
       ...outline,
       fill: 'paper',
@@ -95,10 +121,9 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
       dash: [0.1, 5],
       isRound: true,
     } as const;
-    return [{ ...dots, className: 'entry-unwritten' }, ...drawEntryLabels(cell, { ink: 'text-2' })];
+    return [{ ...dots, className: 'entry-unwritten' }, ...content];
   }
 
-  const { isDimmed = false } = cell;
   const tint = isDimmed ? (`wash-${term}` as const) : (`tint-${term}` as const);
   const fill = look === 'committed' ? tint : 'paper';
   // A term's pattern is left out: along the edge it would look like dashes, and the number tells the terms apart.
@@ -110,7 +135,23 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
   if (look === 'committed') body.push({ kind: 'path', d: buildBandPath(cell, radius, weight.band), fill: hue });
   else if (look === 'uncommitted') body.push({ ...outline, stroke: hue, thickness: weight.dashes, dash: [4, 3] });
   else body.push({ ...outline, stroke: hue, thickness: weight.border });
-  return [...body, ...drawEntryLabels(cell, { ink: isDimmed ? 'text-2' : 'text' })];
+  return [...body, ...content];
+}
+
+/** Returns the part of a cell that its tab covers, at the left or at the top. It follows the cell's round corners. */
+function buildTabPath(tab: Size, cell: Size, radius: number): string {
+  const isAtTop = tab.width === cell.width;
+  const depth = isAtTop ? tab.height : tab.width;
+  const length = isAtTop ? tab.width : tab.height;
+  const point = (inwards: number, along: number): string =>
+    (isAtTop ? [along, inwards] : [inwards, along]).map(roundToTenth).join(' ');
+
+  // A tab that is thinner than the radius ends within the curve.
+  const reach = Math.min(depth, radius);
+  const inset = radius - Math.sqrt(radius ** 2 - (radius - reach) ** 2);
+  const arc = `A${point(radius, radius)} 0 0 ${Number(isAtTop)} `;
+  const start = `M${point(depth, inset)}L${point(reach, inset)}${arc}${point(0, radius)}`;
+  return `${start}L${point(0, length - radius)}${arc}${point(reach, length - inset)}L${point(depth, length - inset)}Z`;
 }
 
 /** Returns the strip along a cell's bottom edge, which follows its round corners. */
@@ -136,15 +177,24 @@ export function chooseLettering(height: number, cells: readonly { width: number;
   };
 }
 
+interface EntryLayout {
+  /** The tab begins in the cell's top left corner. */
+  readonly tab: Size;
+  readonly labels: readonly TextMark[];
+}
+
 /** Puts the command beside the term or below it, or omits it if a truncated version would be misleading. */
-function drawEntryLabels(cell: EntryCell, style: Partial<TextMark>): FigureMark[] {
+export function layOutEntry(cell: EntryCell): EntryLayout {
   const { width, height, term, command, isCommandOnly } = cell;
   const { letters = countDisplayColumns(command), isConfiguration = listsMembers(command) } = cell;
-  const number = { ...style, isStrong: true, className: 'entry-term' };
-  const code = { ...style, isCode: true, className: 'entry-command' };
+  const code = { isCode: true, anchor: 'middle', className: 'entry-command' } as const;
+  const strip = { width: Math.min(STRIP_WIDTH, width / 5), height };
   if (isCommandOnly === true) {
     const size = Math.max(FontSize.caption, height * 0.54);
-    return [captionAt(width / 2, height / 2, command, { ...code, size, isStrong: true, anchor: 'middle' })];
+    return {
+      tab: strip,
+      labels: [captionAt((width + strip.width) / 2, height / 2, command, { ...code, size, isStrong: true })],
+    };
   }
 
   const digits = String(term).length;
@@ -159,39 +209,68 @@ function drawEntryLabels(cell: EntryCell, style: Partial<TextMark>): FigureMark[
   // one number.
   const members = listsMembers(command) ? command.slice(2) : command;
   const membersWidth = listsMembers(command) ? textWidth : width - 1;
+  const topStrip = { width, height: Math.min(STRIP_WIDTH, height / 10) };
   if (isConfiguration && shown !== command && countDisplayColumns(members) * MONO_LETTER_WIDTH <= membersWidth)
-    return [captionAt(width / 2, height / 2, members, { ...code, anchor: 'middle' })];
+    return { tab: topStrip, labels: [captionAt(width / 2, height / 2, members, code)] };
 
   // A change such as "old+new" can take two lines instead.
   const parts = isConfiguration && isTall && shown === '' ? command.split(/ |(?=[+−])/) : [];
-  if (parts.length === 2 && parts.every((part) => countDisplayColumns(part) * MONO_LETTER_WIDTH <= width))
-    return parts.map((part, index) =>
-      captionAt(width / 2, height * (index === 0 ? 0.27 : 0.71), part, { ...code, anchor: 'middle' }),
-    );
-
-  const termSize = (maxSize: number): number =>
-    [FontSize.name, FontSize.label].find((size) => size <= maxSize) ?? FontSize.caption;
-  if (shown === '') {
-    const size = termSize(Math.min(height * 0.7, width / ((digits + 1) * LETTER_ASPECT)));
-    return [captionAt(width / 2, height / 2, String(term), { ...number, size, anchor: 'middle' })];
+  if (parts.length === 2 && parts.every((part) => countDisplayColumns(part) * MONO_LETTER_WIDTH <= width)) {
+    const labels = parts.map((part, index) => captionAt(width / 2, height * (index === 0 ? 0.3 : 0.73), part, code));
+    return { tab: topStrip, labels };
   }
+
+  if (shown === '') return layOutTermAlone(cell, strip);
   if (isBelow) {
-    return [
-      captionAt(width / 2, height * 0.28, String(term), { ...number, size: termSize(height * 0.42), anchor: 'middle' }),
-      captionAt(width / 2, height * 0.69, shown, { ...code, anchor: 'middle' }),
-    ];
+    const { tab, labels } = putTermOnTop(cell, TOP_TAB_SHARES.aboveCommand);
+    return { tab, labels: [...labels, captionAt(width / 2, (tab.height + height) / 2 - 1, shown, code)] };
   }
 
-  // The terms of a column line up, and its longest command is centred.
+  // The tabs of a column have one width, which leaves room for its longest command.
   const size = Math.min(own.fontSize, cell.fontSize ?? Infinity);
   const longest = Math.max(Math.min(letters, Math.floor(maxLetters)), countDisplayColumns(shown));
   const spare = width - (digits + longest) * size * LETTER_ASPECT;
-  const gap = clamp(spare / 3, 3, size * 0.6);
-  const x = (spare - gap) / 2;
-  return [
-    captionAt(x, height / 2, String(term), { ...number, size }),
-    captionAt(x + gap + digits * size * LETTER_ASPECT, height / 2, shown, { ...code, size }),
-  ];
+  const tab = { width: digits * size * LETTER_ASPECT + 2 * clamp(spare / 4, TAB_PADDING.min, TAB_PADDING.max), height };
+  return {
+    tab,
+    labels: [labelTerm(term, tab, size), captionAt((tab.width + width) / 2, height / 2, shown, { ...code, size })],
+  };
+}
+
+function fitFontSize(maxSize: number): number {
+  return [FontSize.name, FontSize.label].find((size) => size <= maxSize) ?? FontSize.caption;
+}
+
+/** Centres a term's number in an area that begins in the cell's top left corner. */
+function labelTerm(term: number, { width, height }: Size, size: number): TextMark {
+  return captionAt(width / 2, height / 2, String(term), {
+    isStrong: true,
+    anchor: 'middle',
+    className: 'entry-term',
+    size,
+  });
+}
+
+function putTermOnTop({ width, height, term }: EntryCell, share: number): EntryLayout {
+  const tab = { width, height: height * share };
+  return { tab, labels: [labelTerm(term, tab, fitFontSize(Math.min(tab.height, width / String(term).length) * 0.75))] };
+}
+
+/** Without a command, a cell still needs a body to show its look. In the smallest cells, the number stands on that. */
+function layOutTermAlone(cell: EntryCell, strip: Size): EntryLayout {
+  const { width, height, term } = cell;
+  const isUpright = width < height + MIN_BODY_WIDTH / 2 && height * TOP_TAB_SHARES.alone >= FontSize.caption;
+  if (isUpright && cell.look !== 'removed') return putTermOnTop(cell, TOP_TAB_SHARES.alone);
+
+  const digits = String(term).length;
+  const size = fitFontSize(Math.min(height * 0.7, width / ((digits + 2) * LETTER_ASPECT)));
+  const numberWidth = digits * size * LETTER_ASPECT;
+  const padding = Math.min(TAB_PADDING.max, (width - numberWidth - MIN_BODY_WIDTH) / 2);
+  if (padding < TAB_PADDING.min || cell.look === 'removed')
+    return { tab: strip, labels: [labelTerm(term, { width: width + strip.width / 2, height }, size)] };
+
+  const tab = { width: numberWidth + 2 * padding, height };
+  return { tab, labels: [labelTerm(term, tab, size)] };
 }
 
 function listsMembers(command: string): boolean {

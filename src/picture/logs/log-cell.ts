@@ -3,12 +3,14 @@ import type { Box } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { drawEntryCell, type EntryCell } from './entry-cell.ts';
+import { drawEntryCell, type EntryCell, layOutEntry } from './entry-cell.ts';
 import { MIN_TWO_LINE_CELL_HEIGHT, MONO_LETTER_WIDTH } from './log-grid.ts';
 import { drawEmptyLogCell } from './log-row.ts';
 
 export const MIN_COMMAND_LETTERS = 3;
 const REPLACED_CELL_HEIGHT = 20;
+/** Below a new entry, the old one takes half of the cell, up to this height. */
+const MAX_LOWER_HEIGHT = 15;
 const SHARED_CELL_GAP = 2;
 const SHARED_CELL_PADDING = 4;
 
@@ -31,49 +33,57 @@ function getCellMeaning({ server, index, term, command, look, isUnwritten, isCon
   return { kind: isUnwritten === true ? 'unwrittenEntry' : `${look}Entry`, also, server, index, term, detail: command };
 }
 
-/** An entry stands to the right of or above the one that it has replaced, whose command comes before its own. */
+/** An entry stands to the right of or above the one that it has replaced, if it loses none of its text by that. */
 export function drawLogCell(cell: ReplacingCell): FigureMark[] {
   const { server, index, width, height, replacedTerm, replacedCommand = '' } = cell;
   const meaning = getCellMeaning(cell);
   if (cell.term === 0) return withMeaning(meaning, drawEmptyLogCell(cell));
-  const replaced = replacedTerm === undefined ? null : sizeReplacedEntry(cell, replacedTerm);
-  if (replaced === null) return withMeaning(meaning, drawEntryCell(cell));
 
-  const old = drawEntryCell({ ...replaced, command: replacedCommand, isConfiguration: false, look: 'removed' });
-  const isStacked = replaced.width === width;
-  const x = isStacked ? 0 : replaced.width + SHARED_CELL_GAP;
+  const sharings = replacedTerm === undefined ? [] : listSharings(cell, replacedTerm);
+  const sharing = sharings.find(({ current }) => readLabels(current) === readLabels(cell));
+  if (sharing === undefined) return withMeaning(meaning, drawEntryCell(cell));
+
+  const { old, current } = sharing;
   return [
-    groupAt({ x: 0, y: height - replaced.height }, old, {
+    groupAt({ x: 0, y: height - old.height }, drawEntryCell(old), {
       className: 'replaced-entry',
-      meaning: { kind: 'removedEntry', server, index, term: replaced.term, detail: replacedCommand },
+      meaning: { kind: 'removedEntry', server, index, term: old.term, detail: replacedCommand },
     }),
-    groupAt({ x, y: 0 }, drawEntryCell({ ...cell, width: width - x, height: isStacked ? height / 2 : height }), {
-      meaning,
-    }),
+    groupAt({ x: width - current.width, y: 0 }, drawEntryCell(current), { meaning }),
   ];
 }
 
-/** Returns the first way of sharing a cell that has space for both commands, for the old one, or for both terms. */
-function sizeReplacedEntry(cell: ReplacingCell, term: number): Omit<EntryCell, 'command' | 'look'> | null {
-  const { width, height, letters = MIN_COMMAND_LETTERS, replacedCommand = '' } = cell;
-  const isTall = height >= MIN_TWO_LINE_CELL_HEIGHT;
-  const shared = width - SHARED_CELL_GAP;
+function readLabels(cell: EntryCell): string {
+  return layOutEntry(cell)
+    .labels.map(({ text }) => text)
+    .join(' ');
+}
+
+interface Sharing {
+  readonly old: EntryCell;
+  readonly current: EntryCell;
+}
+
+/** Lists the ways of sharing a cell, those that show the old command first. */
+function listSharings(cell: ReplacingCell, term: number): Sharing[] {
+  const { width, height, replacedCommand: command = '' } = cell;
+  const removed = { term, command, isConfiguration: false, look: 'removed' } as const;
   const termWidth = String(Math.max(cell.term, term)).length * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
-  const stacked = { term, letters, width, height: height / 2 };
+  const commandWidth = countDisplayColumns(command) * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
 
-  if (replacedCommand !== '') {
-    const commandWidth =
-      Math.max(letters, countDisplayColumns(replacedCommand)) * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
-    if (isTall && shared >= 2 * commandWidth) return { term, letters, width: shared / 2, height };
-    if (shared >= termWidth + commandWidth)
-      return isTall
-        ? stacked
-        : { term, width: commandWidth, height: Math.min(height, REPLACED_CELL_HEIGHT), isCommandOnly: true };
-  }
+  // The old entry is lower, because two of one size would read as two entries of the log.
+  const beside = (oldWidth: number, isCommandOnly: boolean): Sharing => ({
+    old: { ...removed, width: oldWidth, height: Math.min(height, REPLACED_CELL_HEIGHT), isCommandOnly },
+    current: { ...cell, width: width - oldWidth - SHARED_CELL_GAP },
+  });
+  const lowerHeight = Math.min(MAX_LOWER_HEIGHT, height / 2);
+  const below: Sharing = {
+    old: { ...removed, width, height: lowerHeight },
+    current: { ...cell, height: height - lowerHeight },
+  };
 
-  // Two bare terms of one size would read as two entries.
-  if (shared >= 2 * termWidth)
-    return { term, width: Math.min(shared / 2, 2 * termWidth), height: Math.min(height, REPLACED_CELL_HEIGHT) };
-  if (isTall) return stacked;
-  return shared >= 2 * termWidth - SHARED_CELL_PADDING ? { term, width: shared / 2, height } : null;
+  const sharings = height >= MIN_TWO_LINE_CELL_HEIGHT ? [below] : [];
+  if (command !== '') sharings.push(beside(commandWidth, true));
+  sharings.push(beside(termWidth, false));
+  return sharings.filter(({ current }) => current.width >= termWidth);
 }

@@ -8,12 +8,19 @@ import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
-import type { Box } from '../layout/point.ts';
+import { type Box, boxAround, ORIGIN } from '../layout/point.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
-import { type ColourToken, type FigureMark, groupAt } from '../marks/mark.ts';
+import { type ColourToken, type FigureMark, type GroupMark, groupAt } from '../marks/mark.ts';
 import { inGeneral, type Meaning } from '../marks/meaning.ts';
 import { type CommittedPrefix, findCommittedTerm, findNewestLeaderRow, listLogRows } from './log-facts.ts';
-import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getColumnEndX, getLogRangeBox, type LogGrid } from './log-grid.ts';
+import {
+  CAPTION_LINE_HEIGHT,
+  COUNT_LINE_HEIGHT,
+  getColumnEndX,
+  getLogRangeBox,
+  type LogGrid,
+  MONO_LETTER_WIDTH,
+} from './log-grid.ts';
 import { alignWith } from './table-part.ts';
 
 const LABEL_GAP = 2;
@@ -26,6 +33,8 @@ export interface StoredCount {
   readonly term: number;
   readonly tally: Tally;
   readonly isLocked: boolean;
+  /** Whether a server has another entry at this index, to which a bare lock could seem to belong. */
+  readonly hasRival: boolean;
   /** True if a majority stores the entry, but it is of an older term and not committed (Figure 8 of the paper). */
   readonly isOlderTerm: boolean;
   /** Says whose configuration counts, if it leaves out a server that has the entry. */
@@ -70,6 +79,7 @@ export function countStoredEntries(
       tally,
       scope,
       isLocked,
+      hasRival: rows.some(({ member }) => (member.raft.log.entryAt(index)?.term ?? term) !== term),
       isOlderTerm: !isLocked && term < newestTerm && isMajority(tally) && timeline.spec.code === undefined,
     };
     if (!isLocked || isMajority(tally) || timeline.spec.raft.membership === 'off') return count;
@@ -85,12 +95,29 @@ export function countStoredEntries(
 const LOCK_WIDTH = 13;
 
 /** Draws the lock of a committed entry, centred on a point. */
-export function drawLock(x: number, y: number, ink: ColourToken = 'text'): FigureMark {
+export function drawLock(x: number, y: number, ink: ColourToken = 'text'): GroupMark {
   const marks: FigureMark[] = [
     { kind: 'path', d: 'M-2.6 -1v-2a2.6 2.6 0 0 1 5.2 0v2', stroke: ink, thickness: 1.5 },
     { kind: 'rect', x: -4.6, y: -1.4, width: 9.2, height: 7, radius: 1.3, fill: ink },
   ];
   return groupAt({ x, y }, marks, { className: 'lock' });
+}
+
+const LOCK_TAB_HEIGHT = 15;
+
+/** Returns a count's lock, centred on (0, 0). Below rival entries, it stands on the tab of the one that is committed. */
+function buildLockSign({ term, hasRival }: StoredCount): { readonly width: number; readonly mark: GroupMark } {
+  if (!hasRival) return { width: 2 * LOCK_HALF_WIDTH, mark: drawLock(0, 0, 'text-2') };
+
+  const width = LOCK_WIDTH + String(term).length * MONO_LETTER_WIDTH + 2 * LABEL_GAP;
+  const box = boxAround(ORIGIN, { width: width / 2, height: LOCK_TAB_HEIGHT / 2 });
+  const ink = `on-term-${term}` as const;
+  const marks: FigureMark[] = [
+    { kind: 'rect', ...box, radius: 3, fill: `term-${term}` },
+    captionAt(box.x + LABEL_GAP + 1, 0, String(term), { ink, isStrong: true }),
+    drawLock(width / 2 - LABEL_GAP - LOCK_HALF_WIDTH, 0, ink),
+  ];
+  return { width, mark: groupAt(ORIGIN, marks, { className: 'lock-tab' }) };
 }
 
 /** Returns the parts of a count's label: "3 of 5", both halves of a joint configuration, whose it is, and "older term". */
@@ -116,8 +143,8 @@ function isLockEnough({ isLocked, tally, isOlderTerm }: StoredCount): boolean {
 
 /** Shortens "2 of 5" to "2/5". A count that is wider than its column would seem to be about the neighbours too. */
 function shortenIfTooWide(count: StoredCount, lines: readonly string[], space: number): readonly string[] {
-  const { tally, isLocked, isOlderTerm } = count;
-  const isPlain = tally.halves.length === 1 && !isLocked && !isOlderTerm && lines.length === 1;
+  const { tally, isLocked, hasRival, isOlderTerm } = count;
+  const isPlain = tally.halves.length === 1 && (!isLocked || hasRival) && !isOlderTerm && lines.length === 1;
   const fits = estimateTextWidth(lines.join(''), FontSize.caption) <= space - 2 * LABEL_GAP;
   return isPlain && !fits ? tally.halves.map(({ counted, voters }) => `${counted.length}/${voters.length}`) : lines;
 }
@@ -129,6 +156,7 @@ export function needsSecondLine({ tally, isOlderTerm, scope }: StoredCount): boo
 /** Neighbouring entries that share one lock and one count. `index` is the first of them. */
 interface Stretch extends StoredCount {
   lastIndex: number;
+  hasRival: boolean;
 }
 
 function mergeAlike(counts: readonly StoredCount[], talliedIndex: number | undefined, texts: Texts): Stretch[] {
@@ -138,8 +166,12 @@ function mergeAlike(counts: readonly StoredCount[], talliedIndex: number | undef
   const stretches: Stretch[] = [];
   for (const count of counts) {
     const open = stretches.at(-1);
-    if (open?.lastIndex === count.index - 1 && getLook(open) === getLook(count)) open.lastIndex = count.index;
-    else stretches.push({ ...count, lastIndex: count.index });
+    if (open?.lastIndex === count.index - 1 && getLook(open) === getLook(count)) {
+      open.lastIndex = count.index;
+      open.hasRival ||= count.hasRival;
+    } else {
+      stretches.push({ ...count, lastIndex: count.index });
+    }
   }
   return stretches;
 }
@@ -184,10 +216,11 @@ export function drawStoredCounts(
     const middle = box.x + box.width / 2;
     const whole = listLabelParts(count, texts).join(texts.common.signs.part);
     const lines = listLabelLines(count, hasSecondLine, space, texts);
-    const [first = '', ...rest] = shortenIfTooWide(count, lines, space);
+    const lock = buildLockSign(count);
+    const lockWidth = isLocked ? lock.width + LOCK_WIDTH - 2 * LOCK_HALF_WIDTH : 0;
+    const [first = '', ...rest] = shortenIfTooWide(count, lines, space - lockWidth);
     const second = rest.join(texts.common.signs.part);
 
-    const lockWidth = isLocked ? LOCK_WIDTH : 0;
     const firstWidth = lockWidth + estimateTextWidth(first, FontSize.caption);
     // Counts have many narrow letters and spaces, which are wider in the fallback fonts of an exported picture.
     const width = Math.max(firstWidth + 0.6 * first.length, estimateTextWidth(second, FontSize.caption));
@@ -204,21 +237,21 @@ export function drawStoredCounts(
     ];
 
     const addLock = (x: number): void => {
-      inside.push({ ...drawLock(x, y, 'text-2'), meaning: { kind: 'lock', index: lastIndex, term } });
+      inside.push({ ...lock.mark, x, y, meaning: { kind: 'lock', index: lastIndex, term } });
     };
 
     // A neighbour's lock right before "older term" would read as this entry's own.
     const gap = count.isOlderTerm && !hasSecondLine ? LOCK_WIDTH : 0;
     const start = centre - firstWidth / 2;
     // A lock that its count pushes below the previous column would read as that entry's.
-    const isLockDisplaced = isLockEnough(count) && start + LOCK_HALF_WIDTH < box.x;
+    const isLockDisplaced = isLockEnough(count) && start + lock.width / 2 < box.x;
     const fits = getDistance(count) === 0 || width <= space - LABEL_GAP;
     const hasLabel = fits && !isLockDisplaced && index !== talliedIndex;
     if (hasLabel && reserve(centre - width / 2 - gap, width + gap)) {
-      if (isLocked) addLock(start + LOCK_HALF_WIDTH);
+      if (isLocked) addLock(start + lock.width / 2);
       inside.push(captionAt(start + lockWidth, y, first, isLocked ? { ink: 'text' } : {}));
       if (second !== '') inside.push(captionAt(centre, y + CAPTION_LINE_HEIGHT - 3, second, { anchor: 'middle' }));
-    } else if (isLocked && reserve(middle - LOCK_HALF_WIDTH, 2 * LOCK_HALF_WIDTH)) addLock(middle);
+    } else if (isLocked && reserve(middle - lock.width / 2, lock.width)) addLock(middle);
 
     const labels = Array.from({ length: lastIndex - index + 1 }, (_, position) =>
       texts.table.stored(index + position, term, whole, isLocked),

@@ -285,8 +285,8 @@ export function getMinLogWidth(entries: number): number {
 function pickSideColumns(
   candidates: readonly MeasuredColumn[],
   getSpaceBeside: (columns: readonly MeasuredColumn[]) => number,
-  { full, compact, tight, termOnly }: CellWidths,
-  { lastIndex, isWhole, isFixed }: LogGridRequirements,
+  { full, compact, tight, termOnly, fitOneLine }: CellWidths,
+  { lastIndex, isWhole, isFixed, getLetters }: LogGridRequirements,
 ): readonly MeasuredColumn[] {
   const isAllShown = isWhole && lastIndex <= MAX_UNFOLDED_ENTRIES;
   const entries = Math.max(
@@ -315,7 +315,13 @@ function pickSideColumns(
   for (const column of [...optional, ...requested]) {
     if (getSpaceBeside(shown) < getWantedSpace(column)) shown = shown.filter((other) => other !== column);
   }
-  return shown;
+  if (!isFixed || !isAllShown) return shown;
+
+  // A scene gives up one more column if every command then stands beside its tab, and not below it.
+  const oneLineSpace = sum(listIndexes(1, lastIndex).map((index) => fitOneLine(getLetters(index))));
+  const expendable = optional.filter(({ id, isInCluster }) => isInCluster || id === 'votedFor');
+  const options = [shown, ...expendable.map((column) => shown.filter((other) => other !== column))];
+  return options.find((columns) => getSpaceBeside(columns) >= oneLineSpace) ?? shown;
 }
 
 /**

@@ -9,14 +9,16 @@ import {
   getHostPosition,
   isAreaFree,
   isOnArrow,
+  isOnCut,
   type OccupiedAreas,
 } from '../cluster/cluster-layout.ts';
 import { type ClusterDrawContext, describePendingOperations, type TimeGauge } from '../cluster/hosts.ts';
-import { getOutwardAngle } from '../cluster/ring.ts';
+import { clientBox, getOutwardAngle } from '../cluster/ring.ts';
 import { FontSize } from '../layout/font-size.ts';
 import {
   type Box,
   boxAround,
+  boxesOverlap,
   clampInsideBounds,
   distanceToBox,
   expandBox,
@@ -42,8 +44,8 @@ import type { MarkRole, Meaning } from './meaning.ts';
 import { type Annotation, isClearOfLanes, listClientTagPositions, type TagOption, toTag } from './tags.ts';
 
 const POINT_OWNER_RADIUS = 4;
-const MIN_DISTANCE_TO_CUT = 5;
 const RIVAL_MARGIN = 4;
+const CLIENT_MARGIN = 14;
 /** A line of text is this much taller than its tag, at the top and at the bottom. */
 const TEXT_OVERHANG = 2;
 /** Turning an annotation by one radian around its owner is as bad as moving it this far away. */
@@ -75,12 +77,24 @@ export class AnnotationLayout {
    */
   add(owner: Address | Point, className: string, forms: readonly Annotation[], meaning: MarkRole): Point | null {
     // Overlap a cut line only as a last resort.
-    for (const cuts of [this.taken.cuts, []]) {
-      for (const form of forms) {
-        const box = this.findFreeBox(owner, form, cuts);
-        if (box === null) continue;
-        return this.place(box, className, form, meaning, { 'data-of': typeof owner === 'number' ? owner : undefined });
-      }
+    return (
+      this.addClearOf(this.taken.cuts, owner, className, forms, meaning) ??
+      this.addClearOf([], owner, className, forms, meaning)
+    );
+  }
+
+  /** Like `add`, but the annotation never touches these points of cut lines. */
+  addClearOf(
+    cuts: readonly Point[],
+    owner: Address | Point,
+    className: string,
+    forms: readonly Annotation[],
+    meaning: MarkRole,
+  ): Point | null {
+    for (const form of forms) {
+      const box = this.findFreeBox(owner, form, cuts);
+      if (box === null) continue;
+      return this.place(box, className, form, meaning, { 'data-of': typeof owner === 'number' ? owner : undefined });
     }
     return null;
   }
@@ -88,10 +102,7 @@ export class AnnotationLayout {
   /** Adds an annotation at exactly this centre. Returns false if it does not fit there. */
   addAt(middle: Point, className: string, form: Annotation, meaning: MarkRole): boolean {
     const box = boxAround(middle, { width: form.width / 2, height: form.height / 2 });
-    const fits =
-      isAreaFree(box, this.taken) &&
-      !isOnArrow(box, this.taken) &&
-      this.taken.cuts.every((point) => distanceToBox(point, box) >= 5);
+    const fits = isAreaFree(box, this.taken) && !isOnArrow(box, this.taken) && !isOnCut(box, this.taken.cuts);
     if (fits) this.place(box, className, form, meaning);
     return fits;
   }
@@ -130,6 +141,9 @@ export class AnnotationLayout {
     const position = isHost ? getHostPosition(layout, owner) : owner;
     const radius = taken.circles.find(({ x, y }) => x === position.x && y === position.y)?.radius ?? POINT_OWNER_RADIUS;
     const rivals = isHost ? layout.servers.map((address) => getHostPosition(layout, address)) : [];
+    const clients = layout.clients
+      .filter((client) => isHost && client !== owner)
+      .map((client) => expandBox(clientBox(getHostPosition(layout, client), layout.ring), CLIENT_MARGIN, 0));
     const half = { width: width / 2, height: height / 2 };
 
     // Text looks best directly beside, above or below its owner.
@@ -146,8 +160,10 @@ export class AnnotationLayout {
         clampInsideBounds(preferred, { width: half.width + 2, height: half.height + 2 }, layout.ring),
         half,
       );
-      if (!isAreaFree(box, taken) || cuts.some((point) => distanceToBox(point, box) < MIN_DISTANCE_TO_CUT)) continue;
+      if (!isAreaFree(box, taken) || isOnCut(box, cuts)) continue;
       if (isOnArrow(box, this.taken)) continue;
+      // Right beside a client, "leader" would read as that client's role.
+      if (clients.some((client) => boxesOverlap(box, client))) continue;
       // It must be clearly closer to its owner than to any neighbour.
       const distance = distanceToBox(position, box);
       if (rivals.every((rival) => rival === position || distanceToBox(rival, box) > distance + RIVAL_MARGIN))
@@ -222,11 +238,13 @@ export function addClientStatus(
   const hasRoom = ({ middle, tag }: TagOption): boolean => annotations.hasRoomForTag(address, middle, tag);
   const server = client.pending.first?.server ?? client.finished.get(client.finished.length - 1)?.server;
   const lanes = listLanesOfHost(context.layout, address, server === undefined ? [] : [server]);
-  const chosen = options.find((option) => hasRoom(option) && isClearOfLanes(option, lanes)) ?? options.find(hasRoom);
-  if (chosen === undefined) return;
+  const isBesideArrows = ({ middle, tag }: TagOption): boolean =>
+    !isOnArrow(boxAround(middle, { width: tag.width / 2, height: tag.height / 2 }), annotations.taken);
+  const isFree = (option: TagOption): boolean => hasRoom(option) && isBesideArrows(option);
 
-  const box = boxAround(chosen.middle, { width: chosen.tag.width / 2, height: chosen.tag.height / 2 });
-  if (isEssential === true || !isOnArrow(box, annotations.taken))
+  let chosen = options.find((option) => isFree(option) && isClearOfLanes(option, lanes)) ?? options.find(isFree);
+  if (isEssential === true) chosen ??= options.find(hasRoom);
+  if (chosen !== undefined)
     annotations.addTag(chosen, 'client-words', whole, { kind: 'clientStatus', server: address, value: whole });
 }
 
@@ -278,7 +296,10 @@ export function addFrozenAnnotation(
   { texts }: ClusterDrawContext,
 ): void {
   if (!up || !(paused || (state.kind === 'server' && frozen[ELECTION_TIMER]))) return;
-  const words = buildTextAnnotationVariants(paused ? texts.common.paused : texts.marks.timerFrozen, STRONG_TEXT);
+  const words = buildTextAnnotationVariants(
+    paused ? texts.common.paused : texts.marks.timerFrozen,
+    paused ? STRONG_TEXT : {},
+  );
   const symbol = { width: 10, height: 12, marks: [strokedPathMark('M-2.5 -4v8m5 -8v8')] };
   annotations.add(address, 'frozen-word', [...words, symbol], {
     kind: paused ? 'frozen' : 'frozenTimer',

@@ -23,8 +23,8 @@ const TAG_PADDING = 3;
 const CLIENT_TAG_GAP = 3;
 
 /** A tag avoids lanes whether or not messages are on them, so that it does not move when one is sent. */
-export function isClearOfLanes({ middle, tag }: TagOption, lanes: readonly MessageLane[]): boolean {
-  const box = boxAround(middle, { width: tag.width / 2, height: tag.height / 2 });
+export function isClearOfLanes({ middle, tag }: TagOption, lanes: readonly MessageLane[], margin = 0): boolean {
+  const box = boxAround(middle, { width: tag.width / 2 + margin, height: tag.height / 2 + margin });
   return !lanes.some((lane) => doesLaneCross(lane, box));
 }
 

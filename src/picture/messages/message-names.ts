@@ -2,12 +2,20 @@ import { clamp } from '#base/clamp.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
+import { isClient } from '#engine/simulation/types.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { isOnArrow, type OccupiedAreas } from '../cluster/cluster-layout.ts';
+import {
+  getHostClearance,
+  getHostPosition,
+  isAreaFree,
+  isOnArrow,
+  isOnCut,
+  type OccupiedAreas,
+} from '../cluster/cluster-layout.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import { FontSize } from '../layout/font-size.ts';
-import { type Box, boxesOverlap, distance, expandBox, minBy, ORIGIN } from '../layout/point.ts';
+import { type Box, boxesOverlap, distanceToBox, expandBox, ORIGIN } from '../layout/point.ts';
 import { type FigureMark, groupAt, labelAt } from '../marks/mark.ts';
 import { getMessageAppearance, getMessageMeaning, getMessageName } from './message-appearance.ts';
 import { doesLaneCross } from './message-lane.ts';
@@ -19,12 +27,12 @@ import {
   type PlacedMessage,
 } from './message-layout.ts';
 import { listCoveredBoxes } from './message-marks.ts';
-import { findNamePosition, type NamedLane, type NamePosition } from './name-position.ts';
+import { findNamePosition, listPositionsAtGlyph, type NamedLane, type NamePosition } from './name-position.ts';
 
 /**
  * Names the rounds of messages. A round is the requests of one kind that a host sends in one step, or the replies of one
  * kind that are on their way to a host together. One message of each round, its bearer, has the name beside its lane for
- * its whole flight.
+ * its whole flight. In a resting picture, a name stands at a glyph instead.
  */
 
 /** A moving picture leaves out a name that would stand for less wall-clock time than this. */
@@ -87,10 +95,6 @@ function listUnnamed(messages: readonly PlacedMessage[], context: ClusterDrawCon
   return messages.map(({ envelopes }) => envelopes[0]).filter((envelope) => !isNamed(envelope));
 }
 
-function keepFirstOfEachName(names: readonly PlacedName[]): PlacedName[] {
-  return names.filter(({ name }, index) => names.findIndex((other) => other.name === name) === index);
-}
-
 /** Leaves out each name that would touch an annotation, or touch or repeat an earlier name. */
 function keepSeparate(names: readonly PlacedName[], annotations: readonly Box[]): PlacedName[] {
   const kept: PlacedName[] = [];
@@ -138,31 +142,52 @@ export function nameMovingMessages(
   return keepSeparate(names, taken.boxes);
 }
 
-/** Names each kind of message once, unless the name would be covered. If its bearer has arrived, another one takes over. */
-export function nameRestingMessages({ messages, moment, context, taken }: NameInput): PlacedName[] {
-  const covered = messages.flatMap(listCoveredBoxes);
-  const isClear = (name: PlacedName): boolean => {
-    const letters = getLetterBox(name);
-    if (isOnArrow(letters, taken) || covered.some((other) => boxesOverlap(letters, other))) return false;
-    if (messages.some(({ lane }) => doesLaneCross(lane, letters))) return false;
-
-    // It must not seem to name a message of another kind.
-    const surroundings = expandBox(name.box, 2 * MIN_WORD_GAP, MIN_WORD_GAP);
-    const beside = messages.filter((message) => boxesOverlap(surroundings, getGlyphBox(message)));
-    const nearest = minBy(beside, ({ at }) => distance(at, name.centre));
-    return nearest === undefined || getNamedLane(nearest.envelopes[0], context).name === name.name;
-  };
-
+/** Names each kind of message once, right beside one of its glyphs. A name without such a place is left out. */
+export function nameRestingMessages(input: NameInput): PlacedName[] {
+  const { messages, moment, context } = input;
   const prominent = messages.filter(
     ({ opacity, envelopes }) => opacity === 1 && (moment.namesOnlySubject !== true || moment.isSubject?.(envelopes[0])),
   );
-  const all = listUnnamed(prominent, context).flatMap((envelope) => placeName(envelope, context));
-  const bearers = all.filter(({ envelope }) => isBearer(envelope, moment.timeline, context)).sort(comparePrecedence);
-  const names = keepFirstOfEachName([...bearers, ...all.filter(isClear)]).filter(isClear);
+  const unnamed = listUnnamed(prominent, context);
+  const onArrows = moment.accented?.map((envelope) => getNamedLane(envelope, context).name) ?? [];
+
+  const names = prominent.flatMap((message) => {
+    const [envelope] = message.envelopes;
+    const { name } = getNamedLane(envelope, context);
+    if (!unnamed.includes(envelope) || onArrows.includes(name)) return [];
+
+    const options = listPositionsAtGlyph(getGlyphBox(message), name).map((position) => ({
+      ...position,
+      name,
+      envelope,
+    }));
+    // A long command is written nowhere else, and a client's lane has no other request that it could seem to name.
+    if (name === getMessageAppearance(envelope.message).label && isClient(envelope.from))
+      options.push(...placeName(envelope, context));
+    return options.find((option) => isUnambiguous(option, input)) ?? [];
+  });
 
   const maxNames = context.layout.ring.detail.labelsAllMessages ? Infinity : 1;
-  const byImportance = all.filter((name) => names.includes(name));
-  return keepSeparate(byImportance, taken.boxes).slice(0, maxNames);
+  return keepSeparate(names, []).slice(0, maxNames);
+}
+
+/** Whether a resting name covers nothing, and is near no message of another kind and no uninvolved server. */
+function isUnambiguous(placed: PlacedName, { messages, context, taken }: NameInput): boolean {
+  const { name, box, envelope } = placed;
+  const { layout } = context;
+  const letters = getLetterBox(placed);
+  if (!isAreaFree(box, taken) || isOnArrow(letters, taken) || isOnCut(letters, taken.cuts)) return false;
+
+  const surroundings = expandBox(box, MIN_WORD_GAP, MIN_WORD_GAP / 2);
+  const isInTheWay = (other: PlacedMessage): boolean => {
+    const area = getNamedLane(other.envelopes[0], context).name === name ? letters : surroundings;
+    return listCoveredBoxes(other).some((covered) => boxesOverlap(area, covered)) || doesLaneCross(other.lane, letters);
+  };
+  const isBystanderNear = (server: number): boolean =>
+    server !== envelope.from &&
+    server !== envelope.to &&
+    distanceToBox(getHostPosition(layout, server), surroundings) < getHostClearance(server, layout.ring);
+  return !layout.servers.some(isBystanderNear) && !messages.some(isInTheWay);
 }
 
 /** The name of a reply says as much of its answer as may be shown, so its meaning adds none. */

@@ -43,7 +43,7 @@ interface TrailPath extends MessagePath {
 /** Returns the arrows of messages of one kind, and writes their name once, beside the longest that has space. */
 export function addMessageTrail(
   annotations: AnnotationLayout,
-  { name, envelopes, isDashed = false, thickness = 1.4, className = 'trail' }: MessageTrail,
+  { name, envelopes, isDashed = false, thickness = 1.8, className = 'trail' }: MessageTrail,
   { layout }: ClusterDrawContext,
 ): FigureMark[] {
   const paths = envelopes.map(

@@ -17,7 +17,7 @@ import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { doesLaneCross, getMessageLane, listLanesOfHost, type MessageLane } from './message-lane.ts';
 import { getDirectionOnPath, getPointOnPath } from './message-path.ts';
 
-/** The place of a name beside a lane. It depends only on the layout, so that the name stands still. */
+/** The place of a name. Beside a lane it depends only on the layout, so that the name stands still. */
 export interface NamePosition {
   readonly centre: Point;
   readonly box: Box;
@@ -113,4 +113,33 @@ function listCentres(lane: MessageLane, half: Size, gap: number): Point[] {
     }
   }
   return [...perpendicular, ...level];
+}
+
+const GLYPH_GAP = 4;
+/** In multiples of the distances at which a name just clears a glyph: beside it, above or below it, then at its corners. */
+const GLYPH_SIDES = [
+  [1, 0],
+  [-1, 0],
+  [0, -1],
+  [0, 1],
+  [0.6, -1],
+  [-0.6, -1],
+  [0.6, 1],
+  [-0.6, 1],
+  [1, -0.5],
+  [-1, -0.5],
+  [1, 0.5],
+  [-1, 0.5],
+] as const;
+
+/** Lists the places at which a name touches a resting glyph, best first. */
+export function listPositionsAtGlyph(glyph: Box, name: string): NamePosition[] {
+  const half = { width: estimateTextWidth(name, FontSize.label) / 2, height: HALF_HEIGHT };
+  const across = glyph.width / 2 + half.width + GLYPH_GAP;
+  const down = glyph.height / 2 + half.height + GLYPH_GAP / 2;
+
+  return GLYPH_SIDES.map(([right, below]) => {
+    const centre = { x: glyph.x + glyph.width / 2 + right * across, y: glyph.y + glyph.height / 2 + below * down };
+    return { centre, box: boxAround(centre, half), cost: 0 };
+  });
 }

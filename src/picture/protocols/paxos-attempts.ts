@@ -127,6 +127,10 @@ export function findPaxosMajorities(moment: Moment): PaxosMajorities {
 
   const earlier = attempts.filter(({ number, value }) => number < latest.number && value !== undefined);
   const chosen = earlier.findLast(({ counted }) => counted.acceptances.size >= majority);
+  // Once a proposer's own value is the first to be chosen, the attempts before it have made no difference.
+  const hasOwnChosen = latest.value === latest.wish && latest.counted.acceptances.size >= majority;
+  if (hasOwnChosen && chosen === undefined) return { majority, tallies: own, shared: [] };
+
   const respected = chosen ?? earlier.find(({ number }) => number === latest.adoptedFrom);
   if (respected === undefined) {
     const tallies = [...earlier.map(toAcceptances), ...own].slice(-MAX_FAILED_ATTEMPTS - 1);

@@ -38,13 +38,26 @@ function listCopySteps(timeline: Timeline, subject: Subject, lastStep: number): 
   return steps;
 }
 
-/** A win rests on every vote that was counted, and a commit on the first reply by which each follower reported the entry. */
-function listCountedSteps(timeline: Timeline, { step: lastStep, host }: Subject): number[] {
-  const decided = listFacts(timeline, lastStep);
-  const isWin = decided.some((fact) => fact.type === 'RoleChanged' && fact.to === 'leader');
-  const [committed] = decided.flatMap((fact) =>
+function readCount(
+  timeline: Timeline,
+  step: number,
+): { readonly isWin: boolean; readonly committed: number | undefined } {
+  const facts = listFacts(timeline, step);
+  const [committed] = facts.flatMap((fact) =>
     fact.type === 'CommitDecided' && fact.decision.rule === 'commitRule' && fact.to > fact.from ? fact.to : [],
   );
+  return { isWin: facts.some((fact) => fact.type === 'RoleChanged' && fact.to === 'leader'), committed };
+}
+
+/** Whether a candidate wins or a leader commits in this step. */
+export function completesCount(timeline: Timeline, step: number): boolean {
+  const { isWin, committed } = readCount(timeline, step);
+  return isWin || committed !== undefined;
+}
+
+/** A win rests on every vote that was counted, and a commit on the first reply by which each follower reported the entry. */
+function listCountedSteps(timeline: Timeline, { step: lastStep, host }: Subject): number[] {
+  const { isWin, committed } = readCount(timeline, lastStep);
   if (!isWin && committed === undefined) return [lastStep];
 
   const counter = findRaftState(timeline.worldAt(lastStep - 1), host ?? 0);

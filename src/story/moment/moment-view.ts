@@ -66,7 +66,7 @@ export function deriveMomentView(input: MomentViewInput): MomentView {
 
   // A named event may lie before the previous stop.
   const sinceStep = subject?.namedFact === undefined ? recent.sinceStep : Math.min(recent.sinceStep, subject.step - 1);
-  const trail = findTrail(timeline, sinceStep, step);
+  const trail = findTrail(timeline, topic.kind === 'event' ? step - 1 : sinceStep, step);
   return { ...view, messages, trail: topic.kind === 'run' ? trail : keepTrailOfSubject(trail, { ...view, messages }) };
 }
 
@@ -108,8 +108,11 @@ function chooseMajorities(
  * Keeps what has happened to the servers that the text is about: those of the stop's focus, or else those that the
  * subject's messages have reached. Erased entries have no accent, and stay.
  */
-function keepTrailOfSubject(trail: Trail, view: Pick<MomentView, 'emphasis' | 'subject' | 'messages'>): Trail {
-  const { emphasis, subject, messages } = view;
+function keepTrailOfSubject(
+  trail: Trail,
+  view: Pick<MomentView, 'topic' | 'emphasis' | 'subject' | 'messages'>,
+): Trail {
+  const { topic, emphasis, subject, messages } = view;
   const focused = (emphasis.servers ?? []).map(parseAddressOrThrow);
   const isAbout = (server: Address): boolean =>
     focused.length > 0 ? focused.includes(server) : messages.some(({ to }) => to === server);
@@ -120,10 +123,12 @@ function keepTrailOfSubject(trail: Trail, view: Pick<MomentView, 'emphasis' | 's
   // One message can both depose a leader and overwrite its log. The story then tells of one thing at a time.
   const mayDepose = subject?.fact === undefined || subject.fact.kind === 'stepsDown';
   const mayResetTimer = subject?.fact === undefined || ['votes', 'follows'].includes(subject.fact.kind);
+  // A stop that outlines entries is about those, and not about how they got there.
+  const hasOutline = topic.kind === 'stop' && emphasis.ranges !== undefined;
   return {
     ...trail,
-    searches: trail.searches.filter(({ follower }) => isAbout(follower)),
-    snapshots: trail.snapshots.filter(({ envelope }) => isDeciding(envelope)),
+    searches: trail.searches.filter(({ follower }) => !hasOutline && isAbout(follower)),
+    snapshots: trail.snapshots.filter(({ envelope }) => !hasOutline && isDeciding(envelope)),
     timerResets: trail.timerResets.filter(({ address }) => mayResetTimer && isAbout(address)),
     // The label of a withheld vote names the new disk itself.
     wiped: trail.wiped.filter((server) => subject?.namedFact?.type !== 'VoteWithheld' || server !== subject.host),

@@ -146,7 +146,7 @@ export const markKinds = {
   uncommittedEntry: {
     name: 'Entry, not known to be committed',
     title: 'Entry {index} (term {term}) at {server}',
-    sentence: 'Hollow and dashed: {server} does not know whether this entry is committed.',
+    sentence: 'Dashed: {server} does not know whether this entry is committed.',
   },
   neutralEntry: {
     name: 'Entry',
@@ -613,7 +613,8 @@ export const markKinds = {
   termBand: {
     name: 'Terms over time',
     title: 'Term {term}',
-    sentence: 'The newest term in the cluster at each moment. The pale part of the timeline is still to come.',
+    sentence:
+      'The newest term in the cluster at each moment. The band is hollow while that term has no leader. The pale part of the timeline is still to come.',
   },
   violationTime: { name: 'Moment of a violation', sentence: 'A safety rule is violated at this moment.' },
   fork: {

@@ -104,7 +104,7 @@ export const markKinds = {
   uncommittedEntry: {
     name: '不知是否提交的条目',
     title: '{server} 的条目 {index}，任期 {term}',
-    sentence: '空心虚线：{server} 不知道这个条目是否已提交。',
+    sentence: '虚线：{server} 不知道这个条目是否已提交。',
   },
   neutralEntry: {
     name: '条目',
@@ -399,7 +399,7 @@ export const markKinds = {
   termBand: {
     name: '任期的变化',
     title: '任期 {term}',
-    sentence: '每个时刻集群中最新的任期。时间轴上浅色的部分还没有发生。',
+    sentence: '每个时刻集群中最新的任期。该任期没有领导者时，色带是空心的。时间轴上浅色的部分还没有发生。',
   },
   violationTime: { name: '违反规则的时刻', sentence: '安全规则在这个时刻被违反。' },
   fork: {

@@ -166,3 +166,20 @@ it('shows the command that has been overwritten', () => {
   );
   expect(read('.replaced-entry').join()).toContain('c=8');
 });
+
+it('lets what a winner sends recede, unless the stop names it', async () => {
+  const countProminent = (): number => read('.message > .glyph[opacity="1"]').length;
+  await act(() => openSceneAt('split-vote-of-four'));
+  act(() => seekToStop(5));
+  await expect.poll(() => read('.message').length).toBeGreaterThan(0);
+  expect(countProminent()).toBe(0);
+
+  await act(() => openSceneAt('first-election'));
+  act(() => seekToStop(2));
+  await expect.poll(countProminent).toBe(4);
+});
+
+it('says on a lock which of two rival entries is committed', () => {
+  open('servers: A B C', 'A wins', 'A commits k=1', 'A is isolated', 'A appends k=2', 'B wins', 'B commits k=3');
+  expect(read('.lock-tab')).toEqual(['2']);
+});

@@ -7,7 +7,7 @@ import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { ANY, startingWith } from '../../text-patterns.ts';
-import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent } from '../page.tsx';
+import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToFirstEvent } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(888, 460);
@@ -70,7 +70,7 @@ it('shows the columns that the viewer asks for, and the leader’s matchIndex an
   expect(screen.getByText(en.table.progressOf('S1'))).toBeInTheDocument();
 });
 
-it('shows removed entries as ghosts until the next row, and the comparison that removed them', () => {
+it('shows removed entries as ghosts only at their event, with the comparison that removed them', () => {
   render(<LogsView />);
   seekToFirstEvent('LogTruncated');
   expect(
@@ -80,9 +80,6 @@ it('shows removed entries as ghosts until the next row, and the comparison that 
     screen.getByRole('img', { name: startingWith(en.logs.compares('S3', en.logs.verdicts.replaced(3, 2))) }),
   ).toBeInTheDocument();
   act(() => app().stepForward());
-  expect(within(row('S3')).getByRole('gridcell', { name: /removed/ })).toBeInTheDocument();
-  seekStep(app().cursor.step + 1);
-  act(() => app().applyActions({ do: 'crash', server: 2 }));
   expect(within(row('S3')).queryByRole('gridcell', { name: /removed/ })).toBeNull();
 });
 

@@ -34,19 +34,13 @@ it('never cuts a no-op down to “no…”', () => {
   expect([...layouts]).toEqual(['1', '1 noop', '1 no-op']);
 });
 
-it.each([false, true])('gives every look an edge in its term’s colour (receding: %s)', (isDimmed) => {
+it.each([false, true])('gives every look a tab and an edge in its term’s colour (receding: %s)', (isDimmed) => {
   const draw = (look: EntryLook) => drawEntryCell({ width: 50, height: 30, term: 3, command: '', look, isDimmed });
+  const tab = { fill: isDimmed ? 'tint-3' : 'term-3' };
+  const number = { text: '3', ink: isDimmed ? 'text' : 'on-term-3' };
 
-  expect(draw('committed')).toMatchObject([
-    { fill: isDimmed ? 'wash-3' : 'tint-3' },
-    { fill: 'edge-3' },
-    { isStrong: true },
-  ]);
-  expect(draw('uncommitted')).toMatchObject([
-    { fill: 'paper' },
-    { stroke: 'edge-3', dash: [4, 3] },
-    { isStrong: true },
-  ]);
-  expect(draw('neutral')).toMatchObject([{ fill: 'paper' }, { stroke: 'edge-3' }, { isStrong: true }]);
+  expect(draw('committed')).toMatchObject([{ fill: isDimmed ? 'wash-3' : 'tint-3' }, { fill: 'edge-3' }, tab, number]);
+  expect(draw('uncommitted')).toMatchObject([{ fill: 'paper' }, { stroke: 'edge-3', dash: [4, 3] }, tab, number]);
+  expect(draw('neutral')).toMatchObject([{ fill: 'paper' }, { stroke: 'edge-3' }, tab, number]);
   expect(draw('neutral')[1]).not.toHaveProperty('dash');
 });

@@ -48,10 +48,13 @@ function readCounts({ marks, grid }: LogsDrawing) {
     .flatMap((mark) => {
       if (mark.kind !== 'group' || mark.className !== 'stored-count' || mark.marks[0]?.kind !== 'rect') return [];
       const { x, width, fill } = mark.marks[0];
-      const hasLock = mark.marks.some(({ className }) => className === 'lock');
+      const hasLock = flatten(mark.marks).some(({ className }) => className === 'lock');
       const count = {
         term: Number(fill?.slice('edge-'.length)),
-        label: listTexts(mark.marks).join(', ').replace(SCOPE, ''),
+        label: listTexts(mark.marks.filter(({ className }) => className !== 'lock-tab'))
+          .join(', ')
+          .replace(SCOPE, '')
+          .replace('/', ' of '),
         hasLock,
       };
       const isAbove = (cell: { x: number }): boolean => cell.x >= x && cell.x < x + width;
@@ -398,9 +401,9 @@ it('exports the entries that have just been overwritten, struck out', async () =
 it.each([
   [70, ['2', 'x=2', '3', 'x=3']],
   [52, ['2', 'x=2', '3', 'x=3']],
-  [30, ['2', '3']],
+  [30, ['3', 'x=3']],
   [18, ['2', '3']],
-])('shows as much of an overwritten entry as fits in a cell of %i px', (width, texts) => {
+])('shows as much of an overwritten entry as the new one leaves of a cell of %i px', (width, texts) => {
   const cell = { width, height: 36, term: 3, command: 'x=3', look: 'uncommitted' } as const;
   expect(listTexts(drawLogCell({ server: 1, index: 1, ...cell, replacedTerm: 2, replacedCommand: 'x=2' }))).toEqual(
     texts,

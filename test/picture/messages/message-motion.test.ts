@@ -3,7 +3,7 @@ import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { getAreasOccupiedByHosts, getHostPosition, layOutCluster } from '#picture/cluster/cluster-layout.ts';
 import type { FigureInput } from '#picture/figure-input.ts';
-import { distance } from '#picture/layout/point.ts';
+import { boxAround, distance, distanceToBox } from '#picture/layout/point.ts';
 import { layOutMessages } from '#picture/messages/message-layout.ts';
 import { drawPlacedMessage } from '#picture/messages/message-marks.ts';
 import { nameMovingMessages, nameRestingMessages } from '#picture/messages/message-names.ts';
@@ -82,19 +82,25 @@ describe.each([LAPTOP, PHONE])('in a ring of $width x $height', (size) => {
   });
 });
 
-it('keeps a name in its place during the flight and at a pause', () => {
+it('keeps a name in its place during the flight', () => {
   const run = createFigureInputAt(defaultScenario, 170);
-  const places = [157, 160, 164].flatMap((atMs) => [
-    ...nameMovingMessages(layOut(run, atMs, US_PER_MS), () => true),
-    ...nameRestingMessages(layOut(run, atMs)),
-  ]);
-  expect(places).toHaveLength(6);
+  const places = [157, 160, 164].flatMap((atMs) => nameMovingMessages(layOut(run, atMs, US_PER_MS), () => true));
+  expect(places).toHaveLength(3);
   for (const place of places) expect(place).toMatchObject({ name: 'RequestVote', centre: places[0]?.centre });
 });
 
-it('hides a name that would be covered, and does not move it', () => {
+it.each([157, 160, 164])('puts a resting name right at its message, at %i ms', (atMs) => {
+  const input = layOut(createFigureInputAt(defaultScenario, 170), atMs);
+  const gaps = nameRestingMessages(input).flatMap(({ envelope, box }) =>
+    input.messages.filter(({ envelopes }) => envelopes[0] === envelope).map(({ at }) => distanceToBox(at, box)),
+  );
+  expect(gaps).toHaveLength(1);
+  expect(gaps[0]).toBeLessThan(16);
+});
+
+it('leaves out a name that has no room at any of its messages', () => {
   const input = layOut(createFigureInputAt(defaultScenario, 160), 160);
-  input.taken.boxes.push(...nameRestingMessages(input).map(({ box }) => box));
+  input.taken.boxes.push(...input.messages.map(({ at }) => boxAround(at, { width: 20, height: 20 })));
   expect(nameRestingMessages(input)).toEqual([]);
 });
 

@@ -1,0 +1,49 @@
+import type { LaneChange } from '#timeline/changes.ts';
+import { FontSize } from './font-size.ts';
+import { estimateTextWidth } from './text-metrics.ts';
+
+/** The band of terms on the timeline. */
+
+export interface LeaderPeriod {
+  readonly fromUs: number;
+  /** Infinity while the leader still leads. */
+  readonly untilUs: number;
+}
+
+/** Returns for each term that has had a leader when it led. A frozen leader still counts, and a crashed one does not. */
+export function findLeaderPeriods(changes: readonly LaneChange[]): ReadonlyMap<number, LeaderPeriod> {
+  const periods = new Map<number, LeaderPeriod>();
+  const ledTerms = new Map<number, number>();
+
+  for (const { address, atUs, term, role, state } of changes) {
+    const former = ledTerms.get(address);
+    ledTerms.delete(address);
+    // Under a broken rule, the term may have a second leader.
+    if (former !== undefined && ![...ledTerms.values()].includes(former))
+      periods.set(former, { fromUs: periods.get(former)?.fromUs ?? atUs, untilUs: atUs });
+
+    if (role !== 'leader' || state === 'down') continue;
+    ledTerms.set(address, term);
+    periods.set(term, { fromUs: periods.get(term)?.fromUs ?? atUs, untilUs: Infinity });
+  }
+  return periods;
+}
+
+const LABEL_INSET = 5;
+const THUMB_CLEARANCE = 11;
+
+/** Returns the first of a term's labels that fits into its band before or after the thumb, with its left edge. */
+export function placeTermLabel(
+  labels: readonly string[],
+  left: number,
+  right: number,
+  thumbX: number,
+): { readonly text: string; readonly x: number } | null {
+  for (const text of labels) {
+    const width = estimateTextWidth(text, FontSize.caption);
+    const start = left + LABEL_INSET;
+    const x = start + width + THUMB_CLEARANCE <= thumbX ? start : Math.max(start, thumbX + THUMB_CLEARANCE);
+    if (x + width + 2 <= right) return { text, x };
+  }
+  return null;
+}
