@@ -58,6 +58,12 @@ const BASIC_TESTS = {
     actions: [...burst(130, ['a', 'b', 'c', 'd'], 'S1'), send(140, 'get b', 'S1')],
   },
 
+  /** A round trip takes longer than a heartbeat, so every reply is to an earlier request than the latest. */
+  slowNetwork: {
+    network: { latencyMs: 35 },
+    actions: [{ ...send(200, 'set x 1', 'S1'), every: 40, until: 800 }],
+  },
+
   commandAtFollower: { servers: 5, actions: [send(130, 'set x 1', 'S2')] },
 
   leaderCrash: { actions: [send(100, 'set x 1', 'S1'), crash(200, 'S1'), send(600, 'set y 2', 'S2')] },
@@ -122,6 +128,29 @@ const BASIC_TESTS = {
     ],
   },
 
+  /** S3 learns of term 3 only from a heartbeat. After its restart, the leader of term 2 tries to overwrite x=1. */
+  oldLeaderAfterRestart: {
+    servers: 5,
+    network: { latencyMs: 1 },
+    actions: [
+      partition(20, ['S1', 'S3'], ['S2', 'S4', 'S5']),
+      send(20, 'set x 1', 'S1'),
+      timeOut(30, 'S2'),
+      partition(35, ['S1', 'S4', 'S5'], ['S2'], ['S3']),
+      send(35, 'set y 2', 'S2'),
+      crash(40, 'S1'),
+      restart(45, 'S1'),
+      timeOut(60, 'S1'),
+      timeOut(70, 'S1'),
+      partition(80, ['S1', 'S3', 'S4', 'S5'], ['S2']),
+      crash(140, 'S3'),
+      partition(140, ['S1', 'S4', 'S5'], ['S2', 'S3']),
+      restart(145, 'S3'),
+      heal(200),
+      send(300, 'set z 3', 'S1'),
+    ],
+  },
+
   /** S2 crashes while it writes x=1. */
   slowDisk: {
     disks: { servers: { S2: 40 } },
@@ -136,7 +165,20 @@ const BASIC_TESTS = {
     ],
   },
 
-  singleServer: { servers: 1, raft: PATIENT_CLIENT, actions: [send(100, 'set x 1', 'S1')] },
+  /** No reply makes it wait for its disk. It crashes between the writes of two terms, and later of two entries. */
+  singleServer: {
+    servers: 1,
+    disks: { writeMs: 50 },
+    actions: [
+      timeOut(20, 'S1'),
+      crash(80, 'S1'),
+      restart(90, 'S1'),
+      ...burst(500, ['x', 'y'], 'S1'),
+      crash(590, 'S1'),
+      restart(600, 'S1'),
+      send(1000, 'set z 3', 'S1'),
+    ],
+  },
 } satisfies Record<string, CodeTest>;
 
 /** Only for code that has lines for snapshots. */

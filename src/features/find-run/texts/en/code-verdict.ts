@@ -58,6 +58,8 @@ export const codeVerdict = {
     lostMessages: 'Lost messages',
     unreliableNetwork: 'Unreliable network',
     restarts: 'All servers restart',
+    slowNetwork: 'Slow network',
+    oldLeaderAfterRestart: 'Old leader after a restart',
     slowDisk: 'Slow disk',
     singleServer: 'Single server',
     takeSnapshots: 'Taking snapshots',

@@ -52,6 +52,8 @@ export const codeVerdict: typeof english = {
     lostMessages: '消息丢失',
     unreliableNetwork: '不可靠的网络',
     restarts: '所有服务器重启',
+    slowNetwork: '慢速网络',
+    oldLeaderAfterRestart: '重启后遇到旧领导者',
     slowDisk: '慢速磁盘',
     singleServer: '单台服务器',
     takeSnapshots: '生成快照',

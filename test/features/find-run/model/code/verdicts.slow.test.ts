@@ -44,6 +44,7 @@ it.each<[Record<string, string | null>, object]>([
     { 'commit.index': 'stored = sorted(matchIndex.values() + [disk.lastIndex])\nn = stored[len(stored) // 2 + 1]' },
     { kind: 'unsafe' },
   ],
+  [{ 'commit.index': 'n = highestOnMajority(matchIndex, log.lastIndex)' }, { kind: 'unsafe' }],
   [{ 'ack.latest': 'if true:' }, { kind: 'crashes' }],
   [{ 'start.timer': 'log.at(1)' }, { kind: 'crashes', step: 0 }],
   [{ 'upToDate.byIndex': 'return lastLogIndex > log.lastIndex' }, { kind: 'stuck', symptom: 'noLeader' }],
@@ -53,6 +54,8 @@ it.each<[Record<string, string | null>, object]>([
   [{ 'append.commit': null }, { kind: 'stuck', symptom: 'notApplied', servers: [2, 3] }],
   [{ 'timeout.again': null }, { kind: 'stuck', test: 'splitVote' }],
   [{ 'apply.respond': null }, { kind: 'stuck', symptom: 'noAnswer' }],
+  [{ 'adopt.persist': null }, { kind: 'stuck', test: 'oldLeaderAfterRestart' }],
+  [{ 'ack.known': 'if not isAwaited:' }, { kind: 'slower', test: 'slowNetwork' }],
   [{ 'command.replicate': null }, { kind: 'slower', measure: 'answerMs' }],
 ])('judges %j as %j', (changes, expected) => {
   const { finding } = judge(editCode(changes));
@@ -139,7 +142,7 @@ describe('the search', () => {
   it.each([
     ['crashes', { 'vote.refuseStale': 'log.at(0)' }],
     ['stuck', { 'count.win': null }],
-  ])('reports that code %s before it ends', (kind, changes) => {
+  ])('reports the verdict %s before it ends', (kind, changes) => {
     let finding: CodeFinding | null = null;
     for (const report of search(editCode(changes))) {
       finding = report().finding;
