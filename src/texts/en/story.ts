@@ -248,8 +248,8 @@ export const story = {
     role: '{who} is a {own}. Under Raft, it would be a {raft}.',
     wins: '{who} becomes leader with votes = {votes}. Raft would not.',
     vote: {
-      yes: '{who} grants {to} its vote. Raft would refuse.',
-      no: '{who} refuses {to} its vote. Raft would grant it.',
+      yes: 'Under Raft, {who} would not grant {to} this vote.',
+      no: 'Under Raft, {who} would grant {to} this vote.',
     },
     request: {
       yes: '{who} accepts {to}’s request. Raft would reject it.',

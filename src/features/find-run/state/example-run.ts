@@ -5,8 +5,8 @@ import { getSnapshotBranch } from '#page/store/current-run.ts';
 import { appStore, createInitialSnapshot, isPresentationMode } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { findCauseStep } from '../model/code/cause.ts';
 import type { CodeFinding } from '../model/code/finding.ts';
-import { findFirstDifference } from '../model/code/first-difference.ts';
 import type { CodeSubject } from '../model/code/subject.ts';
 import { type CodeTestName, createTestRun } from '../model/code/tests.ts';
 import { getSearchTexts } from '../texts/index.ts';
@@ -30,7 +30,7 @@ function openExample(scenario: Scenario, test: CodeTestName | undefined, finding
   const opened = createInitialSnapshot({ ...omit(scenario, 'beats', 'about'), title }, source, shell);
   const { timeline } = getSnapshotBranch(opened);
   timeline.extendTo({ steps: finding?.step ?? 0 });
-  const step = finding === null ? 0 : (findFirstDifference(timeline, finding.step) ?? finding.step);
+  const step = finding === null ? 0 : findCauseStep(timeline, finding.step);
 
   reviseRun((_, now) => {
     setExampleRun(source, { finding, timeline, causeStep: step, ownRun: getExampleRun(now)?.ownRun ?? now });

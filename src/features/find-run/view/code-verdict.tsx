@@ -53,7 +53,7 @@ export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureS
         <div className="text-buttons">
           {hasCode && (
             <Button aria-expanded={showsTests} onClick={() => setShowsTests(!showsTests)}>
-              {words.passed(passed, listCodeTests(scenario).length)}
+              {words.passed(passed, verdict?.tests.length ?? 0)}
             </Button>
           )}
           {isExample && <Button onClick={() => leaveExample(runCode)}>{words.backToRun}</Button>}

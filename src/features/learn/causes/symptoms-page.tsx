@@ -28,6 +28,12 @@ export function SymptomsPage({ part }: { readonly part: string }) {
   let status = isBrowsing ? about : palette.searching;
   if (results !== null) status = isWeak ? symptoms.weakMatch : symptoms.found(results.entries.length);
 
+  const ownBug = (
+    <div className="place-actions">
+      <FeatureSlot at="ownBug" className="button" />
+    </div>
+  );
+
   return (
     <div className="learn-symptoms">
       {!isKnown && <UnknownPageNotice part={part} />}
@@ -41,13 +47,10 @@ export function SymptomsPage({ part }: { readonly part: string }) {
           onChange={(event) => setRouteQuery(event.target.value)}
         />
       </RoutePageHeader>
-      {isUnmatched && (
-        <div className="place-actions">
-          <FeatureSlot at="ownBug" className="button" />
-        </div>
-      )}
+      {isUnmatched && ownBug}
       {results !== null && <CauseList causes={listFoundCauses(results.entries)} />}
       {chosen === undefined ? <SymptomList /> : <CausesByFeature symptom={chosen} />}
+      {!isUnmatched && ownBug}
       <p className="window-note">{symptoms.limits}</p>
     </div>
   );

@@ -73,6 +73,12 @@ const BASIC_TESTS = {
     actions: [crash(80, 'S3'), crash(80, 'S2'), send(100, 'set x 1', 'S1'), restart(140, 'S2'), timeOut(141, 'S2')],
   },
 
+  /** S3 lacks x=1 and cannot win, but for a while its timeouts are shorter than S2's. */
+  staleCandidate: {
+    timers: { scriptMs: { S1: [10], S2: new Array<number>(20).fill(250), S3: new Array<number>(12).fill(160) } },
+    actions: [partition(80, ['S1', 'S2'], ['S3']), send(100, 'set x 1', 'S1'), crash(200, 'S1'), heal(200)],
+  },
+
   /** S2 becomes leader without knowing where S3's log ends. */
   catchUp: {
     actions: [

@@ -38,7 +38,7 @@ export const codeVerdict = {
   },
   inTest: (test: string, sentence: string) => `Test “${test}”: ${sentence}`,
   tried: (tests: number, events: number) =>
-    `No harm in ${tests} tests, the runs of known bugs and ${events.toLocaleString('en')} random events. This is not a proof.`,
+    `No harm in ${tests} tests, some tricky situations and ${events.toLocaleString('en')} random events. This is not a proof.`,
   testing: 'Testing your code…',
   searching: 'No harm so far. Trying random runs…',
   progress: 'Progress of the tests and the search',
@@ -53,6 +53,7 @@ export const codeVerdict = {
     commandAtFollower: 'Command sent to a follower',
     leaderCrash: 'Leader crash',
     deposedLeader: 'Leader steps down',
+    staleCandidate: 'Candidate with an old log',
     catchUp: 'Follower catches up',
     logRepair: 'Log repair',
     lostMessages: 'Lost messages',

@@ -32,7 +32,7 @@ export const codeVerdict: typeof english = {
   },
   inTest: (test, sentence) => `测试“${test}”：${sentence}`,
   tried: (tests, events) =>
-    `在 ${tests} 项测试、已知错误的运行和 ${events.toLocaleString('en')} 个随机事件中都没有出现危害，但这不是证明。`,
+    `在 ${tests} 项测试、一些棘手的情形和 ${events.toLocaleString('en')} 个随机事件中都没有出现危害，但这不是证明。`,
   testing: '正在测试您的代码…',
   searching: '目前没有出现危害。正在尝试随机运行…',
   progress: '测试和搜索的进度',
@@ -47,6 +47,7 @@ export const codeVerdict: typeof english = {
     commandAtFollower: '发给跟随者的命令',
     leaderCrash: '领导者崩溃',
     deposedLeader: '领导者退位',
+    staleCandidate: '日志落后的候选人',
     catchUp: '跟随者追赶',
     logRepair: '日志修复',
     lostMessages: '消息丢失',

@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { omit } from '#base/omit.ts';
 import { runToCompletion } from '#base/work.ts';
 import { listGaps } from '#code/coverage.ts';
+import { findCauseStep } from '#features/find-run/model/code/cause.ts';
 import { type CodeFinding, findFailure } from '#features/find-run/model/code/finding.ts';
 import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { searchCode } from '#features/find-run/model/code/search-code.ts';
@@ -56,6 +57,7 @@ it.each<[Record<string, string | null>, object]>([
   [{ 'apply.respond': null }, { kind: 'stuck', symptom: 'noAnswer' }],
   [{ 'adopt.persist': null }, { kind: 'stuck', test: 'oldLeaderAfterRestart' }],
   [{ 'ack.known': 'if not isAwaited:' }, { kind: 'slower', test: 'slowNetwork' }],
+  [{ 'vote.stale': 'resetElectionTimer()\nif term < currentTerm:' }, { kind: 'slower', test: 'staleCandidate' }],
   [{ 'command.replicate': null }, { kind: 'slower', measure: 'answerMs' }],
 ])('judges %j as %j', (changes, expected) => {
   const { finding } = judge(editCode(changes));
@@ -107,6 +109,14 @@ it('finds every diff unsafe whose demonstration breaks a guarantee', () => {
 
   expect(verdicts.size).toBeGreaterThan(15);
   expect([...verdicts].filter(([, kind]) => kind !== 'unsafe')).toEqual([]);
+});
+
+it('opens a counterexample at the unsaved vote that gets lost', () => {
+  const { scenario, step } = judge(editCode({ 'persist.write': 'disk.write(currentTerm, log)' }))
+    .finding as CodeFinding;
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  expect(scenario.script?.text).toContain('S3 restarts');
+  expect(timeline.eventsOf(findCauseStep(timeline, step)).at(-1)?.server).toBe(3);
 });
 
 describe('the user’s own run', () => {
