@@ -1,34 +1,16 @@
 import { omit } from '#base/omit.ts';
-import type { AsyncWork, Work } from '#base/work.ts';
-import { stateHashIncrementally } from '#engine/cluster/encode.ts';
-import { prepareScenario } from '#scenario/checks/check-code.ts';
-import {
-  applyScenarioPatch,
-  createScenarioPatch,
-  isAboutExistingHosts,
-  type LinkScreen,
-} from '#scenario/links/link-screen.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
-import { findMatchingStep } from '#timeline/editing/comparison.ts';
-import { shareActions } from '#timeline/editing/lapsed-actions.ts';
-import { Timeline } from '#timeline/timeline.ts';
+import { isAboutExistingHosts, type LinkScreen } from '#scenario/links/link-screen.ts';
 import { getPaneChoice } from '../layout/layout.ts';
 import { getLayout } from '../layout/use-layout.ts';
-import { getBranchScenario } from '../store/branches/branching.ts';
-import { switchSides } from '../store/branches/comparison.ts';
-import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
-import { appStore, chooseTiedStop, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
-import type { AppState, Branch, RunCursor } from '../store/types.ts';
+import { appStore, chooseTiedStop, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import type { AppState } from '../store/types.ts';
 import { SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
 import type { ViewFieldIn, ViewState } from '../store/view/view.ts';
 import { reorderTabs, showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
 
 /** Converts between the page's state and what a link says about the screen. */
-
-type Beside = NonNullable<LinkScreen['beside']>;
-const MAX_NAME_LENGTH = 200;
 
 type LinkedView = Pick<ViewState, ViewFieldIn<'link'>>;
 
@@ -108,51 +90,6 @@ export function putEventBeforeLists(): void {
   const items = openList === 'list-watches' ? watches : breakpoints;
   const front = [...new Set([...others.filter((name) => name !== 'logs'), 'story', ...others])];
   reorderTabs(items.length > 0 ? [...front, openList] : front);
-}
-
-/** Returns the cursor of either compared branch at the current branch's moment. */
-export function getCursorIn(state: AppState, { id, timeline }: Branch, cursor: RunCursor): RunCursor {
-  if (id === state.branchId) return cursor;
-  timeline.extendTo({ atUs: cursor.atUs, maxSteps: MAX_SYNC_SEEK_STEPS });
-  return { step: findMatchingStep(currentTimeline(state), cursor.step, cursor.atUs, timeline), atUs: cursor.atUs };
-}
-
-/** Describes the second run of a comparison by its differences from the first. */
-export function* describeBeside(
-  state: AppState,
-  [first, second]: readonly [Branch, Branch],
-  cursor: RunCursor,
-): Work<Beside> {
-  const scenarioOf = (branch: Branch) => toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
-  const { step } = getCursorIn(state, second, cursor);
-  return {
-    patch: createScenarioPatch(scenarioOf(first), scenarioOf(second)),
-    names: [first.name.slice(0, MAX_NAME_LENGTH), second.name.slice(0, MAX_NAME_LENGTH)],
-    step,
-    fingerprint: yield* stateHashIncrementally(second.timeline.worldAt(step)),
-    isCurrent: second.id === state.branchId,
-  };
-}
-
-/** Opens a link's second run beside the current one, which must be at the link's moment. */
-export async function* openBeside(beside: Beside): AsyncWork<'fine' | 'damaged' | 'differs'> {
-  const { patch, names, step, fingerprint, isCurrent } = beside;
-  const first = currentBranch(appStore.getState());
-  const patched = applyScenarioPatch(toScenarioWithActions(appStore.getState().scenario, first.timeline), patch);
-  const parsed = await prepareScenario(patched);
-  if (!parsed.ok) return 'damaged';
-  const scenario = parsed.value;
-  const timeline = Timeline.of(shareActions(scenarioToSpec(scenario), first.timeline.spec.actions));
-  const { atUs } = appStore.playhead.position();
-  while (timeline.extendTo({ steps: step, atUs, maxSteps: MAX_SYNC_SEEK_STEPS }) > 0) yield;
-  const reached = Math.min(step, timeline.steps);
-  const isSame = (yield* stateHashIncrementally(timeline.worldAt(reached))) === fingerprint;
-  // The user may have opened something else in the meantime.
-  if (currentTimeline(appStore.getState()) !== first.timeline) return 'fine';
-  appStore.getState().renameBranch(first.id, names[0]);
-  appStore.getState().addBesideBranch({ scenario, timeline, leftOut: [] }, names[1]);
-  if (isCurrent) switchSides(reached);
-  return isSame ? 'fine' : 'differs';
 }
 
 /** Shows the panes, the selection and the question. Returns false if one of them names something that the run lacks. */

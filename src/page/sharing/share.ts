@@ -61,15 +61,7 @@ import { getPageBaseUrl } from '../store/view/page-url.ts';
 import { ignoreSavedDebugger } from '../store/view/view-actions.ts';
 import { getSharedDebug, loadQueryRestorer } from './link-debug.ts';
 import { branchFromOriginal, describeOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
-import {
-  describeBeside,
-  getCursorIn,
-  getPresentedScreen,
-  getScreen,
-  openBeside,
-  putEventBeforeLists,
-  showScreen,
-} from './link-screen.ts';
+import { getPresentedScreen, getScreen, putEventBeforeLists, showScreen } from './link-screen.ts';
 import { formatRouteLink } from './route-link.ts';
 import { hideSecretRules, revealsSecretRule } from './secret-rules.ts';
 
@@ -127,7 +119,8 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   const screen = { ...rest, ...(panes && view.mode !== 'embed' && { panes }) };
   const pair = getComparedBranches(state);
   const first = pair?.[0] ?? currentBranch(state);
-  const moment = await buildBranchHash(state, first, getCursorIn(state, first, cursor), view);
+  const comparison = pair && (await loadComparisonLinks());
+  const moment = await buildBranchHash(state, first, comparison?.getCursorIn(state, first, cursor) ?? cursor, view);
   const debug = view.mode === 'embed' ? undefined : getSharedDebug(state);
   const run = debug === undefined ? moment : await appendLinkDebug(moment, debug, deflateCompression);
 
@@ -135,7 +128,7 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   const leadsBack = pair === null && view.mode !== 'embed' && view.rule === undefined;
   const original = leadsBack ? await runWork(describeOriginal(state)) : null;
   const hash = original === null ? run : await appendLinkOriginal(run, original, deflateCompression);
-  const beside = pair && (await runWork(describeBeside(state, pair, cursor)));
+  const beside = pair && comparison && (await runWork(comparison.describeBeside(state, pair, cursor)));
   const exact = await appendLinkScreen(hash, { ...screen, ...(beside && { beside }) }, deflateCompression);
 
   // The text of a script is much shorter than the actions that it compiles to, but it holds neither code nor breakpoints.
@@ -144,6 +137,10 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
     pair === null && code === undefined && debug === undefined && getCurrentRun(state).kind === 'script';
   if (script === undefined || !isOnlyScript || !isLinkTooLong(getPageBaseUrl().url + exact)) return exact;
   return formatScriptLink(script.text, cursor.step, view);
+}
+
+function loadComparisonLinks() {
+  return loadWithRetry('rest', () => import('./link-beside.ts'));
 }
 
 async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCursor, view: LinkViewOptions) {
@@ -271,9 +268,12 @@ async function* openLinkScreen(
 ): AsyncWork<OpenLinkResult> {
   if (screen === undefined || !isRunOpen(opened)) return opened;
   if (screen === 'damaged') return { kind: 'badScreen' };
+
+  const comparison = screen.beside && (await loadComparisonLinks());
   await waitForSeekToFinish();
   if (navigation.isSuperseded()) return SUPERSEDED;
-  const beside = screen.beside === undefined ? 'fine' : yield* openBeside(screen.beside);
+
+  const beside = screen.beside && comparison ? yield* comparison.openBeside(screen.beside) : 'fine';
   const isValid = showScreen(screen);
   putEventBeforeLists();
 
