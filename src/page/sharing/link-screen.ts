@@ -1,10 +1,11 @@
 import { omit } from '#base/omit.ts';
 import { isAboutExistingHosts, type LinkScreen } from '#scenario/links/link-screen.ts';
+import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { getPaneChoice } from '../layout/layout.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
-import { appStore, chooseTiedStop, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import { appStore, chooseTiedStop, currentTimeline, isPresentationMode, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
 import type { ViewFieldIn, ViewState } from '../store/view/view.ts';
@@ -25,10 +26,13 @@ export function getScreen(): LinkScreen {
   return state.scriptDraft === null ? screen : { ...screen, scriptLine: getScriptLine(state) ?? 0 };
 }
 
-/** A link from a presentation opens the code if the audience sees it, and none of the speaker's other panes. */
-export function getPresentedScreen(state: AppState): LinkScreen {
+/** A frame has none of the sender's panes. A link from a presentation has only the code, if the audience sees it. */
+export function getSharedScreen(state: AppState, view: LinkViewOptions): LinkScreen {
+  const isFrame = view.mode === 'embed';
+  if (!isFrame && !isPresentationMode(state)) return getScreen();
+
   const screen = omit(getScreen(), 'panes');
-  if (getLayout(state).column !== 'code') return screen;
+  if (isFrame || getLayout(state).column !== 'code') return screen;
   return { ...omit(screen, 'scriptLine'), panes: { isOpen: true, tabs: ['code'], maximised: null } };
 }
 

@@ -54,14 +54,14 @@ import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
-import { appStore, currentBranch, isPresentationMode } from '../store/store.ts';
+import { appStore, currentBranch } from '../store/store.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
 import { applyLinkView } from '../store/view/page-actions.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
 import { ignoreSavedDebugger } from '../store/view/view-actions.ts';
 import { getSharedDebug, loadQueryRestorer } from './link-debug.ts';
 import { branchFromOriginal, describeOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
-import { getPresentedScreen, getScreen, putEventBeforeLists, showScreen } from './link-screen.ts';
+import { getSharedScreen, putEventBeforeLists, showScreen } from './link-screen.ts';
 import { formatRouteLink } from './route-link.ts';
 import { hideSecretRules, revealsSecretRule } from './secret-rules.ts';
 
@@ -115,8 +115,8 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   const cursor = appStore.playhead.position();
   const { recorded } = currentBranch(state).timeline.spec;
   if (recorded !== undefined) return recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
-  const { panes, ...rest } = isPresentationMode(state) ? getPresentedScreen(state) : getScreen();
-  const screen = { ...rest, ...(panes && view.mode !== 'embed' && { panes }) };
+
+  const screen = getSharedScreen(state, view);
   const pair = getComparedBranches(state);
   const first = pair?.[0] ?? currentBranch(state);
   const comparison = pair && (await loadComparisonLinks());

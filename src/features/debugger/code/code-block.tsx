@@ -11,7 +11,7 @@ import { CodeLine } from './code-line.tsx';
 import { restoreCodeChange } from './editing/edit-actions.ts';
 import { formatVisit, type ValueContext } from './format-values.ts';
 import { LineCard } from './line-card.tsx';
-import { ReceiverButton, SenderButton } from './message-buttons.tsx';
+import { MessageButtons } from './message-buttons.tsx';
 
 interface Props {
   readonly block: Block;
@@ -26,13 +26,16 @@ interface Props {
   readonly within?: Visit | undefined;
 }
 
+const NOT_RUN: Pick<Visit, 'passes' | 'calls'> = { passes: [], calls: [] };
+
 /** A line, the functions that it called, and the lines below it. */
 export const CodeBlock = memo(function BlockRows({ block, visit, values, visitedIds, caller, within }: Props) {
   const { listing: labels, brokenRules } = useFeatureTexts(getListingTexts);
   const { listing, breakpointIds, openRow } = useCodeView();
   const [position, showNextRound] = useRound(visit, values);
-  const round = visit?.passes[position];
-  const roundCount = visit?.passes.length ?? 0;
+  const { passes, calls } = visit ?? NOT_RUN;
+  const round = passes[position];
+  const roundCount = passes.length;
 
   const row = caller === undefined ? getRowKey(block) : `${caller.row}/${getRowKey(block)}`;
   const depth = block.depth + (caller?.depth ?? 0);
@@ -42,12 +45,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
   const mark = getMark(visit, values);
   const bugs = listing.unwrittenBugs.filter(({ places }) => !isRemoved && places.includes(block.id));
 
-  // Below its call, the first line of a function without parameters would only repeat the call.
-  const isRedundant =
-    block.statement.kind === 'function' &&
-    visit?.details.length === 0 &&
-    mark !== 'failed' &&
-    !breakpointIds?.has(block.id);
+  const isRedundant = repeatsCall(visit) && mark !== 'failed' && !breakpointIds?.has(block.id);
   const startsPath = visit !== undefined && caller === undefined && block.depth === 0;
   const note = (
     <>
@@ -67,16 +65,15 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
           mark={hasRun ? mark : undefined}
           note={note}
           isTabStop={startsPath}
-          isKey={visit !== undefined && visit === values?.keyStack.at(-1)}
+          isKey={isKeyVisit(visit, values)}
         >
           {roundCount > 1 && (
             <Button className="code-round" title={labels.nextRound} onClick={showNextRound}>
               {labels.round(position + 1, roundCount)}
             </Button>
           )}
-          {startsPath && values !== undefined && <SenderButton values={values} />}
-          {visit?.details.some(({ kind }) => kind === 'sent') === true && values !== undefined && (
-            <ReceiverButton visit={visit} values={values} />
+          {visit !== undefined && values !== undefined && (
+            <MessageButtons visit={visit} values={values} startsPath={startsPath} />
           )}
           <RestoreButton line={block} />
         </CodeLine>
@@ -87,7 +84,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
         </p>
       ))}
       {openRow === row && <LineCard line={block} decision={decision} />}
-      {[...(visit?.calls ?? []).entries()].map(([position, call]) => (
+      {[...calls.entries()].map(([position, call]) => (
         <Call
           key={position}
           call={call}
@@ -111,6 +108,15 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
     </>
   );
 });
+
+/** Below its call, the first line of a function without parameters would only repeat the call. */
+function repeatsCall(visit: Visit | undefined): boolean {
+  return visit?.block.statement.kind === 'function' && visit.details.length === 0;
+}
+
+function isKeyVisit(visit: Visit | undefined, values: ValueContext | undefined): boolean {
+  return visit !== undefined && visit === values?.keyStack.at(-1);
+}
 
 export function getMark(visit: Visit | undefined, values: ValueContext | undefined): 'ran' | 'decisive' | 'failed' {
   if (visit === undefined) return 'ran';

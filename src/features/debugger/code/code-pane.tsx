@@ -16,7 +16,7 @@ import { EventDetails, EventHeader, EventPanel, EventSentence } from '../event/e
 import { getProgramText } from '../model/text-edits.ts';
 import FollowBar from '../story/follow-bar.tsx';
 import { getDebuggerTexts } from '../texts/index.ts';
-import { CodeContext } from './code-context.ts';
+import { CodeContext, useCodeView } from './code-context.ts';
 import { copySelectedLines } from './copy-lines.ts';
 import { openCodeEditor, returnToRaft } from './editing/edit-actions.ts';
 import { EditStatus } from './editing/edit-status.tsx';
@@ -95,7 +95,6 @@ function RaftCode() {
   const isSearching = query.trim() !== '';
   const canEdit = useAppState(allowsEditing);
   const hasCode = timeline.spec.code !== undefined;
-  const isJustEdited = useStore(editStore, ({ lastEdit }) => lastEdit?.spec === timeline.spec);
 
   const [announcement, announce] = useState('');
 
@@ -173,22 +172,34 @@ function RaftCode() {
             {labels.editing.edit}
           </Button>
         )}
-        {canEdit && isJustEdited && <EditStatus />}
-        {hasCode && !isJustEdited && (
-          <CodeContext value={context}>
-            <ShowEditButton />
-          </CodeContext>
-        )}
-        {concealment === null && lineIds.length === 0 && !hasCode && !isJustEdited && (
-          <span className="insp-note">{labels.hint}</span>
-        )}
-        {concealment === null && lineIds.length > 0 && (
-          <>
-            <Button onClick={() => runToBreakpointHit(-1)}>{labels.previousHit}</Button>
-            <Button onClick={() => runToBreakpointHit(1)}>{labels.nextHit}</Button>
-          </>
-        )}
+        <CodeContext value={context}>
+          <Pointers />
+        </CodeContext>
       </div>
     </div>
+  );
+}
+
+/** Leads to the user's edits and breakpoints or, without any, says how to begin. */
+function Pointers() {
+  const { listing: labels } = useFeatureTexts(getListingTexts);
+  const { breakpointIds, canEdit } = useCodeView();
+  const spec = useAppState((state) => currentTimeline(state).spec);
+  const isJustEdited = useStore(editStore, ({ lastEdit }) => lastEdit?.spec === spec);
+  if (breakpointIds === null) return null;
+
+  const hasBreakpoints = breakpointIds.size > 0;
+  const isUntouched = !hasBreakpoints && spec.code === undefined && !isJustEdited;
+  return (
+    <>
+      {canEdit && isJustEdited ? <EditStatus /> : <ShowEditButton />}
+      {isUntouched && <span className="insp-note">{labels.hint}</span>}
+      {hasBreakpoints && (
+        <>
+          <Button onClick={() => runToBreakpointHit(-1)}>{labels.previousHit}</Button>
+          <Button onClick={() => runToBreakpointHit(1)}>{labels.nextHit}</Button>
+        </>
+      )}
+    </>
   );
 }

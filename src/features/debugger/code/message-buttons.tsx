@@ -5,8 +5,24 @@ import { useAppState } from '#page/store/hooks.ts';
 import { appStore, findSteppingLimit, findVisibleStep } from '#page/store/store.ts';
 import { jumpToStep } from '#page/store/view/view-actions.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
+import type { SentDetail } from '../model/code-path.ts';
 import { findDelivery, findSender } from '../model/message-jumps.ts';
 import type { ValueContext } from './format-values.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly values: ValueContext;
+  /** Whether the line is the first of the event's first handler. */
+  readonly startsPath: boolean;
+}
+
+/** The way from a line that has received or sent a message to the message's other end. */
+export function MessageButtons({ visit, values, startsPath }: Props) {
+  if (startsPath) return <SenderButton values={values} />;
+
+  const sent = visit.details.find((detail) => detail.kind === 'sent');
+  return sent !== undefined && <ReceiverButton sent={sent} values={values} />;
+}
 
 /** A jump removes its button. The listing takes the focus, and passes it on to the new path. */
 function keepFocusInListing({ currentTarget, detail }: MouseEvent<HTMLElement>): void {
@@ -15,7 +31,7 @@ function keepFocusInListing({ currentTarget, detail }: MouseEvent<HTMLElement>):
 }
 
 /** Leads from a handler's first line to the line that sent its message. */
-export function SenderButton({ values: { texts, name } }: { readonly values: ValueContext }) {
+function SenderButton({ values: { texts, name } }: { readonly values: ValueContext }) {
   const { timeline, step } = useCurrentEvent();
   const sender = useMemo(() => findSender(timeline, step), [timeline, step]);
   const isVisible = useAppState((state) => sender !== null && findVisibleStep(state, sender.step, -1) === sender.step);
@@ -35,11 +51,8 @@ export function SenderButton({ values: { texts, name } }: { readonly values: Val
 }
 
 /** Leads from a line that has sent a message to the event that handles it, or says why there is none. */
-export function ReceiverButton({ visit, values }: { readonly visit: Visit; readonly values: ValueContext }) {
+function ReceiverButton({ sent, values }: { readonly sent: SentDetail; readonly values: ValueContext }) {
   const { timeline, step } = useCurrentEvent();
-  const sent = visit.details.find((detail) => detail.kind === 'sent');
-  if (sent === undefined) return null;
-
   const { jumps, sentTo } = values.texts.listing;
   const receiver = values.name(sent.to);
 

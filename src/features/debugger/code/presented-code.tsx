@@ -55,6 +55,7 @@ function LargeCode() {
   const isSearching = query.trim() !== '';
   const wantsAll = choice?.event === event ? choice.showsAll : changesNothing;
   const showsAll = wantsAll || paths.length === 0 || openRow?.startsWith(DECIDING_ROW_PREFIX) === false;
+  const showsExcerpt = !showsAll && !isSearching;
   const context = useMemo(
     () => ({ listing, breakpointIds: null, canEdit, openRow, toggleRow }),
     [listing, canEdit, openRow, toggleRow],
@@ -62,7 +63,7 @@ function LargeCode() {
 
   return (
     <div className="presented-code">
-      {paths.length > 0 && !isInHeadline && !showsAll && !isSearching && <EventSentence />}
+      {showsExcerpt && !isInHeadline && <EventSentence />}
       {noPathReason !== null && <p>{labels.noPath[noPathReason]}</p>}
       {concealment !== null && <p>{labels.concealed[concealment]}</p>}
       {changesNothing && <EditStatus />}
@@ -71,14 +72,14 @@ function LargeCode() {
         className="code-view"
         aria-label={labels.name}
         onKeyDown={moveFocusByArrowKey}
-        tabIndex={showsAll || isSearching ? 0 : -1}
+        tabIndex={showsExcerpt ? -1 : 0}
       >
         <CodeContext value={context}>
           {isSearching && <SearchResults query={query} />}
           {!isSearching && showsAll && !isPlaying && (
             <ListingView timeline={timeline} step={step} paths={paths} faults={[]} />
           )}
-          {!isSearching && !showsAll && <DecidingLines paths={paths} />}
+          {showsExcerpt && <DecidingLines paths={paths} />}
         </CodeContext>
       </section>
       {paths.length > 0 && canEdit && timeline.spec.code === undefined && <OppositeDecisionButton />}
