@@ -93,7 +93,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     columns: {
       ...(!isDebugging && omitColumns(scenario.view?.omits)),
       ...((isAlone || isAloneWithScript) && { role: true }),
-      ...(isDebugging && { term: true }),
+      ...((isDebugging || column === 'code') && { term: true }),
       ...(isDebugging && column === 'debugger' && { commitIndex: true }),
       ...(followsVote && { votedFor: true }),
       progress,

@@ -15,7 +15,7 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useElementSize } from '../hooks/use-size.ts';
 import { useWork } from '../hooks/use-work.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
-import { findOriginalSceneBranch, hasStops } from '../store/current-run.ts';
+import { findOriginalSceneBranch, hasStops, listLineage } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
@@ -52,7 +52,10 @@ export interface SceneProgress {
  * Returns the progress through the current scene, or through the one that this branch left. Null if it has no stops.
  */
 export function useSceneProgress(): SceneProgress | null {
-  const original = useAppState(findOriginalSceneBranch);
+  // A detour is another run, in which the scene's stops have no place.
+  const original = useAppState((state) =>
+    listLineage(state).some(({ isDetour }) => isDetour) ? null : findOriginalSceneBranch(state),
+  );
   const current = useAppState(currentBranch);
   const { id: branchId, timeline } = original ?? current;
   const stops = useAppState((state) => original?.stops ?? (hasStops(state) ? getRunStops(state) : undefined));

@@ -43,6 +43,18 @@ it('shows the lines of the refusal that a stop tells of, and overrides it in a w
   expect(app().savedPanes.isDebuggerOpen).toBe(false);
 });
 
+it('finds a line by Figure 2’s notation, and removes it from the results', async () => {
+  await present(REFUSAL_STOP);
+  render(<PresentedCode />);
+  await userEvent.click(screen.getByRole('searchbox'));
+  await userEvent.paste('log[N].term == currentTerm');
+  expect(document.querySelector('[data-row="persistent.vote"]')).not.toHaveTextContent(en.listing.editing.remove);
+
+  await userEvent.click(screen.getAllByText(en.listing.editing.remove)[0] as HTMLElement);
+  await screen.findByText(en.topbar.notRaft, {}, { timeout: 30_000 });
+  expect(app().scenario.code).not.toContain('log.termAt(n) != currentTerm');
+});
+
 it('shows neither code nor the value of a watch while a question is open', async () => {
   await present(REFUSAL_STOP + 1);
   expect(getLayout(app()).column).toBeNull();

@@ -24,7 +24,16 @@ export function searchLines(listing: Listing, query: string, texts: ListingTexts
 
   const { matches } = cacheIndex(listing, [texts], () => buildIndex(listing, texts)).search(query);
   const ranked = matches.slice(0, MAX_RANKED_MATCHES).map(({ document }) => document.line);
-  return [...new Set([...literal, ...ranked])];
+  return [...new Set([...literal, ...findRespelledLines(listing, query), ...ranked])];
+}
+
+/** Finds an expression in another notation by its names, such as Figure 2's `log[N].term == currentTerm`. */
+function findRespelledLines({ lines }: Listing, query: string): Line[] {
+  if (!/[[=<>]/.test(query)) return [];
+
+  const listWords = (code: string): string[] => splitIdentifiers(code).toLowerCase().trim().split(' ');
+  const wanted = listWords(query);
+  return lines.filter(({ code }) => wanted.every((word) => listWords(code).includes(word)));
 }
 
 /** Returns the switch that the query names, such as "pre-vote", if the listing lacks its lines. */

@@ -13,6 +13,7 @@ import { describeLine } from '#texts/describe/code-lines.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
+import { definesName } from '../model/text-edits.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { useCodeView } from './code-context.ts';
 import { canRun } from './code-line.tsx';
@@ -61,17 +62,19 @@ export function LineCard({ line, decision }: Props) {
   );
 }
 
-function EditButtons({ line: { id, statement, addedBy, removedBy } }: { readonly line: Line }) {
+function EditButtons({ line }: { readonly line: Line }) {
+  const { id, statement, addedBy, removedBy } = line;
+  const { listing } = useCodeView();
   const { editing } = useFeatureTexts(getListingTexts).listing;
   const change = removedBy ?? addedBy;
   const { hasPaneControls } = useLayout();
   const onlyDocuments = statement.kind === 'declaration' && statement.section === 'provided';
+  // A presentation has no editor in which to fix the lines that use a removed name.
+  const isRemovable = hasPaneControls ? !onlyDocuments : !definesName(line, listing);
 
   return (
     <>
-      {removedBy === undefined && !onlyDocuments && (
-        <Button onClick={() => removeCodeLine(id)}>{editing.remove}</Button>
-      )}
+      {removedBy === undefined && isRemovable && <Button onClick={() => removeCodeLine(id)}>{editing.remove}</Button>}
       {change !== undefined && change.kind !== 'switch' && (
         <Button onClick={() => restoreCodeChange(change, id)}>{editing.restore}</Button>
       )}

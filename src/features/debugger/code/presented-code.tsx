@@ -6,6 +6,7 @@ import { describeOutcome, flipDecision } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { isEventRequested } from '#page/scene/narration.ts';
+import { NotRaftWarning } from '#page/shell/not-raft.tsx';
 import { hasStops } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
@@ -99,6 +100,7 @@ function LargeCode() {
             {showsAll ? labels.decidingLines : labels.allLines}
           </Button>
         )}
+        <NotRaftWarning />
       </div>
     </div>
   );

@@ -3,17 +3,22 @@ import { getFunctionName } from '#code/listing.ts';
 import type { ListedSwitch } from '#code/source/switches.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
 import { Button } from '#page/controls/button.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import { isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
+import { definesName } from '../model/text-edits.ts';
 import { getRowKey } from './code-block.tsx';
 import { useCodeView } from './code-context.ts';
 import { CodeLine } from './code-line.tsx';
+import { removeCodeLine } from './editing/edit-actions.ts';
 import { findMissingSwitch, searchLines } from './find-lines.ts';
 
-/** The lines that match a query, each with the name of its function. */
+/** The lines that match a query, each with the name of its function. In a presentation, one click removes a line. */
 export function SearchResults({ query }: { readonly query: string }) {
   const texts = useFeatureTexts(getListingTexts);
-  const { listing } = useCodeView();
+  const { listing, canEdit } = useCodeView();
+  const offersRemoval = useAppState(isPresentationMode) && canEdit;
   const lines = useMemo(() => searchLines(listing, query, texts), [listing, query, texts]);
 
   const missingSwitch = findMissingSwitch(listing, query, texts);
@@ -28,7 +33,15 @@ export function SearchResults({ query }: { readonly query: string }) {
             {getFunctionName(listing, line.id)}
           </span>
         );
-        return <CodeLine key={getRowKey(line)} line={line} row={getRowKey(line)} depth={0} note={place} />;
+        return (
+          <CodeLine key={getRowKey(line)} line={line} row={getRowKey(line)} depth={0} note={place}>
+            {offersRemoval && line.removedBy === undefined && !definesName(line, listing) && (
+              <Button className="code-round" onClick={() => removeCodeLine(line.id)}>
+                {texts.listing.editing.remove}
+              </Button>
+            )}
+          </CodeLine>
+        );
       })}
     </div>
   );

@@ -2,7 +2,7 @@ import { at } from '#base/assert.ts';
 import { type Change, formatLines, type Line } from '#code/language/lines.ts';
 import { type LineOrigin, parseSourceText } from '#code/language/source-text.ts';
 import { isAlternative } from '#code/language/syntax.ts';
-import { getListing } from '#code/listing.ts';
+import { getListing, type Listing } from '#code/listing.ts';
 import type { SnapshotSources } from '#code/snapshot-use.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 
@@ -44,6 +44,12 @@ function placeLines(rules: Rules): PlacedLine[] {
 /** Returns a line's row in the source text. For a removed line, returns the row where it was removed. */
 export function findRow(rules: Rules, id: string): number {
   return placeLines(rules).findLast((line) => line.id === id)?.firstRow ?? 1;
+}
+
+/** Whether a line introduces a name, so that the program may not compile without it. */
+export function definesName({ statement, depth, code }: Line, { variables }: Listing): boolean {
+  if (statement.kind === 'assignment') return !variables.some(({ name }) => name === statement.name);
+  return statement.kind === 'declaration' || (depth === 0 && !code.startsWith('on '));
 }
 
 /** Removes a line with its block. An `if` takes its `elif` and `else` along. */
