@@ -17,6 +17,7 @@ const RIM_SHARE = 0.7;
 
 /** How far a vote or its request reaches to each side of its lane. */
 const GLYPH_REACH = 7;
+const DROP_BELOW_LANES = 28;
 
 const TALLY_SIDES = {
   all: ['bottom', 'top', 'left', 'right'],
@@ -58,8 +59,14 @@ export function addVoteAnnotations(
       ...shortest,
       middle: interpolatePoint(getHostPosition(layout, candidate.id), shortest.middle, RIM_SHARE),
     };
+    // In a bottom corner, the only free side lies between two lanes, so the tag moves below them.
+    const { y } = getHostPosition(layout, candidate.id);
+    const lowered = fitting
+      .filter(({ middle }) => middle.y === y)
+      .map(({ middle, tag }) => ({ tag, middle: { ...middle, y: y + DROP_BELOW_LANES } }))
+      .filter(({ middle, tag }) => annotations.hasRoomForTag(candidate.id, middle, tag));
     const chosen =
-      fitting.find((option) => isClearOfLanes(option, lanes, GLYPH_REACH)) ??
+      [...fitting, ...lowered].find((option) => isClearOfLanes(option, lanes, GLYPH_REACH)) ??
       fitting.find((option) => isClearOfLanes(option, lanes)) ??
       onRim;
 

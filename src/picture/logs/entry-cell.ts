@@ -260,7 +260,10 @@ function putTermOnTop({ width, height, term }: EntryCell, share: number): EntryL
 function layOutTermAlone(cell: EntryCell, strip: Size): EntryLayout {
   const { width, height, term } = cell;
   const isUpright = width < height + MIN_BODY_WIDTH / 2 && height * TOP_TAB_SHARES.alone >= FontSize.caption;
-  if (isUpright && cell.look !== 'removed') return putTermOnTop(cell, TOP_TAB_SHARES.alone);
+  // In a stacked table, the tab lines up with those of the neighbours whose commands fit.
+  const isAmongStacked = cell.isStacked === true && height >= MIN_TWO_LINE_CELL_HEIGHT;
+  if (isUpright && cell.look !== 'removed')
+    return putTermOnTop(cell, isAmongStacked ? TOP_TAB_SHARES.aboveCommand : TOP_TAB_SHARES.alone);
 
   const digits = String(term).length;
   const size = fitFontSize(Math.min(height * 0.7, width / ((digits + 2) * LETTER_ASPECT)));

@@ -221,7 +221,7 @@ for (const { size, servers, language, theme } of sampleCases(thinCases(TALLY_STA
       const mode = size === 'phone' ? 'embed' : 'stage';
       await page.addInitScript(keepPointerAwake);
       await page.goto(`./#/run?script=${script}&event=0&mode=${mode}&language=${language}&theme=${theme}`);
-      await page.locator('.log-table').waitFor();
+      await page.locator('.log-table:not([data-fit])').waitFor();
       await waitUntilIdle(page);
 
       let pairs = 0;
