@@ -188,23 +188,17 @@ export function buildClusterAnnotations(
   if (detail.hasCaptions) addPartitionLabels(annotations, network, context);
   addStatusAnnotations(annotations, world, context);
 
-  // The line from a client to its server would bring back the path of a message that has receded.
-  const receded = layer === undefined ? [] : messagesInFlight(world).filter(layer.isAside);
-  const pointing = hosts.filter(
-    ({ address, state }) => state.kind !== 'client' || receded.every(({ to }) => to !== address),
-  );
-
   const lines = [
     ...drawMajorityOutlines(layout, majorities),
     ...annotations.backdrop,
     ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(layout)] : []),
-    ...pointing.flatMap((host) => drawHostPointers(host, layout, host.address === highlights.selected)),
+    ...listPointingHosts(hosts, world, layer).flatMap((host) =>
+      drawHostPointers(host, layout, host.address === highlights.selected),
+    ),
     ...withMeaning({ kind: 'subject' }, overlayLines),
   ];
 
-  // Many scenes cut a follower off only to keep its log short.
-  const isStopWithLeader = layer?.isStop === true && servers.some(({ up, raft }) => up && raft.role === 'leader');
-  if (labelsTimers && detail.hasCaptions && !isAboutMessages && !isStopWithLeader)
+  if (labelsTimers && detail.hasCaptions && !isAboutMessages && !isStopWithLeader(layer, servers))
     addTimeoutLabel(annotations, world, highlights.timeline, context);
   return { lines, annotations };
 }
@@ -212,6 +206,17 @@ export function buildClusterAnnotations(
 interface ServerState {
   readonly up: boolean;
   readonly raft: Server;
+}
+
+/** Many scenes cut a follower off only to keep its log short, and its timer is then beside the point. */
+function isStopWithLeader(layer: RingLayer | undefined, servers: readonly ServerState[]): boolean {
+  return layer?.isStop === true && servers.some(({ up, raft }) => up && raft.role === 'leader');
+}
+
+/** Leaves out a client whose line to its server would bring back the path of a reply that has receded. */
+function listPointingHosts(hosts: readonly ClusterHost[], world: World, layer: RingLayer | undefined): ClusterHost[] {
+  const receded = layer === undefined ? [] : messagesInFlight(world).filter(layer.isAside);
+  return hosts.filter(({ address, state }) => state.kind !== 'client' || receded.every(({ to }) => to !== address));
 }
 
 function addLongNames(annotations: AnnotationLayout, { layout, name }: ClusterDrawContext): void {
