@@ -57,7 +57,7 @@ import {
   openImproviseMenu,
   startNewCluster,
 } from './improvise-commands.ts';
-import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from './stepping.ts';
+import { runToBreakpointHit, stepOut, stepOver } from './stepping.ts';
 import { askWhyNotAboutSelection } from './why-not.ts';
 
 /** The commands that concern the page or the whole cluster. A new one is one more record in this file. */
@@ -271,7 +271,13 @@ function jumpCommands({ store, texts: { transport, logs } }: CommandContext): re
     createCommand(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
   ]);
   if (store.scenario.lesson !== undefined) return jumps;
-  return [...jumps, createCommand('jump.logsDiffer', logs.toDifference, () => runToFirstLogDivergence())];
+  return [...jumps, createCommand('jump.logsDiffer', logs.toDifference, () => void jumpToLogDivergence())];
+}
+
+/** It needs the scans of conditions, for which a link should not wait. */
+async function jumpToLogDivergence(): Promise<void> {
+  const { runToFirstLogDivergence } = await withLoadError('rest', import('./log-divergence.ts'));
+  runToFirstLogDivergence();
 }
 
 /** Commands for navigating and leaving a playlist. */

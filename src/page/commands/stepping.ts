@@ -3,25 +3,16 @@ import { US_PER_SECOND } from '#base/time.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { UncheckedSteps } from '#listing/path/line-scan.ts';
-import { parseCondition } from '#scenario/conditions/compile.ts';
-import { findLogDivergence } from '#scenario/conditions/values.ts';
 import { findProducingStep } from '#story/origins.ts';
 import { findStoryStep } from '#story/rows.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
-import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
 import { findFirstCausalReply } from '#timeline/causality/cones.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import type { StepIndex } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { openPane } from '../layout/panes.ts';
 import { playStep } from '../scene/played-step.ts';
-import {
-  createBreakpoint,
-  findNextBreakpointHit,
-  findPreviousBreakpointHit,
-} from '../store/breakpoints/breakpoints.ts';
-import { createConditionTrigger } from '../store/breakpoints/condition-trigger.ts';
+import { findNextBreakpointHit, findPreviousBreakpointHit } from '../store/breakpoints/breakpoints.ts';
 import { pauseWithNotice } from '../store/scene/scene-actions.ts';
 import { appStore, currentTimeline, findSteppingLimit, findVisibleStep, searchRunAhead } from '../store/store.ts';
 import { getCurrentNamer } from '../store/texts.ts';
@@ -107,7 +98,7 @@ function findNextStepOfHost(index: StepIndex, host: number | null, from: number)
 }
 
 /** How far a breakpoint search extends the run, in virtual time and in steps. */
-const BREAKPOINT_SEARCH_LIMIT = { us: 60 * US_PER_SECOND, steps: 200_000 };
+export const BREAKPOINT_SEARCH_LIMIT = { us: 60 * US_PER_SECOND, steps: 200_000 };
 
 /** Seeks to the next or previous breakpoint hit. Searching forward extends the run by at most 60 virtual seconds, and stops at a script's end. */
 export function runToBreakpointHit(direction: 1 | -1): void {
@@ -145,37 +136,4 @@ export function runToBreakpointHit(direction: 1 | -1): void {
       reportNoHit(labels.noneInScript);
     }
   });
-}
-
-/**
- * Seeks to the first step at which two servers have different entries at the same index, and selects the newer entry.
- */
-export function runToFirstLogDivergence(): void {
-  appStore.playhead.settle();
-  const { scenario, language, seekStep, select, pause, setNotice } = appStore.getState();
-  const timeline = currentTimeline(appStore.getState());
-  const parsed = parseCondition('logsDiffer');
-  const labels = getTexts(language).logs;
-
-  const onDone = (step: number | null): void => {
-    const entry = step === null ? null : findLogDivergence(timeline.worldAt(step).hosts);
-    if (step === null || entry === null) return setNotice({ kind: 'info', text: labels.neverDiffer });
-    seekStep(step);
-    const { index, term, servers } = entry;
-    const name = getHostNamer(scenario);
-    select({ kind: 'entry', index, term });
-    openPane('logs');
-    setNotice({ kind: 'info', text: labels.differSince(step, index, name(servers[0]), name(servers[1])) });
-  };
-
-  pause();
-  if ('problem' in parsed || findLogDivergence(timeline.worldAt(0).hosts) !== null) return onDone(0);
-
-  // Also search up to one second past the last scripted action, even if that has not been simulated yet.
-  const plannedUs = (scenario.actions ?? []).reduce((last, { at = 0 }) => Math.max(last, at * 1000), 0) + US_PER_SECOND;
-  const whole = { us: Math.max(timeline.endUs, plannedUs), steps: timeline.steps + BREAKPOINT_SEARCH_LIMIT.steps };
-  appStore.playhead.runTask(
-    findNextBreakpointHit(timeline, [createBreakpoint(createConditionTrigger(parsed.query))], 0, whole),
-    onDone,
-  );
 }

@@ -428,7 +428,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
       await visit(
         `${toScriptHash('S1 wins\nS1 commits x=1 with S2\nS1 crashes\nS3 tries to become leader')}&m=stage&stop=4`,
       )(page);
-      await page.keyboard.press('s');
+      await page.locator('.presentation-foot [aria-keyshortcuts="S"]').click();
     },
     shows: '.code-handler',
     sizes: PRESENTED,
@@ -567,7 +567,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: ['smallPhone', 'laptop'],
   },
   'wrong-line': { open: stepThroughMistake, shows: '.code-view', sizes: ['smallPhone', 'laptop'] },
-  'edited-code': { open: removeCodeLine, shows: '.code-changes', sizes: ['smallPhone', 'laptop'] },
+  'edited-code': { open: removeCodeLine, shows: '.code-verdict [data-verdict]', sizes: ['smallPhone', 'laptop'] },
   'demonstration-timed': {
     open: visit('#/experiment/bug-countUnwritten'),
     shows: '.code-diff',

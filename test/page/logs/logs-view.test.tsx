@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { runToFirstLogDivergence } from '#page/commands/stepping.ts';
+import { runToFirstLogDivergence } from '#page/commands/log-divergence.ts';
 import { LogsView } from '#page/logs/logs-view.tsx';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
