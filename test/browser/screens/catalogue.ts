@@ -425,9 +425,9 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   },
   'presenting-code': {
     open: async (page) => {
-      await visit(
-        `${toScriptHash('S1 wins\nS1 commits x=1 with S2\nS1 crashes\nS3 tries to become leader')}&m=stage&stop=4`,
-      )(page);
+      await visit(`${toScriptHash('S1 wins\nS1 commits x=1 with S2\nS1 crashes\nS3 tries to become leader')}&m=stage`)(
+        page,
+      );
       await page.locator('.presentation-foot [aria-keyshortcuts="S"]').click();
     },
     shows: '.code-handler',

@@ -37,11 +37,12 @@ export function ListingView({ timeline, step, paths, faults }: Props) {
       <div className="code-lines" data-has-path={first !== undefined || undefined}>
         {listing.blocks.map((block) =>
           block === first?.visit.block ? (
-            <div
-              key={block.id}
-              className="code-function code-path"
-              data-handler={`on ${getFunctionName(listing, block.id)}`}
-            >
+            <div key={block.id} className="code-function code-path">
+              <div
+                className="code-path-name"
+                aria-hidden="true"
+                data-handler={`on ${getFunctionName(listing, block.id)}`}
+              />
               <CodeBlock block={block} {...getPathProps(first)} />
               {[...later.entries()].map(([position, path]) => (
                 <div key={position} className="code-function">
