@@ -7,7 +7,7 @@ export const codeVerdict = {
   harms: {
     electionSafety: 'Two leaders can be elected in one term.',
     leaderAppendOnly: 'A leader can lose entries of its own log.',
-    logMatching: 'Two logs can differ up to an entry with the same index and term.',
+    logMatching: 'Two logs can have the same term at an index, but differ there or before it.',
     leaderCompleteness: 'A new leader can lack a committed entry.',
     stateMachineSafety: 'Servers can disagree on what they apply.',
     committedStays: 'A server can delete an entry that it has committed.',
