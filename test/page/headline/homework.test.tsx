@@ -103,3 +103,17 @@ it('takes no answer from a finger that keeps tapping where Continue was', async 
   tap(document.querySelector('button.answer'), 6000);
   expect(app().firstGuesses).toEqual({ [QUESTION_STOP]: YES });
 });
+
+it('takes no answer from a mouse that has not moved since it clicked Continue', async () => {
+  openHomework(SCRIPT);
+  act(() => seekToStop(QUESTION_STOP - 1));
+  const click = (target: Element | null, clientX: number) =>
+    fireEvent.click(target as Element, { detail: 1, clientX, clientY: 350 });
+
+  click(await screen.findByText(en.scenePlayback.goOn), 60);
+  click(document.querySelector('button.answer'), 61);
+  expect(app().firstGuesses).toEqual({});
+
+  click(document.querySelector('button.answer'), 80);
+  expect(app().firstGuesses).toEqual({ [QUESTION_STOP]: YES });
+});
