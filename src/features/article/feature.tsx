@@ -15,8 +15,13 @@ export const articleFeature: Feature = {
 
     const site = getSiteUrl();
     const labels = getArticleLabels(store.language);
+    // A phone's menu is full, so there the help leads to the manual.
     const commands = [
-      createCommand('manual', labels.manual, () => openManual(), { mainMenu: ['app', 4], keepsRoute: true }),
+      createCommand('manual', labels.manual, () => openManual(), {
+        mainMenu: ['app', 4],
+        needsLargeScreen: true,
+        keepsRoute: true,
+      }),
     ];
     if (site !== null) commands.push(createCommand('article', labels.read, () => location.assign(`${site}article/`)));
     return commands;

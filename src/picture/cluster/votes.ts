@@ -5,12 +5,13 @@ import { majorityOf } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { formatTallyHalf } from '#texts/describe/tally.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
-import { interpolatePoint } from '../layout/point.ts';
+import { interpolatePoint, type Point } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextLines, STRONG_TEXT } from '../marks/annotations.ts';
 import { isClearOfLanes, listServerTagPositions, toTag } from '../marks/tags.ts';
 import { listLanesOfHost } from '../messages/message-lane.ts';
 import { getHostPosition } from './cluster-layout.ts';
 import type { ClusterDrawContext } from './hosts.ts';
+import { OUTER_RADIUS } from './ring.ts';
 
 /** The rim lies at about this share of the way from a server's centre to its tag. */
 const RIM_SHARE = 0.7;
@@ -60,10 +61,10 @@ export function addVoteAnnotations(
       middle: interpolatePoint(getHostPosition(layout, candidate.id), shortest.middle, RIM_SHARE),
     };
     // In a bottom corner, the only free side lies between two lanes, so the tag moves below them.
-    const { y } = getHostPosition(layout, candidate.id);
+    const centre = getHostPosition(layout, candidate.id);
     const lowered = fitting
-      .filter(({ middle }) => middle.y === y)
-      .map(({ middle, tag }) => ({ tag, middle: { ...middle, y: y + DROP_BELOW_LANES } }))
+      .filter(({ middle }) => middle.y === centre.y)
+      .map(({ middle, tag }) => ({ tag, middle: slideDownTimer(middle, tag.height, centre, layout.ring.scale) }))
       .filter(({ middle, tag }) => annotations.hasRoomForTag(candidate.id, middle, tag));
     const chosen =
       [...fitting, ...lowered].find((option) => isClearOfLanes(option, lanes, GLYPH_REACH)) ??
@@ -82,4 +83,12 @@ export function addVoteAnnotations(
       total: voters.length,
     });
   }
+}
+
+/** Moves a tag from a server's side down along its timer, so that the tag's upper corner still touches it. */
+function slideDownTimer(middle: Point, tagHeight: number, centre: Point, scale: number): Point {
+  const radius = OUTER_RADIUS * scale;
+  const cornerDrop = Math.min(radius, DROP_BELOW_LANES - tagHeight / 2);
+  const inward = radius - Math.sqrt(radius * radius - cornerDrop * cornerDrop);
+  return { x: middle.x + Math.sign(centre.x - middle.x) * inward, y: centre.y + cornerDrop + tagHeight / 2 };
 }
