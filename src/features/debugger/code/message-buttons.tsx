@@ -16,7 +16,7 @@ interface Props {
   readonly startsPath: boolean;
 }
 
-/** The way from a line that has received or sent a message to the message's other end. */
+/** Leads from a line that sends a message to its handler, or from a handler to the sender. */
 export function MessageButtons({ visit, values, startsPath }: Props) {
   if (startsPath) return <SenderButton values={values} />;
 
