@@ -175,7 +175,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const [main = [], ...beside] = arrangePanes(open, toolColumn, inputs);
   const besideSlots = beside.map(toSlot);
   const mainSlot = toSlot(main);
-  // On a phone, the code needs the room of a stop's text. A question and a goal stay.
+  // On a phone, the code pane hides a stop's text to gain space, unless that text is a question or a task's goal.
   const isCodeAlone =
     isSmall && mainSlot.active === 'code' && scene.needs !== null && !scene.showsQuestion && !scene.isExercise;
   const hasHeadline = !isCodeAlone && needsHeadline(hasDebugger || mainSlot.active === 'code', inputs);

@@ -28,7 +28,7 @@ function adaptScript(source: string, { raft }: CodeSubject): string {
   return [...formatRuleLines(raft, listNonDefaultSwitches(raft), [], {}).with, ...lines].join('\n');
 }
 
-/** Returns a script's failure, in a run that ends with the line of that failure. */
+/** Plays a script under the code. Returns its violation or crash, with the script truncated after the failing line. */
 export function* tryScript(text: string, code: string): Work<CodeFinding | null> {
   const { script } = yield* compileDraft(text, code);
   const failure = script && (yield* findFailure(script.scenario, script.world.step));

@@ -171,7 +171,10 @@ const BASIC_TESTS = {
     ],
   },
 
-  /** No reply makes it wait for its disk. It crashes between the writes of two terms, and later of two entries. */
+  /**
+   * A single server needs no replies, so it can get ahead of its disk. It crashes twice with a write pending: first of
+   * its term, and then of an entry.
+   */
   singleServer: {
     servers: 1,
     disks: { writeMs: 50 },
