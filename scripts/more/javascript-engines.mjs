@@ -20,10 +20,13 @@ const browsers = JSON.parse(readFileSync('.cache/browsers.json', 'utf8'));
 function inShell(command, flags, print) {
   const caller = join('.cache/engines', `in-${command.split('/').pop()}.mjs`);
   mkdirSync(dirname(caller), { recursive: true });
-  writeFileSync(
-    caller,
-    `import { report } from './${relative(dirname(caller), bundle)}';\n${print}(report(${COUNT}));\n`,
-  );
+  const source = [
+    `import '${relative(dirname(caller), 'scripts/lib/array-polyfills.mjs')}';`,
+    `import { report } from './${relative(dirname(caller), bundle)}';`,
+    `${print}(report(${COUNT}));`,
+  ];
+  writeFileSync(caller, source.join('\n'));
+
   const { status, stdout, stderr } = spawnSync(command, [...flags, caller], { encoding: 'utf8', maxBuffer: 1e9 });
   if (status !== 0) throw new Error(stderr || `it ended with exit code ${status}`);
   return stdout.trimEnd();
