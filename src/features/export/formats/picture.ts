@@ -83,7 +83,7 @@ function buildProcessesFigure(subject: FigureInput): Figure {
 
 /** Adds side margins, because labels can reach the edge and a viewer's font may be wider than the page's. */
 function withMargins(figure: Figure): Figure {
-  const margin = 6;
+  const margin = 12;
   return { ...figure, width: figure.width + 2 * margin, marks: [groupAt({ x: margin, y: 0 }, figure.marks)] };
 }
 
