@@ -55,6 +55,17 @@ it('finds a line by Figure 2’s notation, and removes it from the results', asy
   expect(app().scenario.code).not.toContain('log.termAt(n) != currentTerm');
 });
 
+it('keeps the body of a removed condition indented', async () => {
+  await present(REFUSAL_STOP);
+  render(<PresentedCode />);
+  act(() => removeCodeLine('mayVote.checkLog'));
+  await screen.findByText(en.topbar.notRaft, {}, { timeout: 30_000 });
+
+  const removed = [...document.querySelectorAll<HTMLElement>('.code-line[data-change="removed"]')];
+  expect(screen.getByText(en.listing.allLines)).toBeInTheDocument();
+  expect(removed.map(({ style }) => style.getPropertyValue('--depth'))).toEqual(['1', '2']);
+});
+
 it('shows neither code nor the value of a watch while a question is open', async () => {
   await present(REFUSAL_STOP + 1);
   expect(getLayout(app()).column).toBeNull();

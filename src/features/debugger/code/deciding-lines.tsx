@@ -26,7 +26,7 @@ export function DecidingLines({ paths }: { readonly paths: readonly HandlerPath[
   return (
     <div className="code-lines">
       <div className="code-path">
-        {rows.map(({ block, visit, round, ancestors, decision }, position) => {
+        {rows.map(({ block, visit, round, ancestors, indent, decision }, position) => {
           const row = `${DECIDING_ROW_PREFIX}${position}/${getRowKey(block)}`;
           const [handler] = ancestors;
           if (handler === undefined)
@@ -41,7 +41,7 @@ export function DecidingLines({ paths }: { readonly paths: readonly HandlerPath[
               <CodeLine
                 line={block}
                 row={row}
-                depth={ancestors.length - 1}
+                depth={indent}
                 mark={visit && getMark(visit, values)}
                 isTabStop
                 note={visit && <Values visit={visit} round={round} values={values} />}

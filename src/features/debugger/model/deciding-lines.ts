@@ -44,6 +44,8 @@ export interface PathRow {
   readonly round: Pass | undefined;
   /** The conditions, loops and calls that lead to the line, from the handler down. */
   readonly ancestors: readonly PathRow[];
+  /** The row's level of indentation, which is 0 for the handler's own statements. */
+  readonly indent: number;
   /** The decision that the line is a part or a direct result of. */
   readonly decision: Visit | undefined;
 }
@@ -95,7 +97,7 @@ function flatten(
   const keyRound = rounds.find(({ visits }) => visits.some((inner) => keyStack.includes(inner)));
   const round = keyRound ?? rounds[pickRound(rounds, new Set())];
   const decision = block.holdsFor === null ? within : visit;
-  const row: PathRow = { block, visit, round, ancestors, decision };
+  const row: PathRow = { block, visit, round, ancestors, indent: ancestors.length - 1, decision };
 
   // Below its call, a function's first line would only repeat the call.
   const rows = block.depth === 0 && ancestors.length > 0 ? [] : [row];
@@ -106,10 +108,15 @@ function flatten(
 
   for (const inner of block.body) {
     const innerVisit = round?.visits.find((each) => each.block === inner);
-    const isReached = round !== undefined || block.removedBy !== undefined;
-    if (innerVisit !== undefined || (isReached && inner.removedBy !== undefined))
+    if (innerVisit !== undefined) {
       rows.push(...flatten(inner, innerVisit, path, decision, keyStack));
-    if (innerVisit !== undefined && hasReturned(innerVisit)) break;
+      if (hasReturned(innerVisit)) break;
+    } else if (round !== undefined && inner.removedBy !== undefined) {
+      // A removed line opens no block, so the lines of its body arrive here as its siblings.
+      const extraIndent = inner.depth - block.depth - 1;
+      for (const removed of flatten(inner, undefined, path, decision, keyStack))
+        rows.push({ ...removed, indent: removed.indent + extraIndent });
+    }
   }
   return rows;
 }
