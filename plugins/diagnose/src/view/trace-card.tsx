@@ -162,6 +162,8 @@ export function TraceCard() {
 
 const CELL = { width: 45, height: 26, letters: 2 };
 const CELL_COUNT = 5;
+const CELL_GAP = 3;
+const LOG_WIDTH = CELL_COUNT * CELL.width + (CELL_COUNT - 1) * CELL_GAP;
 
 /** Shows a server's state after the step, with the log entries up to the relevant one. */
 function Outcome({
@@ -184,12 +186,12 @@ function Outcome({
   return (
     <div>
       <b>{title ?? fillTemplate(messages.yours, { who: name(id) })}</b>
-      <SvgCanvas viewBox={`0 0 ${CELL_COUNT * (CELL.width + 3)} 42`} aria-hidden="true">
+      <SvgCanvas viewBox={`0 0 ${LOG_WIDTH} 42`} aria-hidden="true">
         {indexes.map((index, position) => {
           const entry = log.entryAt(index);
           const look = index > commitIndex ? 'uncommitted' : 'committed';
           return (
-            <g key={index} transform={`translate(${position * (CELL.width + 3)} 15)`}>
+            <g key={index} transform={`translate(${position * (CELL.width + CELL_GAP)} 15)`}>
               <text x={CELL.width / 2} y={-4}>
                 {entry && index}
               </text>
