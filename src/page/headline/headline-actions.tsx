@@ -37,6 +37,8 @@ export function HeadlineActions() {
   const { membership, commitBeforeChange } = timeline.spec.raft;
   const isComparing = useAppState((state) => getBesideBranch(state) !== null);
   const offersFix = broken !== null && membership === 'single' && !commitBeforeChange && !isComparing;
+  // A third link would need another row, and move the picture. The top bar also has a share button.
+  const offersSharing = (isSurprise || broken !== null) && !offersFix;
 
   const showBroken = (at: number): void => {
     appStore.getState().seekStep(at);
@@ -63,7 +65,7 @@ export function HeadlineActions() {
           {narration.standstill.why}
         </Button>
       )}
-      {(isSurprise || broken !== null) && (
+      {offersSharing && (
         <Button className="quiet" onClick={() => openDialog({ kind: 'share' })}>
           {scenePlayback.send}
         </Button>
