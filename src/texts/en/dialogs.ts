@@ -214,7 +214,7 @@ export const dialogs = {
   },
 
   help: {
-    title: 'Keyboard shortcuts',
+    title: 'Shortcuts and help',
     groups: { time: 'Time', page: 'Page', panels: 'Panels', presentation: 'Presenting' },
     singleKeys: 'Single-key shortcuts',
     rows: {

@@ -204,7 +204,7 @@ export const dialogs: Texts['dialogs'] = {
   },
 
   help: {
-    title: '按键',
+    title: '按键与帮助',
     groups: { time: '时间', page: '页面', panels: '面板', presentation: '演示时' },
     singleKeys: '字母键作为快捷键',
     rows: {
