@@ -30,6 +30,7 @@ export function InvariantStatus() {
   const broken = useAppStateShallow(findFirstViolationSteps);
   const staleReads = useAppStateShallow(listStaleReads);
   const rules = useAppState((state) => listCountedInvariants(currentTimeline(state).spec));
+  const hasEditedCode = useAppState((state) => currentTimeline(state).spec.code !== undefined);
   const list = useId();
   const [isOpen, setOpen] = useState(false);
 
@@ -81,6 +82,7 @@ export function InvariantStatus() {
         className="safety-list"
         onBeforeToggle={({ newState }) => setOpen(newState === 'open')}
       >
+        {hasEditedCode && <p>{narration.fewerRules}</p>}
         <h2>{narration.guarantees}</h2>
         <ul>{guarantees.map(item)}</ul>
         <h2>{narration.safetyRules}</h2>

@@ -19,6 +19,7 @@ export const narration = {
   staleReads: (count: number) => fillTemplate('{count} {count:read was|reads were} stale', { count }),
   staleAllowed: 'The settings of this run allow stale reads.',
   safetyRules: 'Safety rules',
+  fewerRules: 'Edited code is checked against fewer rules, because it can be safe without working like Raft.',
   guarantees: 'Client guarantees',
   brokenNow: (name: string) => `“${name}” is broken.`,
   brokenAt: (name: string, step: number) => `“${name}” is broken at event ${step}.`,

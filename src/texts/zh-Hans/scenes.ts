@@ -13,6 +13,7 @@ export const narration: Texts['narration'] = {
   staleAllowed: '这次运行的设置允许读到旧值。',
   broken: (count, all) => `${all} 条安全规则中 ${count} 条被违反`,
   safetyRules: '安全规则',
+  fewerRules: '修改后的代码只按部分规则检查，因为即使做法与 Raft 不同，它也可能是安全的。',
   guarantees: '客户端可以信赖的保证',
   brokenNow: (name) => `“${name}”被违反了。`,
   brokenAt: (name, step) => `事件 ${step} 违反了“${name}”。`,

@@ -5,8 +5,10 @@ import { InvariantStatus } from '#page/headline/safety-rules.tsx';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { AppShell } from '#page/shell/shell.tsx';
 import { appStore } from '#page/store/store.ts';
+import { loadInterpreter } from '#scenario/code.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
+import { RAFT_CODE } from '../../code/programs.ts';
 import { ANY, consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
 
@@ -115,6 +117,16 @@ it('tells a later event after the violation, not before it', () => {
   act(() => app().applyActions({ do: 'crash', server: 2 }));
   expect(document.querySelector('.headline-above')).toBeNull();
   expect(document.querySelector('.headline-below')).toHaveTextContent(`${rule} S2 crashes.`);
+});
+
+it('says why fewer safety rules count under edited code', async () => {
+  render(<InvariantStatus />);
+  expect(screen.queryByText(en.narration.fewerRules)).toBeNull();
+
+  await loadInterpreter();
+  openDefaultRun({ code: RAFT_CODE });
+  expect(screen.getByRole('button', { name: en.narration.holds(9) })).toBeInTheDocument();
+  expect(screen.getByText(en.narration.fewerRules)).toBeInTheDocument();
 });
 
 it('does not say that all is well after a stale read that the settings allow', async () => {
