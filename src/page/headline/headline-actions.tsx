@@ -37,7 +37,7 @@ export function HeadlineActions() {
   const { membership, commitBeforeChange } = timeline.spec.raft;
   const isComparing = useAppState((state) => getBesideBranch(state) !== null);
   const offersFix = broken !== null && membership === 'single' && !commitBeforeChange && !isComparing;
-  // A third link would need another row, and move the picture. The menu also offers sharing.
+  // With both the fix and the share button, the row would wrap and shift the picture. Sharing is also in the menu.
   const offersSharing = (isSurprise || broken !== null) && !offersFix;
 
   const showBroken = (at: number): void => {

@@ -27,7 +27,7 @@ const LINE_HEIGHT = 14;
 const MAX_ANSWER_LETTERS = 8;
 /** A command of this length fits into a cell together with its number. */
 const SHORT_COMMAND_LETTERS = 3;
-/** Beside the column of sessions, cells are too narrow for `register`. On a small phone they hold three letters. */
+/** Abbreviates `register`, because the sessions column leaves little width for log cells on a small phone. */
 const SHORT_REGISTER_LABEL = 'reg';
 
 export function measureSessionColumn({ raft }: ClusterSpec, tableWidth: number): number {

@@ -112,7 +112,7 @@ function flatten(
       rows.push(...flatten(inner, innerVisit, path, decision, keyStack));
       if (hasReturned(innerVisit)) break;
     } else if (round !== undefined && inner.removedBy !== undefined) {
-      // A removed line opens no block, so the lines of its body arrive here as its siblings.
+      // `nestLines` flattens a removed block, so restore each line's indentation from its depth in the source.
       const extraIndent = inner.depth - block.depth - 1;
       for (const removed of flatten(inner, undefined, path, decision, keyStack))
         rows.push({ ...removed, indent: removed.indent + extraIndent });
