@@ -4,7 +4,7 @@ import { CUSTOM_RULE_NAMES, type CustomRuleName } from '#engine/custom-rules/def
 import {
   applyPatch,
   type Block,
-  isDeviation,
+  isChangedLine,
   type Line,
   listPatchedIds,
   nestLines,
@@ -179,7 +179,7 @@ export function assembleListing(lines: readonly Line[], unwrittenBugs: readonly 
 /** Lists the lines that differ from Raft's as plain text, such as `− RequestVote: persist()`. */
 export function formatChangedLines(listing: Listing): string[] {
   return listing.lines
-    .filter(isDeviation)
+    .filter(isChangedLine)
     .map(
       ({ id, code, removedBy }) => `${removedBy === undefined ? '+' : '−'} ${getFunctionName(listing, id)}: ${code}`,
     );

@@ -67,7 +67,7 @@ const MESSAGE_ROLES: { readonly [Type in WireMessage['type']]: MessageRole<Extra
         (kind === 'election' &&
           changesTermOrRole(step) &&
           getRequestOutcome(step) === 'accepted' &&
-          !step.isDeviation)),
+          !step.differsFromEngine)),
   },
   AppendEntriesResponse: { kind: 'append', isYes: ({ success }) => success },
 

@@ -153,7 +153,7 @@ function listBlockHeadlines(timeline: Timeline, block: number, lastStep: number)
     const topic = cacheTopic(fact, [], () => getTopic(fact));
     // What a former leader loses is told after it has stepped down, even if a follower has lost it first.
     const endsLeadership = fact.kind === 'erases' && headlines.at(-1)?.fact.kind === 'stepsDown';
-    const isNewDifference = fact.steps[0].isDeviation && fact.steps[0].difference !== null;
+    const isNewDifference = fact.steps[0].differsFromEngine && fact.steps[0].difference !== null;
     const isRepetition =
       topics.has(topic) &&
       !isNewDifference &&

@@ -32,7 +32,7 @@ export function findObjection(step: StoryStep): Objection | null {
   if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return null;
   if (findFact(step, 'VoteWithheld') !== undefined) return { kind: 'lostDisk' };
   // The only other clause of the pre-vote rule is that the leader is silent.
-  const hearsLeader = findFact(step, 'PreVoteDecided')?.granted === false && !step.isDeviation;
+  const hearsLeader = findFact(step, 'PreVoteDecided')?.granted === false && !step.differsFromEngine;
   return explainVote(message, server) ?? (hearsLeader ? explainLoyalty(server) : null);
 }
 

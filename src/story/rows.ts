@@ -189,7 +189,11 @@ function isCopyAfterDecision(step: StoryStep, { steps }: StoryRow): boolean {
 /** A row shows one outcome for each host. If a further request goes wrong there, the state before it must show too. */
 function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
   const isOwnRequest = (other: StoryStep): boolean => other.host === step.host && getRequestOutcome(other) !== null;
-  return step.isDeviation && isOwnRequest(step) && steps.some((other) => isOwnRequest(other) && !other.isDeviation);
+  return (
+    step.differsFromEngine &&
+    isOwnRequest(step) &&
+    steps.some((other) => isOwnRequest(other) && !other.differsFromEngine)
+  );
 }
 
 const getBlockCache = weakMemoize((_: Timeline) => new Map<number, RowGrouper>());

@@ -63,7 +63,7 @@ export class StepReader {
       transit: this.readTransit(run, facts),
       sent: [...run.record.sent.filter(({ copy }) => copy === 0), ...listNewlyHeldSends(run.record)],
       facts,
-      isDeviation: differs || isOverruled,
+      differsFromEngine: differs || isOverruled,
       difference,
       violations: [...selectByStep(timeline.violations, step), ...selectByStep(timeline.staleReads, step)],
     };

@@ -39,7 +39,7 @@ export interface StoryStep {
   /** Empty for a step that the index shows to be quiet. */
   readonly facts: readonly Fact[];
   /** True if a broken, custom or forced rule made the step go differently than under Raft, or its `difference` is news. */
-  readonly isDeviation: boolean;
+  readonly differsFromEngine: boolean;
   readonly difference: DifferenceFromRaft | null;
   /** The invariants that the step violated, and the stale reads that the settings allow. */
   readonly violations: readonly Violation[];
@@ -133,8 +133,8 @@ export function getSenderChange(step: StoryStep): SenderChange | null {
   return isFromLeader && (sender.role !== 'leader' || sender.currentTerm !== message.term) ? 'deposed' : null;
 }
 
-export function isWrongStep({ isDeviation, violations }: StoryStep): boolean {
-  return isDeviation || violations.length > 0;
+export function isWrongStep({ differsFromEngine, violations }: StoryStep): boolean {
+  return differsFromEngine || violations.length > 0;
 }
 
 export function changesTermOrRole(step: StoryStep): boolean {

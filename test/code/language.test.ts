@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { isDeviation } from '#code/language/lines.ts';
+import { isChangedLine } from '#code/language/lines.ts';
 import { quoteValue } from '#code/language/values.ts';
 import { compileProgram } from '#code/program.ts';
 import type { Memory } from '#code/runtime/server-turn.ts';
@@ -102,7 +102,7 @@ it('warns of a local variable that is never read', () => {
 describe('the diff against Raft', () => {
   const listChanges = (text: string) =>
     compileOrThrow(text)
-      .listing.lines.filter(isDeviation)
+      .listing.lines.filter(isChangedLine)
       .map(({ id, removedBy }) => `${removedBy ? '-' : '+'}${id.replace(/^own\..*/, 'own')}`);
 
   it.each(

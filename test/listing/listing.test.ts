@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { checkListing } from '#code/check.ts';
 import type { Visit } from '#code/language/interpreter.ts';
-import { isDeviation } from '#code/language/lines.ts';
+import { isChangedLine } from '#code/language/lines.ts';
 import { listExpressions } from '#code/language/syntax.ts';
 import { getListing } from '#code/listing.ts';
 import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#code/runtime/builtins.ts';
@@ -114,7 +114,7 @@ it('names the extension that an order lacks a path for', () => {
 
 it('claims no diff and no path where two broken rules collide', () => {
   const timeline = createRandomRun(1, { broken: ['trustHeartbeats', 'skipConsistencyCheck'] });
-  expect(getListing({}, timeline.spec).lines.filter(isDeviation)).toEqual([]);
+  expect(getListing({}, timeline.spec).lines.filter(isChangedLine)).toEqual([]);
 
   const { hits, unjudged } = findLineHits(timeline, { id: 'append.check', servers: [] }, 1, timeline.steps);
   expect(hits).toEqual([]);

@@ -137,6 +137,6 @@ export function formatLines(lines: readonly Line[], getComment?: (line: Line) =>
 }
 
 /** Whether a broken rule, a custom rule or an edit has added or removed the line. */
-export function isDeviation({ addedBy, removedBy }: Line): boolean {
+export function isChangedLine({ addedBy, removedBy }: Line): boolean {
   return removedBy !== undefined || (addedBy !== undefined && addedBy.kind !== 'switch');
 }

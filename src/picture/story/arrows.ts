@@ -47,7 +47,7 @@ export function listArrows(row: StoryRow): Arrow[] {
     const isReturn =
       message.type === 'Telling' &&
       row.steps.some((other) => other.step === sentStep && getReceived(other)?.from === to);
-    return [{ from, to, outcome, isReturn, isWrong: step.isDeviation, step: step.step, lateSince }];
+    return [{ from, to, outcome, isReturn, isWrong: step.differsFromEngine, step: step.step, lateSince }];
   });
   const lost = listUnexplainedLosses(row).flatMap(({ transit, step }): Arrow[] =>
     transit === null ? [] : [{ ...transit.envelope, outcome: 'lost', isWrong: false, step, lateSince: null }],
@@ -186,7 +186,7 @@ function chooseSign(
   own: readonly StoryStep[],
   arrows: readonly Arrow[],
 ): { readonly marks: readonly FigureMark[]; readonly step?: number } {
-  const wrong = own.find(({ isDeviation }) => isDeviation);
+  const wrong = own.find(({ differsFromEngine }) => differsFromEngine);
   const isWrong = wrong !== undefined;
 
   const start = own.find((step) => startsElection(step) || startsPreVote(step));

@@ -70,7 +70,7 @@ function addLocks(
   if (commits.length > 0 || logs.length === 0 || omitsUnknownCommits)
     return logs.map((log) => {
       const own = commits.filter(({ host }) => host === log.server.id);
-      const isWrong = own.some(({ isDeviation }) => isDeviation);
+      const isWrong = own.some(({ differsFromEngine }) => differsFromEngine);
       return own.length === 0 ? log : { ...log, lock: { index: log.server.commitIndex, isWrong } };
     });
   const last = steps.filter(showsLog).reduce((latest, step) => (step.step > latest.step ? step : latest));

@@ -182,7 +182,9 @@ export class StoryPainter {
 
   private applyWrongMarks(steps: readonly StoryStep[]): readonly StoryStep[] {
     const { isMarkedWrong } = this.options;
-    return isMarkedWrong === undefined ? steps : steps.map((step) => ({ ...step, isDeviation: isMarkedWrong(step) }));
+    return isMarkedWrong === undefined
+      ? steps
+      : steps.map((step) => ({ ...step, differsFromEngine: isMarkedWrong(step) }));
   }
 
   private paintHeadings(): void {

@@ -140,9 +140,9 @@ function createArrival(envelope: ClusterEnvelope, step: StoryStep): Move {
   });
 }
 
-function isForced({ action, before, isDeviation }: StoryStep): boolean {
+function isForced({ action, before, differsFromEngine }: StoryStep): boolean {
   const hasOrders = before?.state.kind === 'server' && (before.state.forced?.length ?? 0) > 0;
-  return isDeviation && (hasOrders || action?.do === 'decide');
+  return differsFromEngine && (hasOrders || action?.do === 'decide');
 }
 
 /** Returns no wording if no line forces this kind of step. */

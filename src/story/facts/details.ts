@@ -56,7 +56,8 @@ function readMatchIndex(step: StoryStep): Statement[] {
   // The copies are not in doubt where only the commit is wrong.
   const isWrongCommit = step.facts.some((fact) => fact.type === 'CommitDecided' && isAgainstRaft(fact.decision));
   const isInDoubt =
-    (step.isDeviation && !isWrongCommit) || step.violations.some(({ invariant }) => invariant === 'matchIndexIsTrue');
+    (step.differsFromEngine && !isWrongCommit) ||
+    step.violations.some(({ invariant }) => invariant === 'matchIndexIsTrue');
   return isInDoubt && index !== (was.matchIndex[follower] ?? 0) ? [{ kind: 'movesMatchIndex', follower, index }] : [];
 }
 
@@ -64,6 +65,6 @@ function readEarlyAnswer(step: StoryStep): Statement[] {
   const done = step.sent.find(
     ({ message }) => message.type === 'ClientResponse' && message.status === 'ok' && !message.read,
   );
-  if (!step.isDeviation || done === undefined || getLeaderCommit(step) !== null) return [];
+  if (!step.differsFromEngine || done === undefined || getLeaderCommit(step) !== null) return [];
   return [{ kind: 'answersEarly', client: done.to }];
 }

@@ -55,7 +55,7 @@ function readFault(step: StoryStep): Statement[] {
       const { removed } = getLogChange(step);
       if (removed === null) return readCrash(step);
       // A broken rule can also lose what was written.
-      return [...readCrash(step), { kind: step.isDeviation ? 'losesInCrash' : 'unwritten', entries: removed }];
+      return [...readCrash(step), { kind: step.differsFromEngine ? 'losesInCrash' : 'unwritten', entries: removed }];
     }
     case 'Restarted':
     case 'Paused':

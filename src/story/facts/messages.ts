@@ -55,7 +55,7 @@ export function readQuietOutcome(step: StoryStep): Statement[] {
   const { from, message } = envelope;
   const { was, is } = states;
 
-  if ('term' in message && message.term < was.currentTerm && !step.isDeviation && step.difference === null)
+  if ('term' in message && message.term < was.currentTerm && !step.differsFromEngine && step.difference === null)
     return [{ kind: 'unaffected', cause: 'oldTerm' }];
   if (message.type === 'AppendEntriesRequest' && getRequestOutcome(step) === 'accepted')
     return [readKeptLog(message, is)];

@@ -95,7 +95,7 @@ function readLoss(step: StoryStep, timeline: Timeline): Remark[] {
 
 /** What a custom rule compared comes first, and then what Raft would have done. */
 function readCauses(step: StoryStep, timeline: Timeline, rules: RuleSources | undefined): Remark[] {
-  if (!step.isDeviation) return [];
+  if (!step.differsFromEngine) return [];
   if (step.difference !== null) return [{ kind: 'differs', difference: step.difference }];
 
   const decisions = readDecisions(step, timeline);
@@ -128,7 +128,7 @@ function readRules(step: StoryStep, timeline: Timeline): Remark[] {
 
 /** In a lab, finding the broken rule is the student's task. */
 function readDecisions(step: StoryStep, { spec }: Timeline): Remark[] {
-  if (!step.isDeviation || spec.secret === true) return [];
+  if (!step.differsFromEngine || spec.secret === true) return [];
   return listOverruledDecisions(step).flatMap((decision) => readDecision(decision, step) ?? []);
 }
 

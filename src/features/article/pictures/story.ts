@@ -38,7 +38,7 @@ export function tellStory(run: FigureRun, picture: StoryPicture): ToldStory {
     // A dragged message is drawn from where it was sent.
     const isLate = isDragged(step, drag) && step === getFirstStep(row);
     const transit = step.transit && isLate ? { ...step.transit, isLate } : step.transit;
-    return { ...step, transit, isDeviation: false, violations: [] };
+    return { ...step, transit, differsFromEngine: false, violations: [] };
   };
 
   const rows = story.items

@@ -1,6 +1,6 @@
 import './code-text.css';
 import { Fragment, type ReactNode } from 'react';
-import { isDeviation, type Line } from '#code/language/lines.ts';
+import { isChangedLine, type Line } from '#code/language/lines.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { formatCode, getLineComment } from '#texts/describe/code-lines.ts';
@@ -12,7 +12,7 @@ const KEYWORD = /\b(declare|on|def|if|elif|else|for|while|in|and|or|not|return|b
 /** Returns the `data-change` of a line's row, which the style sheet marks. */
 export function getChangeMark(line: Line): 'removed' | 'wrong' | 'switch' | undefined {
   if (line.removedBy !== undefined) return 'removed';
-  if (isDeviation(line)) return 'wrong';
+  if (isChangedLine(line)) return 'wrong';
   return line.addedBy === undefined ? undefined : 'switch';
 }
 
@@ -33,7 +33,7 @@ export function CodeText({ line }: { readonly line: Line }) {
 
   return (
     <>
-      {isDeviation(line) && <span className="visually-hidden">{spokenChange}</span>}
+      {isChangedLine(line) && <span className="visually-hidden">{spokenChange}</span>}
       <code className="code-source" translate="no">
         {[...code.split(KEYWORD).entries()].map(([position, part]) =>
           position % 2 === 1 ? (

@@ -1,6 +1,6 @@
 import './mistake-diff.css';
 import { type CSSProperties, Fragment } from 'react';
-import { isDeviation } from '#code/language/lines.ts';
+import { isChangedLine } from '#code/language/lines.ts';
 import { getListing } from '#code/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { lazyModule } from '#page/loading/lazy-module.ts';
@@ -44,7 +44,7 @@ export default function MistakeDiff({ scenario }: FeatureSlotProps['cause']) {
                 <div
                   className="code-line"
                   style={style}
-                  data-change={isDeviation(line) ? getChangeMark(line) : undefined}
+                  data-change={isChangedLine(line) ? getChangeMark(line) : undefined}
                 >
                   <div className="code-text">
                     <CodeText line={line} />

@@ -84,7 +84,7 @@ export function listFaults(
   const isShown =
     timeline.spec.secret !== true && lines.some((line) => line.kind === 'check' && isAgainstRaft(line.check.decision));
   const steps = listStoryRows(timeline, step, step).flatMap((row) => row.steps);
-  const own = steps.filter((other) => other.step === step && other.isDeviation && !isShown);
+  const own = steps.filter((other) => other.step === step && other.differsFromEngine && !isShown);
   const violations = timeline.violations.filter((violation) => violation.step === step);
   const context = { timeline, name, texts };
   // The event's sentence names a difference of edited code.

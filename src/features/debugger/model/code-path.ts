@@ -1,5 +1,5 @@
 import type { Pass, Visit } from '#code/language/interpreter.ts';
-import { isDeviation } from '#code/language/lines.ts';
+import { isChangedLine } from '#code/language/lines.ts';
 import type { Detail } from '#code/language/values.ts';
 import type { HandlerPath } from '#listing/path/path.ts';
 
@@ -12,7 +12,7 @@ export function pickRound(rounds: readonly Pass[], breakpointIds: ReadonlySet<st
     let total = 0;
     for (const { block, calls, passes } of visits) {
       if (breakpointIds.has(block.id)) total += WEIGHTS.breakpoint;
-      if (isDeviation(block)) total += WEIGHTS.deviation;
+      if (isChangedLine(block)) total += WEIGHTS.deviation;
       total += block.isOutcome ? WEIGHTS.outcome : WEIGHTS.plain;
       total += weigh(calls) + weigh(passes.flatMap((pass) => pass.visits));
     }

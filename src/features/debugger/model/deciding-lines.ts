@@ -1,5 +1,5 @@
 import type { Pass, Visit } from '#code/language/interpreter.ts';
-import { type Block, isDeviation } from '#code/language/lines.ts';
+import { type Block, isChangedLine } from '#code/language/lines.ts';
 import { findPathAt } from '#listing/path/path.ts';
 import { listRowFacts } from '#story/facts/row-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
@@ -71,7 +71,7 @@ export function listDecidingRows(handlers: readonly Visit[], keyStack: readonly 
 const WEIGHTS = { key: 6, change: 5, outcome: 4, reason: 3, effect: 2, check: 1, detail: 0 };
 
 function weigh({ block, visit, round, ancestors }: PathRow, keyStack: readonly Visit[]): number {
-  if (visit === undefined || visit.isOverridden || isDeviation(block)) return WEIGHTS.change;
+  if (visit === undefined || visit.isOverridden || isChangedLine(block)) return WEIGHTS.change;
   if (visit === keyStack.at(-1)) return WEIGHTS.key;
   if (isDecisive(visit)) return WEIGHTS.outcome;
 

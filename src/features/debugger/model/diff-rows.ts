@@ -1,4 +1,4 @@
-import { isDeviation, type Line } from '#code/language/lines.ts';
+import { isChangedLine, type Line } from '#code/language/lines.ts';
 import type { Listing } from '#code/listing.ts';
 
 interface DiffRow {
@@ -14,7 +14,7 @@ export function listDiffRows({ lines }: Listing): DiffRow[] {
 
   for (const [position, line] of lines.entries()) {
     enclosing.splice(line.depth, Infinity, line);
-    if (!isDeviation(line)) continue;
+    if (!isChangedLine(line)) continue;
 
     for (const outer of enclosing) shown.add(outer);
 

@@ -117,7 +117,7 @@ export function compareScriptRuns(
   };
 
   const causeLine = shown.find((line) => getMark(line, 'cause') !== '')?.line;
-  const deviations = listSteps(own.rows).filter(({ isDeviation }) => isDeviation);
+  const deviations = listSteps(own.rows).filter(({ differsFromEngine }) => differsFromEngine);
   const inCauseLine = deviations.filter(({ scriptLine }) => scriptLine === causeLine);
   return addLabels(runs, inCauseLine.length > 0 ? inCauseLine : deviations, texts);
 }
@@ -155,7 +155,7 @@ export function compareTimedRuns(
   authored?: { readonly mistake: Narration; readonly harm: Narration },
 ): ComparedRuns {
   const context = createContext(scenario, own, texts);
-  const deviations = listSteps(own.items).filter(({ isDeviation }) => isDeviation);
+  const deviations = listSteps(own.items).filter(({ differsFromEngine }) => differsFromEngine);
   const wrong = deviations.find(({ step }) => step === (authored?.mistake.step ?? deciding?.step)) ?? deviations[0];
   const hasMistake = (item: StoryItem): boolean => listSteps([item]).some((step) => step === wrong);
   const describeNotes = (item: StoryItem): string =>
@@ -348,10 +348,10 @@ function getStartUs(item: StoryItem): number {
 /** The story tells every detail of a step that goes against Raft, which is too much when the mistake recurs. */
 function withoutDeviations(item: StoryItem): StoryItem {
   if (item.kind === 'fold' || item.kind === 'quiet' || isMereRepetition(item)) return item;
-  return { ...item, steps: item.steps.map((step) => ({ ...step, isDeviation: false })) };
+  return { ...item, steps: item.steps.map((step) => ({ ...step, differsFromEngine: false })) };
 }
 
 /** Whether an item is routine, and has a row only because the mistake recurs in it. */
 function isMereRepetition(item: StoryItem): boolean {
-  return !listSteps([item]).some((step) => isSignificant({ ...step, isDeviation: false }));
+  return !listSteps([item]).some((step) => isSignificant({ ...step, differsFromEngine: false }));
 }

@@ -112,7 +112,7 @@ function describeDeviation(
 ): LineMark[] {
   const isDeciding = ({ step }: StoryStep): boolean => step === played.decidingStep;
   const deciding = rows.find(({ steps }) => steps.some(isDeciding));
-  const row = deciding ?? rows.find(({ steps }) => steps.some(({ isDeviation }) => isDeviation));
+  const row = deciding ?? rows.find(({ steps }) => steps.some(({ differsFromEngine }) => differsFromEngine));
   if (row === undefined) return [];
 
   const notes = listRowNotes(row, context).filter(({ kind }) => kind !== 'violation' && kind !== 'losesCommitted');

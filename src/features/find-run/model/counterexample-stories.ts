@@ -42,8 +42,8 @@ export function tellCounterexample(counterexample: Counterexample): Counterexamp
   timeline.extendTo({ steps: step });
   const isChosen = !isStuck && wasChosenBySearch(timeline, step);
   const own = isStuck ? tellStall(timeline, firstStep, step) : tellHarm(timeline, firstStep, step, isChosen);
-  const row = own.items.flatMap(listRowsOf).find(({ steps }) => steps.some(isDeviation));
-  const deviation = row?.steps.find(isDeviation);
+  const row = own.items.flatMap(listRowsOf).find(({ steps }) => steps.some(differsFromEngine));
+  const deviation = row?.steps.find(differsFromEngine);
   if (row === undefined || deviation === undefined) return { own, raft: null, deciding: null };
   const { rules: _, ...spec } = timeline.spec;
   const raft = Timeline.of({ ...spec, broken: [] });
@@ -53,8 +53,8 @@ export function tellCounterexample(counterexample: Counterexample): Counterexamp
   return { own, raft: story, deciding: { step: deviation.step, row, raftRow } };
 }
 
-function isDeviation(step: StoryStep): boolean {
-  return step.isDeviation;
+function differsFromEngine(step: StoryStep): boolean {
+  return step.differsFromEngine;
 }
 
 function wasChosenBySearch({ spec }: Timeline, step: number): boolean {
@@ -89,7 +89,7 @@ function tellHarm(timeline: Timeline, firstStep: number, step: number, isChosen:
   const last = findRow(listStoryRows(timeline, step, timeline.steps), step);
   const lastStep = last === null ? step : getLastStep(last).step;
   const rows = listStoryRows(timeline, firstStep, lastStep).filter((row) => getFirstStep(row).step <= step);
-  const subjects = [step, rows.flatMap(({ steps }) => steps).find(isDeviation)?.step ?? step];
+  const subjects = [step, rows.flatMap(({ steps }) => steps).find(differsFromEngine)?.step ?? step];
   const tests = subjects.map((subject) => createRelevanceTest(timeline, { kind: 'event', step: subject }));
   // A run of Raft is shown for how it reaches a goal, which may depend on any host.
   const isRaft = !rows.some(hasWrongStep);
@@ -104,7 +104,7 @@ function tellStall(timeline: Timeline, firstStep: number, step: number): Story {
   timeline.extendTo({ atUs: timeline.endUs + RECOVERY_LIMIT_IN_TIMEOUTS * timeline.spec.electionTimeout.highUs });
   const story = buildStory(timeline, { firstStep, lastStep: timeline.steps });
   const items = withoutPauses(story.items);
-  const deciding = items.findIndex((item) => listRowsOf(item).some(({ steps }) => steps.some(isDeviation)));
+  const deciding = items.findIndex((item) => listRowsOf(item).some(({ steps }) => steps.some(differsFromEngine)));
   return { ...story, items: items.slice(0, Math.max(countItemsUntil(items, step), deciding + 1) + ITEMS_AFTER_STALL) };
 }
 

@@ -53,7 +53,7 @@ export function* playCounterexample(counterexample: ScriptedCounterexample): Wor
   );
   assert(harm !== undefined || invariant === null, 'the writer has seen the violation');
 
-  const deviations = rows.flatMap(({ steps }) => steps).filter(({ isDeviation }) => isDeviation);
+  const deviations = rows.flatMap(({ steps }) => steps).filter(({ differsFromEngine }) => differsFromEngine);
   const decidingStep = deviations.length === 0 ? null : Math.min(...deviations.map(({ step }) => step));
   return { ...counterexample, ...compared, harm: harm ?? null, decidingStep };
 }

@@ -33,7 +33,7 @@ const ROWS_PER_OBSCURITY = 5;
  */
 export function measureReadingCost(run: Run, rules: RuleSources): number {
   const { timeline, rows } = tell(run);
-  const step = rows.flatMap(({ steps }) => steps).find(({ isDeviation }) => isDeviation)?.step ?? 0;
+  const step = rows.flatMap(({ steps }) => steps).find(({ differsFromEngine }) => differsFromEngine)?.step ?? 0;
   const { hosts } = timeline.worldAt(run.step);
   const obscurities = [
     findCustomDeviation(timeline, step, rules)?.tests.some(({ isTie }) => isTie) === true,

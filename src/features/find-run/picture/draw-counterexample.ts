@@ -107,7 +107,7 @@ class SidePainter {
       omitsNames: true,
       // Only Raft's side would have them, although both runs have the same copies.
       omitsUnknownCommits: raft !== null,
-      isMarkedWrong: ({ step, isDeviation }) => isDeviation && step === wrongStep,
+      isMarkedWrong: ({ step, differsFromEngine }) => differsFromEngine && step === wrongStep,
     });
 
     for (const label of side.labels) {

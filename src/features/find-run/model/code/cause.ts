@@ -8,7 +8,7 @@ export function findCauseStep(timeline: Timeline, harmStep: number): number {
   if (listDifferencesAtStart(timeline).length > 0) return 0;
 
   timeline.extendTo({ steps: harmStep });
-  const first = findStep(timeline, 1, harmStep, ({ isDeviation }) => isDeviation);
+  const first = findStep(timeline, 1, harmStep, ({ differsFromEngine }) => differsFromEngine);
   if (first?.difference?.kind !== 'unsaved') return first?.step ?? harmStep;
 
   // What is not saved gets lost only on a server that crashes afterwards.
