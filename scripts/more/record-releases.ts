@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { recordManual } from '../../test/compat/manual.ts';
+import { recordPrograms } from '../../test/compat/programs.ts';
 import { buildRelease, isSince, RELEASES, type RecordKind, recordPath } from '../../test/compat/releases.ts';
 import { recordResults } from '../../test/compat/results.ts';
 import { recordScripts } from '../../test/compat/scripts.ts';
@@ -22,6 +23,7 @@ for (const release of RELEASES) {
   buildRelease(release);
 
   const scratchFolder = mkdtempSync(join(tmpdir(), 'raftlight-'));
+  if (isSince(release, 'fa0a7893')) store(release, 'programs', await recordPrograms(release));
   if (isSince(release, '0e6a481b')) store(release, 'scripts', await recordScripts(release));
   if (isSince(release, 'dfa322c2')) store(release, 'results', recordResults(release, scratchFolder));
   store(release, 'manual', [recordManual(release, join(scratchFolder, 'project'))]);

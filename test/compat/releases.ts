@@ -2,6 +2,8 @@ import { execFileSync, execSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type * as Raftlight from '#package/index.ts';
 
 /** The commits that count as released, oldest first. After adding one, run `npm run more -- record-releases`. */
 export const RELEASES = [
@@ -15,13 +17,14 @@ export const RELEASES = [
   '9eaeef55',
   'd8c7f5af',
   '928e9ab0',
+  'fa0a7893',
 ];
 
 /** Returns whether a release is `first` or a later one. */
 export const isSince = (release: string, first: string): boolean =>
   RELEASES.indexOf(release) >= RELEASES.indexOf(first);
 
-export type RecordKind = 'manual' | 'results' | 'scripts';
+export type RecordKind = 'manual' | 'programs' | 'results' | 'scripts';
 
 export const recordPath = (release: string, kind: RecordKind): string => `test/compat/records/${release}-${kind}.jsonl`;
 
@@ -66,6 +69,11 @@ export function buildRelease(release: string, { needsPage = false } = {}): void 
     execFileSync(process.execPath, [`${folder}/build-package.mjs`], { cwd });
   }
   rmSync(join(cwd, 'node_modules'), { recursive: true });
+}
+
+/** Imports the package of a built release. */
+export async function importLibrary(release: string): Promise<typeof Raftlight> {
+  return (await import(pathToFileURL(join(releaseFolder(release), 'lib/index.js')).href)) as typeof Raftlight;
 }
 
 /** The fenced code blocks of a release's README and manual. `file` is the name that follows the language. */

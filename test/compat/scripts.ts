@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { runnerImport } from 'vite';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import type * as Raftlight from '#package/index.ts';
@@ -9,7 +8,7 @@ import type * as Compiler from '#script/compile.ts';
 import { scenes } from '../../scripts/lib/scenes.mjs';
 import { writeScriptWithOddNames } from '../script/random-lines.ts';
 import { readCases } from '../script/transcripts.ts';
-import { CURRENT, isSince, manualBlocks, releaseFolder } from './releases.ts';
+import { CURRENT, importLibrary, isSince, manualBlocks, releaseFolder } from './releases.ts';
 
 /** The lines of a script that a version has played. A refused line is left out, because it may succeed later. */
 export interface ScriptRecord {
@@ -89,7 +88,7 @@ async function importCompiler(release: string): Promise<typeof Compiler | null> 
 
 /** Plays the scripts in a built release. */
 export async function recordScripts(release: string): Promise<ScriptRecord[]> {
-  const library = (await import(pathToFileURL(join(releaseFolder(release), 'lib/index.js')).href)) as typeof Raftlight;
+  const library = await importLibrary(release);
   const compiler = await importCompiler(release);
 
   const records: ScriptRecord[] = [];

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { editStore } from '#features/debugger/code/editing/edit-store.ts';
 import { isStepDone, listCourseSteps } from '#features/learn/course.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/view/lab-card.tsx';
@@ -15,11 +16,12 @@ import STORED_BY_0_6 from './records/4b3821f9-storage.json' with { type: 'json' 
 import STORED_BY_0_9 from './records/928e9ab0-storage.json' with { type: 'json' };
 import TAB_OF_0_9 from './records/928e9ab0-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
+import TAB_OF_0_10 from './records/fa0a7893-tab-storage.json' with { type: 'json' };
 
-/** What a release has left in the browser's storage keeps its meaning. */
+/** What a release has left in the browser's storage keeps its meaning. 0.10.0 has the localStorage of 0.9.0. */
 
-function fillStorage(stored: Record<string, string>): void {
-  for (const [name, text] of Object.entries(stored)) localStorage.setItem(`raftlight.${name}`, text);
+function fillStorage(stored: Record<string, string>, storage: Storage = localStorage): void {
+  for (const [name, text] of Object.entries(stored)) storage.setItem(`raftlight.${name}`, text);
 }
 
 describe.each([
@@ -64,15 +66,21 @@ it.each([
   expect(persistedPanes.get().sidePanes).toEqual(['code']);
 });
 
-it('keeps the run, the breakpoints and the watches when a tab of version 0.9.0 reloads into this version', async () => {
+/** Reloads a tab in whose sessionStorage a release has left these values. */
+async function reloadTabOfRelease(stored: { readonly left: string }): Promise<void> {
   const tab = new Tab();
   onTestFinished(() => tab.close());
   await tab.load('#/run?servers=2');
 
-  // This listener runs after the page's own, and replaces what that has saved. `from` identifies the tab.
-  const saved = { ...(JSON.parse(TAB_OF_0_9.left) as object), from: `${history.length} ${location.href}` };
-  addEventListener('pagehide', () => sessionStorage.setItem('raftlight.left', JSON.stringify(saved)), { once: true });
+  // `from` identifies the tab.
+  const left = JSON.stringify({ ...(JSON.parse(stored.left) as object), from: `${history.length} ${location.href}` });
+  // This listener runs after the page's own, and replaces what that has saved.
+  addEventListener('pagehide', () => fillStorage({ ...stored, left }, sessionStorage), { once: true });
   await tab.reload();
+}
+
+it('keeps the run, the breakpoints and the watches when a tab of version 0.9.0 reloads into this version', async () => {
+  await reloadTabOfRelease(TAB_OF_0_9);
 
   expect(app().scenario).toMatchObject({ seed: 4, servers: 3 });
   expect(serializeDebugQueries(app())).toMatchObject({
@@ -87,4 +95,15 @@ it('keeps the run, the breakpoints and the watches when a tab of version 0.9.0 r
   app().play();
   playUntilPaused();
   expect(app().notice?.text).toContain('votedFor = candidateId');
+});
+
+it('keeps the edited code and its invalid draft when a tab of version 0.10.0 reloads into this version', async () => {
+  await reloadTabOfRelease(TAB_OF_0_10);
+
+  expect(app().scenario.code).toContain('# resetElectionTimer()');
+  expect(editStore.getState().draft?.text).toContain('persits()');
+  expect(serializeDebugQueries(app())).toMatchObject({
+    breakpoints: [{ line: { id: 'vote.record', servers: [] }, isOn: true }],
+    watches: [expect.stringContaining('S1.commitIndex')],
+  });
 });
