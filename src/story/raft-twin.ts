@@ -2,6 +2,7 @@ import { haveSameState } from '#analysis/broken-rules/broken-rule-effects.ts';
 import { at } from '#base/assert.ts';
 import { weakMemoize } from '#base/memoize.ts';
 import { type ClusterEngine, createEngine } from '#engine/cluster/cluster.ts';
+import { listNewlyHeldSends } from '#engine/cluster/held-sends.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import {
   type ClusterRun,
@@ -14,7 +15,7 @@ import { runActionNow } from '#engine/simulation/actions.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type Ending, findDifference } from './differences.ts';
-import { type DifferenceFromRaft, listNewlyHeldSends } from './story-step.ts';
+import type { DifferenceFromRaft } from './story-step.ts';
 
 /**
  * Repeats the steps of a run under correct Raft, each from the run's own state. Many broken rules change only what a

@@ -1,5 +1,6 @@
 import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
+import { listNewlyHeldSends } from '#engine/cluster/held-sends.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, ClusterRun, ClusterStep, Fact } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
@@ -12,7 +13,7 @@ import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getDifferenceTopic } from './differences.ts';
 import { RaftTwin } from './raft-twin.ts';
-import { type DifferenceFromRaft, listNewlyHeldSends, type StoryStep, type Transit } from './story-step.ts';
+import type { DifferenceFromRaft, StoryStep, Transit } from './story-step.ts';
 
 /** A message is late if it takes this many times as long as the slowest one on its link. */
 const LATE_FACTOR = 3;

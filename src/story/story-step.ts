@@ -2,14 +2,7 @@ import { clamp } from '#base/clamp.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
-import type {
-  ClusterAction,
-  ClusterEnvelope,
-  ClusterHost,
-  ClusterStep,
-  Fact,
-  WireMessage,
-} from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterEnvelope, ClusterHost, Fact, WireMessage } from '#engine/cluster/types.ts';
 import { firstChangedLogIndex } from '#engine/safety/change.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address, NetworkLink } from '#engine/simulation/types.ts';
@@ -89,12 +82,6 @@ export interface Transit {
   readonly isByUser?: boolean;
   /** True if edited code has sent an AppendEntries for a term that its server had not led. */
   readonly isFromNonLeader?: boolean;
-}
-
-export function listNewlyHeldSends({ before, after }: ClusterStep): StoryStep['sent'] {
-  if (after === null || after.writes === before?.writes) return [];
-  const known = new Set(before?.writes.flatMap(({ sends }) => sends));
-  return after.writes.flatMap(({ sends }) => sends.filter((send) => !known.has(send)));
 }
 
 export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>;

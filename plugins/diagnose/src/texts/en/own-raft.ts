@@ -1,63 +1,32 @@
+import { did } from '#texts/en/deviations.ts';
+
 /**
  * For each dangerous deviation, what the traced server did and what Raft does instead. The phrases have no subject: the
  * server's name or "Raft" is put in front.
  */
 const dangers = {
-  termFalls: { did: 'goes back from term {currentTerm} to term {newTerm}', raft: 'never lowers its term' },
+  termFalls: { did: did.termFalls, raft: 'never lowers its term' },
   hidesTerm: {
     did: 'rejects an old leader without telling it the newer term',
     raft: 'replies with term {currentTerm}, so that the old leader steps down',
   },
-  ignoresTerm: {
-    did: 'stays in term {newTerm} even after seeing term {messageTerm}',
-    raft: 'adopts the newer term and becomes a follower',
-  },
-  keepsRole: {
-    did: 'adopts term {newTerm} but does not become a follower',
-    raft: 'becomes a follower whenever it sees a newer term',
-  },
-  keepsVote: {
-    did: 'carries its vote for {votedFor} over into term {newTerm}',
-    raft: 'clears its vote in each new term',
-  },
-  obeysOldTerm: {
-    did: 'accepts a request from term {messageTerm} although it is in term {currentTerm}',
-    raft: 'rejects the request and changes nothing',
-  },
-  countsOldAnswer: {
-    did: 'counts a reply from term {messageTerm} in term {currentTerm}',
-    raft: 'ignores replies to requests it sent in an older term',
-  },
-  startsBadly: {
-    did: 'starts an election without incrementing its term, or without voting for itself',
-    raft: 'increments its term and votes for itself in every election',
-  },
-  votesTwice: {
-    did: 'votes for {peer} although it has already voted for {votedFor} in this term',
-    raft: 'denies the second vote',
-  },
-  forgetsVote: { did: 'does not remember its vote in term {newTerm}', raft: 'keeps its vote until the term changes' },
-  votesForOlderLog: { did: 'votes for {peer}, whose log is less up to date than its own', raft: 'denies the vote' },
-  claimsNewerLog: {
-    did: 'overstates how up to date its log is when requesting votes',
-    raft: 'sends the index and term of its last entry',
-  },
-  leadsUnelected: {
-    did: 'becomes leader with {votes} of {voters} votes',
-    raft: 'waits for votes from a majority, and counts each voter once',
-  },
-  sendsUnelected: {
-    did: 'sends requests as the leader of term {messageTerm}, which it has not won',
-    raft: 'checks that it is still the leader when it builds a request',
-  },
+  ignoresTerm: { did: did.ignoresTerm, raft: 'adopts the newer term and becomes a follower' },
+  keepsRole: { did: did.keepsRole, raft: 'becomes a follower whenever it sees a newer term' },
+  keepsVote: { did: did.keepsVote, raft: 'clears its vote in each new term' },
+  obeysOldTerm: { did: did.obeysOldTerm, raft: 'rejects the request and changes nothing' },
+  countsOldAnswer: { did: did.countsOldAnswer, raft: 'ignores replies to requests it sent in an older term' },
+  startsBadly: { did: did.startsBadly, raft: 'increments its term and votes for itself in every election' },
+  votesTwice: { did: did.votesTwice, raft: 'denies the second vote' },
+  forgetsVote: { did: did.forgetsVote, raft: 'keeps its vote until the term changes' },
+  votesForOlderLog: { did: did.votesForOlderLog, raft: 'denies the vote' },
+  claimsNewerLog: { did: did.claimsNewerLog, raft: 'sends the index and term of its last entry' },
+  leadsUnelected: { did: did.leadsUnelected, raft: 'waits for votes from a majority, and counts each voter once' },
+  sendsUnelected: { did: did.sendsUnelected, raft: 'checks that it is still the leader when it builds a request' },
   restartsTimer: {
     did: 'restarts its election timer although it rejects {peer}’s request',
     raft: 'leaves the timer running',
   },
-  keepsTimer: {
-    did: 'does not reset its election timer when it hears from the leader',
-    raft: 'restarts the timer, even if it rejects the entries',
-  },
+  keepsTimer: { did: did.keepsTimer, raft: 'restarts the timer, even if it rejects the entries' },
   preVoteChanges: {
     did: 'changes its term or its vote in response to a pre-vote',
     raft: 'leaves its state unchanged on a pre-vote',
@@ -70,108 +39,54 @@ const dangers = {
     did: 'starts an election with {votes} of {voters} pre-votes',
     raft: 'waits for pre-votes from a majority',
   },
-  acceptsMismatch: {
-    did: 'accepts a request although it has no entry from term {prevLogTerm} at index {prevLogIndex}',
-    raft: 'rejects the request, even if it is a heartbeat',
-  },
-  cutsLog: {
-    did: 'removes the entry at index {index}, which does not conflict with the request',
-    raft: 'keeps the entry, because a request can arrive late',
-  },
-  keepsConflict: {
-    did: 'keeps the entry at index {index} in spite of a conflict with the leader',
-    raft: 'removes the first conflicting entry and all that follow it',
-  },
-  storesOther: {
-    did: 'has the wrong entry at index {index} after this request',
-    raft: 'stores each new entry once, at the same index as in the leader’s log',
-  },
-  confirmsTooMuch: {
-    did: 'acknowledges its log up to index {index}',
-    raft: 'acknowledges only what the request covers',
-  },
+  acceptsMismatch: { did: did.acceptsMismatch, raft: 'rejects the request, even if it is a heartbeat' },
+  cutsLog: { did: did.cutsLog, raft: 'keeps the entry, because a request can arrive late' },
+  keepsConflict: { did: did.keepsConflict, raft: 'removes the first conflicting entry and all that follow it' },
+  storesOther: { did: did.storesOther, raft: 'stores each new entry once, at the same index as in the leader’s log' },
+  confirmsTooMuch: { did: did.confirmsTooMuch, raft: 'acknowledges only what the request covers' },
   matchesTooMuch: {
-    did: 'sets matchIndex for {peer} to {index}',
+    did: did.matchesTooMuch,
     raft: 'uses {confirmed}: prevLogIndex plus the number of entries in a request that this follower has accepted',
   },
-  sendsOtherLog: {
-    did: 'sends {peer} a request that does not match its own log',
-    raft: 'sends the term at prevLogIndex, and the entries right after it',
-  },
-  sendsOtherCommit: { did: 'tells {peer} that index {leaderCommit} is committed', raft: 'sends its own commit index' },
-  overwrites: {
-    did: 'changes its own log at index {index} while it is the leader',
-    raft: 'only appends while it is the leader',
-  },
-  appendsUnelected: { did: 'appends a command although it is not the leader', raft: 'rejects the command' },
-  appendsOtherTerm: {
-    did: 'appends an entry from term {entryTerm} in term {newTerm}',
-    raft: 'tags a new entry with its current term',
-  },
+  sendsOtherLog: { did: did.sendsOtherLog, raft: 'sends the term at prevLogIndex, and the entries right after it' },
+  sendsOtherCommit: { did: did.sendsOtherCommit, raft: 'sends its own commit index' },
+  overwrites: { did: did.overwrites, raft: 'only appends while it is the leader' },
+  appendsUnelected: { did: did.appendsUnelected, raft: 'rejects the command' },
+  appendsOtherTerm: { did: did.appendsOtherTerm, raft: 'tags a new entry with its current term' },
   commitFalls: {
     did: 'lowers its commit index from {commitIndex} to {newCommitIndex}',
     raft: 'never lowers its commit index',
   },
   commitsUnchecked: {
-    did: 'commits up to index {newCommitIndex}, further than the request allows',
+    did: did.commitsUnchecked,
     raft: 'commits up to index {mayCommit}: only what the leader has committed and an accepted request covers',
   },
-  commitsOlderTerm: {
-    did: 'commits the entry at index {newCommitIndex}, which is from term {entryTerm}, in term {currentTerm}',
-    raft: 'waits until an entry from its own term is on a majority',
-  },
-  commitsMinority: {
-    did: 'commits up to index {newCommitIndex}, which a majority has not confirmed',
-    raft: 'counts only the entries that each voter has acknowledged',
-  },
-  commitsUnsaved: {
-    did: 'counts its own copy of the entry at index {newCommitIndex}, which it has not saved',
-    raft: 'saves a new entry before it counts it',
-  },
-  voteUnsaved: { did: 'grants {peer} a vote that is not on its disk', raft: 'saves the vote first, then replies' },
-  ownVoteUnsaved: {
-    did: 'does not save its own vote, and wins term {newTerm} with it',
-    raft: 'saves its term and vote when it starts an election',
-  },
-  entriesUnsaved: {
-    did: 'acknowledges entries that are not on its disk',
-    raft: 'saves the entries first, then replies',
-  },
-  losesState: {
-    did: 'restarts without fully restoring its term, vote and log',
-    raft: 'saves all three before it replies, and reads them when it starts',
-  },
-  startsAhead: {
-    did: 'starts as leader, or treats uncommitted entries as committed',
-    raft: 'starts as a follower, and learns from the leader what is committed',
-  },
+  commitsOlderTerm: { did: did.commitsOlderTerm, raft: 'waits until an entry from its own term is on a majority' },
+  commitsMinority: { did: did.commitsMinority, raft: 'counts only the entries that each voter has acknowledged' },
+  commitsUnsaved: { did: did.commitsUnsaved, raft: 'saves a new entry before it counts it' },
+  voteUnsaved: { did: did.voteUnsaved, raft: 'saves the vote first, then replies' },
+  ownVoteUnsaved: { did: did.ownVoteUnsaved, raft: 'saves its term and vote when it starts an election' },
+  entriesUnsaved: { did: did.entriesUnsaved, raft: 'saves the entries first, then replies' },
+  losesState: { did: did.losesState, raft: 'saves all three before it replies, and reads them when it starts' },
+  startsAhead: { did: did.startsAhead, raft: 'starts as a follower, and learns from the leader what is committed' },
   appliesAgain: { did: 'applies the entry at index {index} again', raft: 'continues after index {lastApplied}' },
   skipsEntry: {
     did: 'applies the entry at index {index} right after index {lastApplied}',
     raft: 'applies every entry in log order',
   },
-  appliesUncommitted: {
-    did: 'applies the entry at index {index}, which it has not committed',
-    raft: 'applies up to index {commitIndex}',
-  },
+  appliesUncommitted: { did: did.appliesUncommitted, raft: 'applies up to index {commitIndex}' },
   appliesOther: {
     did: 'applies a command at index {index} that differs from the one in its log',
     raft: 'applies the command in that entry',
   },
-  snapshotsUncommitted: {
-    did: 'takes a snapshot up to index {newSnapshotIndex}, which it has not committed',
-    raft: 'puts only applied entries into a snapshot',
-  },
-  snapshotsOtherTerm: {
-    did: 'records term {snapshotTerm} for the last entry of its snapshot',
-    raft: 'records term {entryTerm}, the term of that entry',
-  },
+  snapshotsUncommitted: { did: did.snapshotsUncommitted, raft: 'puts only applied entries into a snapshot' },
+  snapshotsOtherTerm: { did: did.snapshotsOtherTerm, raft: 'records term {entryTerm}, the term of that entry' },
   installsOldSnapshot: {
-    did: 'goes back to a snapshot that ends at index {newSnapshotIndex}',
+    did: did.installsOldSnapshot,
     raft: 'ignores a snapshot that covers only entries it has already committed',
   },
   retainsOther: {
-    did: 'has the wrong log after its snapshot, from index {index} on',
+    did: did.retainsOther,
     raft: 'keeps the later entries if its log has the snapshot’s last entry, and otherwise discards the log',
   },
   stacksChanges: {

@@ -1,0 +1,97 @@
+import type { ServerId } from '#raft/configuration.ts';
+import type { DeviationChecker } from './checker.ts';
+import { DEVIATION_KINDS, type Deviation, type DeviationKind, STAGES, type Stage } from './kinds.ts';
+
+/** What went wrong in a run, as far as it helps to tell the cause from unrelated deviations. */
+export interface Harm {
+  readonly stage: Stage;
+  readonly servers: readonly ServerId[];
+  readonly term?: number | undefined;
+  readonly index?: number | undefined;
+}
+
+/** These do harm only if their server crashes afterwards. */
+const NEED_CRASH: readonly DeviationKind[] = [
+  'voteUnsaved',
+  'ownVoteUnsaved',
+  'leadsUnsaved',
+  'termUnsaved',
+  'entriesUnsaved',
+  'commitsUnsaved',
+  'discardsUnsaved',
+  'savesOtherState',
+  'erasesDisk',
+];
+
+/** Steps that are not forbidden in themselves, but can violate a safety rule. */
+const RISKY: readonly DeviationKind[] = ['leadsUnsaved', 'refusesAppended', 'losesSnapshot', 'ignoresSnapshot'];
+
+/** For a forbidden step: the earlier steps of the same term that can have misled its server. */
+const PRECURSORS: Partial<Record<DeviationKind, readonly DeviationKind[]>> = {
+  leadsUnelected: ['countsOldAnswer'],
+  commitsMinority: ['countsOldAnswer', 'confirmsTooMuch', 'matchesTooMuch'],
+  commitsUnsaved: ['neverSaves'],
+};
+
+/** Returns the deviation that leads to a violation, or null. The checker must have observed the run up to that. */
+export function findCauseOfViolation(checker: DeviationChecker, harm: Harm): Deviation | null {
+  const suspects = sortByStep(checker.deviations).filter(
+    (deviation) => (deviation.isForbidden || RISKY.includes(deviation.kind)) && canCause(deviation, harm, checker),
+  );
+
+  // Later kinds tend to follow from the first, but an early instance of that kind may have done no harm.
+  const first = suspects.find((deviation) => countSharedSubjects(deviation, harm) > 0) ?? suspects[0];
+  if (first === undefined) return null;
+
+  let cause = first;
+  for (const other of suspects) {
+    if (other.kind === first.kind && countSharedSubjects(other, harm) > countSharedSubjects(cause, harm)) cause = other;
+  }
+  return findPrecursor(checker, cause) ?? cause;
+}
+
+/**
+ * Returns the deviation that keeps a cluster from making progress, or null. The checker must have observed the run until
+ * `endUs`, long after `stalledStep`, at which a correct cluster would have been done.
+ */
+export function findCauseOfStall(
+  checker: DeviationChecker,
+  harm: Harm,
+  stalledStep: number,
+  endUs: number,
+): Deviation | null {
+  const { deviations } = checker;
+
+  // What is allowed explains a stall only if it keeps happening.
+  const recurring = new Set(deviations.filter(({ step }) => step > stalledStep).map(({ kind }) => kind));
+  const lasting = deviations.filter(({ kind, isForbidden }) => isForbidden || recurring.has(kind));
+
+  const suspects = sortByStep([...lasting, ...checker.listOverdueDuties(endUs)]);
+  return suspects.find((deviation) => canCause(deviation, harm, checker)) ?? null;
+}
+
+function sortByStep(deviations: readonly Deviation[]): Deviation[] {
+  return deviations.toSorted((a, b) => a.step - b.step);
+}
+
+function canCause({ kind, server, step }: Deviation, harm: Harm, { crashes }: DeviationChecker): boolean {
+  const [stage] = DEVIATION_KINDS[kind];
+  if (STAGES.indexOf(stage) > STAGES.indexOf(harm.stage)) return false;
+  return !NEED_CRASH.includes(kind) || crashes.some((crash) => crash.server === server && crash.step > step);
+}
+
+/** Counts in how many of server, term and entry a deviation concerns the same as the harm. */
+function countSharedSubjects({ server, term, values }: Deviation, harm: Harm): number {
+  const index = values.index ?? values.newCommitIndex ?? values.newSnapshotIndex ?? values.prevLogIndex;
+  const sharesServer = harm.servers.some((id) => id === server || id === values.peer);
+  const sharesEntry = index !== undefined && index === harm.index;
+  return [sharesServer, term === harm.term, sharesEntry].filter(Boolean).length;
+}
+
+function findPrecursor({ deviations }: DeviationChecker, cause: Deviation): Deviation | undefined {
+  const kinds = PRECURSORS[cause.kind] ?? [];
+  return deviations.find(
+    ({ kind, step, term, server, values }) =>
+      kinds.includes(kind) && step <= cause.step && term === cause.term && [server, values.peer].includes(cause.server),
+  );
+}

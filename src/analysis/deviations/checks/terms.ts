@@ -1,0 +1,91 @@
+import type { Check, Report } from '../check.ts';
+import type { RunHistory } from '../history.ts';
+import { hearsLeader, isAccepted, isRequest, type ServerStep } from '../server-step.ts';
+
+/** Figure 2: the rules for all servers, and the first rule of each RPC (§5.1). */
+export const TERM_CHECKS: readonly Check[] = [
+  { reads: ['currentTerm'], run: checkTermNeverFalls },
+  { reads: ['currentTerm', 'role'], run: checkNewerTerm },
+  { reads: ['currentTerm'], run: checkOlderTerm },
+  { reads: ['currentTerm'], run: checkReply },
+  { reads: ['currentTerm', 'role'], run: checkRoleInSameTerm },
+];
+
+function checkTermNeverFalls({ was, is, isRestart }: ServerStep, _: RunHistory, report: Report): void {
+  if (is.currentTerm < was.currentTerm && !isRestart)
+    report.forbid('termFalls', { currentTerm: was.currentTerm, newTerm: is.currentTerm });
+}
+
+/** A server that sees a newer term adopts it, and becomes a follower that has not voted. */
+function checkNewerTerm(step: ServerStep, history: RunHistory, report: Report): void {
+  const { was, is, received, peer } = step;
+  if (received === null || !('term' in received) || received.term <= was.currentTerm) return;
+
+  // A pre-vote names a term that has not begun.
+  if (received.type === 'PreVoteRequest' || (received.type === 'PreVoteResponse' && received.voteGranted)) return;
+
+  const values = { peer, messageTerm: received.term, newTerm: is.currentTerm };
+  if (is.currentTerm < received.term) {
+    // Ignoring a reply is the same as losing it.
+    if (!isRequest(received) || mayIgnoreCandidate(step, history)) report.note('ignoresTerm', values);
+    else report.forbid('ignoresTerm', values);
+  } else if (is.currentTerm === received.term) {
+    if (is.role !== 'follower') report.forbid('keepsRole', values);
+    if (is.votedFor !== null && is.votedFor === was.votedFor && is.votedFor !== peer)
+      report.note('keepsVote', { ...values, votedFor: is.votedFor });
+  }
+}
+
+/** A server may disregard a vote request while it believes that there is a leader (§6). */
+function mayIgnoreCandidate(step: ServerStep, history: RunHistory): boolean {
+  const { is, received } = step;
+  if (received?.type !== 'RequestVoteRequest' || isAccepted(step)) return false;
+  return is.role === 'leader' || history.of(is).term.hasLeader;
+}
+
+/** A message from an older term has no effect. */
+function checkOlderTerm(step: ServerStep, _: RunHistory, report: Report): void {
+  const { was, is, received, peer } = step;
+  if (received === null || !('term' in received) || received.term >= was.currentTerm) return;
+  if (received.type === 'PreVoteRequest') return;
+
+  const values = { peer, messageTerm: received.term, currentTerm: was.currentTerm };
+  if (isRequest(received)) {
+    const hasOtherLog = is.log.lastIndex !== was.log.lastIndex || is.log.lastTerm !== was.log.lastTerm;
+    if (isAccepted(step) || hasOtherLog) report.forbid('obeysOldTerm', values);
+  } else if (countsReply(step)) {
+    report.note('countsOldAnswer', values);
+  }
+}
+
+function countsReply({ was, is, peer }: ServerStep): boolean {
+  if (was.role === 'leader' && is.role === 'leader') return (is.matchIndex[peer] ?? 0) > (was.matchIndex[peer] ?? 0);
+  if (was.role === 'candidate' && is.role === 'candidate') return is.votesGranted.length > was.votesGranted.length;
+  return is.role === 'leader';
+}
+
+/** A server replies to each request, with its own term. */
+function checkReply({ was, is, received, reply, peer }: ServerStep, _: RunHistory, report: Report): void {
+  if (received === null || !isRequest(received) || !('term' in received)) return;
+
+  if (reply === null) {
+    // Silence is as good as a refused vote. `refusesVote` reports one that should have been granted.
+    const isNeeded = received.term >= was.currentTerm && !('candidateId' in received);
+    if (isNeeded) report.note('neverReplies', { peer });
+  } else if (reply.term < is.currentTerm && reply.type !== 'PreVoteResponse') {
+    report.note('answersOldTerm', { peer, messageTerm: reply.term, newTerm: is.currentTerm });
+  }
+}
+
+/** Within a term, a candidate gives way to the leader, and to nobody else. */
+function checkRoleInSameTerm(step: ServerStep, _: RunHistory, report: Report): void {
+  const { was, is, peer } = step;
+  if (is.currentTerm !== was.currentTerm) return;
+
+  const values = { currentTerm: is.currentTerm };
+  if (hearsLeader(step)) {
+    if (is.role === 'candidate') report.note('staysCandidate', { ...values, peer });
+  } else if (is.role === 'follower' && (was.role === 'leader' || was.role === 'candidate')) {
+    report.note('stepsDown', values);
+  }
+}

@@ -1,0 +1,67 @@
+import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
+import type { Visit } from '#code/language/interpreter.ts';
+import type { Line } from '#code/language/lines.ts';
+import { getListing } from '#code/listing.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { findPathAt } from './path/path.ts';
+
+/** Recognises the execution of a line that carries out a deviation. */
+type Matcher = (visit: Visit, deviation: Deviation) => boolean;
+
+const sends: Matcher = ({ details }, { values }) =>
+  details.some((detail) => detail.kind === 'sent' && detail.to === values.peer);
+
+const appends: Matcher = ({ details }) => details.some(({ kind }) => kind === 'appended');
+
+function assigns(name: string): Matcher {
+  return ({ block: { statement } }) => statement.kind === 'assignment' && statement.name === name;
+}
+
+function calls(...names: readonly string[]): Matcher {
+  return ({ block }) => names.some((name) => block.code.includes(`${name}(`));
+}
+
+const removes: Matcher = (visit, deviation) =>
+  visit.details.some(({ kind }) => kind === 'deleted') || assigns('log')(visit, deviation);
+
+/** The kinds that are not listed leave something undone, so no line carries them out. */
+const KINDS_BY_MATCHER: readonly (readonly [Matcher, ...DeviationKind[]])[] = [
+  [sends, 'obeysOldTerm', 'answersOldTerm', 'claimsNewerLog', 'claimsOlderLog', 'sendsUnelected'],
+  [sends, 'votesTwice', 'votesForOlderLog', 'refusesVote', 'refusesPreVote', 'voteUnsaved'],
+  [sends, 'acceptsMismatch', 'refusesEntries', 'confirmsTooMuch', 'confirmsTooLittle', 'termUnsaved', 'entriesUnsaved'],
+  [sends, 'sendsOtherLog', 'sendsOtherCommit', 'hidesCommit', 'answersEarly', 'answersOther', 'refusesAppended'],
+  [appends, 'appendsUnelected', 'appendsOtherTerm', 'storesOther'],
+  [removes, 'cutsLog', 'overwrites', 'dropsEntries'],
+  [assigns('currentTerm'), 'termFalls', 'leaderTimesOut'],
+  [assigns('votedFor'), 'forgetsVote'],
+  [assigns('role'), 'leadsUnelected', 'leadsUnsaved', 'stepsDown'],
+  [assigns('matchIndex'), 'matchesTooMuch'],
+  [assigns('commitIndex'), 'commitsMinority', 'commitsOlderTerm', 'commitsUnsaved', 'commitsUnchecked'],
+  [assigns('lastApplied'), 'appliesUncommitted', 'lastAppliedFalls', 'startsEmpty'],
+  [assigns('snapshot'), 'snapshotsUncommitted', 'snapshotsOtherTerm', 'snapshotsOtherState', 'installsOldSnapshot'],
+  [calls('log.discardTo', 'log.reset'), 'retainsOther'],
+  [calls('disk.write'), 'erasesDisk', 'discardsUnsaved', 'savesOtherState'],
+];
+
+/**
+ * Returns the line that carries out a deviation, or the first line of its event's handler if something is left undone.
+ * Returns null if the program has no handler for that event. The timeline must reach the deviation's step.
+ */
+export function findDeviationLine(timeline: Timeline, deviation: Deviation): Line | null {
+  const { spec } = timeline;
+  if (deviation.step === 0) return getListing(spec.raft, spec).handlers.get('start') ?? null;
+
+  const path = findPathAt(timeline, deviation.step);
+  if ('reason' in path) return null;
+
+  const visits = path.handlers.flatMap(({ visit }) => listVisits(visit));
+  const [matches] = KINDS_BY_MATCHER.find((row) => row.includes(deviation.kind)) ?? [];
+  const visit = visits.findLast((each) => matches?.(each, deviation) === true) ?? visits[0];
+  return visit?.block ?? null;
+}
+
+/** Lists a visit and all that are nested in it, in the order in which they began. */
+function listVisits(visit: Visit): Visit[] {
+  const nested = [...visit.calls, ...visit.passes.flatMap(({ visits }) => visits)];
+  return [visit, ...nested.flatMap(listVisits)];
+}
