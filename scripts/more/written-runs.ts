@@ -8,8 +8,8 @@ import { createRandomHarmSearch } from '../../test/features/find-run/model/harm.
 import { compareKnownAndTold } from '../../test/script/transcription/known-and-told.ts';
 import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/script/transcription/runs.ts';
 
-// npm run more -- written-runs free 1000
-// Writes that many random runs of free play as scripts.
+// npm run more -- written-runs free 1000 5001
+// Writes that many random runs of free play as scripts, from that seed on.
 //
 // npm run more -- written-runs interrupted 300
 // The same for runs whose crashes and partitions fall within a round of replication.
@@ -20,7 +20,7 @@ import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/
 // npm run more -- written-runs rules 20
 // Searches for at most that many seconds of CPU time for each rule whose breaking is unsafe, and writes the result.
 
-const [kind = 'free', amount] = process.argv.slice(2);
+const [kind = 'free', amount, firstSeed = '1'] = process.argv.slice(2);
 
 const getCpuSeconds = (): number => process.cpuUsage().user / 1e6;
 const getMedian = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
@@ -28,6 +28,8 @@ const getMedian = (values: readonly number[]): number => values.toSorted((a, b) 
 function writeAll(runs: readonly ({ readonly name: string } & ReturnType<typeof playFreely>)[]): void {
   const lineCounts: number[] = [];
   let complete = 0;
+  let differing = 0;
+  let withAddedElection = 0;
   for (const { name, scenario, timeline } of runs) {
     const written = runToCompletion(writeRun(scenario, timeline, timeline.steps));
     if (!written.ok) {
@@ -40,10 +42,15 @@ function writeAll(runs: readonly ({ readonly name: string } & ReturnType<typeof 
     if (mismatches.length === 0) complete++;
 
     const differences = written.value.differences.filter(({ kind }) => kind !== 'startingCommands');
-    if (differences.length > 0) console.log(`${name} | differs in ${differences.map(({ kind }) => kind).join(', ')}`);
+    if (differences.length === 0) continue;
+
+    differing++;
+    if (differences.some(({ kind }) => kind === 'addedElection')) withAddedElection++;
+    console.log(`${name} | differs in ${differences.map(({ kind }) => kind).join(', ')}`);
   }
   console.log(`${lineCounts.length} of ${runs.length} written, with a median of ${getMedian(lineCounts)} lines`);
   console.log(`${complete} have exactly the run's commits and answers`);
+  console.log(`${differing} differ from their run, ${withAddedElection} of them by an added election`);
 }
 
 function writeCounterexamples(maxSeconds: number): void {
@@ -76,10 +83,8 @@ function writeCounterexamples(maxSeconds: number): void {
 }
 
 const play = kind === 'interrupted' ? interruptReplication : playFreely;
+const seeds = Array.from({ length: Number(amount ?? 100) }, (_, index) => Number(firstSeed) + index);
 
 if (kind === 'rules') writeCounterexamples(Number(amount ?? 20));
 else if (kind === 'scenes') writeAll(await listRaftSceneRuns());
-else
-  writeAll(
-    Array.from({ length: Number(amount ?? 100) }, (_, index) => ({ name: `seed ${index + 1}`, ...play(index + 1) })),
-  );
+else writeAll(seeds.map((seed) => ({ name: `seed ${seed}`, ...play(seed) })));

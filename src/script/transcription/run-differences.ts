@@ -54,7 +54,10 @@ export function listRunDifferences(run: RunExcerpt, script: RunExcerpt): RunDiff
       'refusedCommand',
       missing.filter(({ outcome }) => outcome === 'failed'),
     ),
-    aboutHosts('addedElection', listExtraCandidates(script, run)),
+    aboutHosts(
+      'addedElection',
+      listAddedElections(run, script).map(({ id }) => id),
+    ),
     aboutHosts(
       'otherClients',
       otherClients.map(({ address }) => address),
@@ -94,12 +97,11 @@ function listExtraCommitters(excerpt: RunExcerpt, other: RunExcerpt): ServerId[]
     .map(({ id }) => id);
 }
 
-/** Lists the servers that start or win an election for a term, and do not in `other`. */
-function listExtraCandidates(excerpt: RunExcerpt, other: RunExcerpt): ServerId[] {
+/** Lists the states of the servers that start or win an election for a term only in the script. */
+export function listAddedElections(run: RunExcerpt, script: RunExcerpt): Server[] {
   return [startsElection, winsElection].flatMap((matches) => {
-    const known = new Set(listStatesAfter(other, matches).map(toTermKey));
-    const extra = listStatesAfter(excerpt, matches).filter((server) => !known.has(toTermKey(server)));
-    return extra.map(({ id }) => id);
+    const known = new Set(listStatesAfter(run, matches).map(toTermKey));
+    return listStatesAfter(script, matches).filter((server) => !known.has(toTermKey(server)));
   });
 }
 

@@ -83,7 +83,8 @@ function findVoteFate(
   return messagesInFlight(end).some((envelope) => isReply(envelope) && !envelope.doomed) ? 'replyDelayed' : 'replyLost';
 }
 
-function writeChange(step: StoryStep, excerpt: RunExcerpt): Move['wordings'] {
+/** Returns the ways to write how a step changes its server's term, role or commit index. */
+export function writeChange(step: StoryStep, excerpt: RunExcerpt): Move['wordings'] {
   const state = getServerStates(step)?.is;
   // The moves for elections write who wins.
   if (state === undefined || state.role === 'leader') return [];

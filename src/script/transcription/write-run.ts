@@ -5,16 +5,19 @@ import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { isDecideOrder, type World } from '#engine/cluster/types.ts';
 import type { Command } from '#raft/command.ts';
 import type { Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { StoryStep } from '#story/story-step.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type CommandMapper, EntryNamer } from './entry-namer.ts';
 import { listInterventions } from './intervention-moves.ts';
 import { Detail, type Interventions, type Move } from './moves.ts';
 import type { Outline } from './outline.ts';
-import { inventsOutcome, listRunDifferences, type RunDifference } from './run-differences.ts';
+import { inventsOutcome, listAddedElections, listRunDifferences, type RunDifference } from './run-differences.ts';
 import { listFinalStateMoves } from './state-moves.ts';
+import { listTermAdoptions, listTermMoves } from './term-moves.ts';
 import { omitDefaults } from './tidy.ts';
 import { type Opening, openFromStart, playOutline, type RunExcerpt, readExcerpt, transcribe } from './transcribe.ts';
 
@@ -68,7 +71,7 @@ export function* writeRun(
   let best: Attempt | null = null;
 
   for (const detail of Object.values(Detail)) {
-    const attempt = yield* writeWithFinalState(excerpt, opening, detail, interventions);
+    const attempt = yield* writeWithAdoptedTerms(excerpt, opening, detail, interventions);
     if (!attempt.ok) {
       if (attempt.error === 'tooLong') {
         reason = 'tooLong';
@@ -78,8 +81,8 @@ export function* writeRun(
       continue;
     }
 
-    if (best === null || count(attempt.value, OMISSIONS) < count(best, OMISSIONS)) best = attempt.value;
-    if (count(best, OMISSIONS) === 0) break;
+    if (best === null || isCloser(attempt.value, best)) best = attempt.value;
+    if (count(best, OMISSIONS) === 0 && best.addedElections.length === 0) break;
   }
 
   if (best === null) return fail(reason);
@@ -89,6 +92,7 @@ export function* writeRun(
 /** A script that may be offered. */
 interface Attempt extends Omit<WrittenRun, 'names'> {
   readonly end: World;
+  readonly addedElections: readonly Server[];
 }
 
 /** The differences that are worth a more detailed script. */
@@ -98,6 +102,36 @@ const FINAL_STATE: readonly RunDifference['kind'][] = ['role', 'termOrder', 'com
 function count({ differences }: Attempt, kinds: readonly RunDifference['kind'][]): number {
   const relevant = differences.filter(({ kind }) => kinds.includes(kind));
   return relevant.reduce((sum, { hosts, operations }) => sum + hosts.length + operations.length, 0);
+}
+
+/** Adds the messages from which servers learn their terms, for as long as that removes elections that the run lacks. */
+function* writeWithAdoptedTerms(
+  excerpt: RunExcerpt,
+  opening: Opening,
+  detail: Detail,
+  interventions: Interventions,
+): Work<Result<Attempt, Unwritable>> {
+  const plain = yield* writeWithFinalState(excerpt, opening, detail, interventions);
+  if (!plain.ok) return plain;
+
+  const adoptions = new Set<StoryStep>();
+  let best = plain.value;
+  while (best.addedElections.length > 0) {
+    for (const step of listTermAdoptions(excerpt, best.addedElections)) adoptions.add(step);
+
+    const moves = [...interventions.moves, ...listTermMoves(excerpt, adoptions)];
+    const fuller = yield* writeWithFinalState(excerpt, opening, detail, { ...interventions, moves });
+    if (!fuller.ok || !isCloser(fuller.value, best)) break;
+    best = fuller.value;
+  }
+  return ok(best);
+}
+
+/** Whether an attempt omits fewer commits and answers than another, or as many with fewer added elections. */
+function isCloser(attempt: Attempt, other: Attempt): boolean {
+  const extraOmissions = count(attempt, OMISSIONS) - count(other, OMISSIONS);
+  if (extraOmissions !== 0) return extraOmissions < 0;
+  return attempt.addedElections.length < other.addedElections.length;
 }
 
 /** Adds the last failed elections and heartbeats, if they bring the script's end closer to the run's. */
@@ -139,7 +173,12 @@ function* writeAtDetail(
 
   const retold = yield* readExcerpt(played.timeline, 1, played.timeline.steps);
   if (inventsOutcome(excerpt, retold)) return fail('timing');
-  return ok({ text: played.text, end: retold.end, differences: listRunDifferences(excerpt, retold) });
+  return ok({
+    text: played.text,
+    end: retold.end,
+    addedElections: listAddedElections(excerpt, retold),
+    differences: listRunDifferences(excerpt, retold),
+  });
 }
 
 const keepCommand: CommandMapper = (operation) => operation;

@@ -25,12 +25,14 @@ async function getOutcome(name: string, file: unknown, options = '') {
 test('nearly every run of free play is written, with the same logs, commits and faults', async () => {
   const count = sampleSize(10, 120);
   let written = 0;
+  let withAddedElection = 0;
 
   for (let seed = 1; seed <= count; seed++) {
     const { scenario, timeline } = playFreely(seed);
     const script = runToCompletion(writeRun(scenario, timeline, timeline.steps));
     if (!script.ok) continue;
     written++;
+    if (script.value.differences.some(({ kind }) => kind === 'addedElection')) withAddedElection++;
 
     const run = await getOutcome('run.json', scenario, `--steps ${timeline.steps}`);
     expect(await getOutcome('run.raft', script.value.text), `seed ${seed}`).toEqual(run);
@@ -49,6 +51,7 @@ test('nearly every run of free play is written, with the same logs, commits and 
     expect(exit, `seed ${seed}`).toBe(0);
   }
   expect(written / count).toBeGreaterThanOrEqual(0.95);
+  expect(withAddedElection / count).toBeLessThanOrEqual(0.05);
 });
 
 test.each<[string, Partial<Scenario>, number[], number]>([
@@ -122,8 +125,20 @@ test('the candidates of a minority keep their terms, and followers their commit 
     listRaftStates(world).map(({ role, currentTerm, commitIndex }) => [role, currentTerm, commitIndex]);
   expect(summarize(end).flat()).toContain('candidate');
   expect(summarize(compiled.value.world), text).toEqual(summarize(end));
-  // One line takes a candidate through all the terms, some of which its neighbour started in the run.
-  expect(differences).toMatchObject([{ kind: 'addedElection', hosts: [2, 4] }]);
+  expect(differences).toEqual([]);
+});
+
+test('a restarted server learns the term from a heartbeat, and not through an added election', () => {
+  const actions = [
+    { at: 100, do: 'crash', server: 'S1' },
+    { at: 110, do: 'fireTimer', server: 'S3', timer: 'election' },
+    { at: 200, do: 'restart', server: 'S1' },
+    { at: 300, do: 'fireTimer', server: 'S1', timer: 'election' },
+  ];
+  const { text, differences } = writeScenario({ ...LED_BY_S1, actions }, 400);
+  expect(text).toContain('S3 becomes leader\nS1 restarts\nS3 sends a heartbeat to S1\nS1 becomes leader');
+  expect(text).not.toContain('requests votes');
+  expect(differences).toEqual([]);
 });
 
 /** S1 asks for votes at 10 ms, and only S2 can answer. */
