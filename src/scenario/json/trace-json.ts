@@ -97,6 +97,7 @@ function structuredToJson(name: string, fact: Fact, value: unknown): Json {
     case 'edit':
       return editToJson(value as ServerEdit);
     case 'problem':
+    case 'failure':
       return value as Json;
     case 'link':
       return linkToJson(value as NetworkLink);
