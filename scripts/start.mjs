@@ -6,14 +6,12 @@ import { once } from 'node:events';
 import { constants, setPriority } from 'node:os';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import sirv from 'sirv';
 import { build, preview } from 'vite';
 import { checkBuild, PAGE_INPUTS } from './lib/build-stamp.mjs';
 import { bundleForNode } from './lib/bundle.mjs';
+import { serveFullBuild } from './lib/serve-full-build.mjs';
 
 const QUICK_BUILD = '.cache/quick';
-/** The addresses that only the full build has. */
-const FULL_BUILD_PATH = /^\/(article|manual|scene\/|raftlight\.html|sitemap\.xml)/;
 const REUSING = 'Nothing has changed since the last build.';
 const MAX_PORT = 65_535;
 
@@ -56,13 +54,6 @@ async function buildInBackground() {
   return status === 0;
 }
 
-/** Holds a request for a file of the full build until that has finished. */
-async function serveFullBuild(request, response, next) {
-  if (!FULL_BUILD_PATH.test(request.url)) return next();
-  if (await fullBuild) return sirv('dist', { dev: true })(request, response, next);
-  return response.writeHead(500).end('This page could not be built. The terminal of `npm start` says why.');
-}
-
 const port = readPort();
 const isComplete = checkBuild('dist', PAGE_INPUTS).isFresh;
 if (isComplete) console.log(REUSING);
@@ -73,7 +64,7 @@ const routes = {
   name: 'start-routes',
   configurePreviewServer({ middlewares }) {
     middlewares.use('/open', (_, response) => response.setHeader('content-type', 'text/html').end(launchPage('')));
-    if (!isComplete) middlewares.use(serveFullBuild);
+    if (!isComplete) middlewares.use(serveFullBuild('dist', fullBuild));
   },
 };
 

@@ -1,7 +1,9 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
+import { serveFullBuild } from '../../scripts/lib/serve-full-build.mjs';
 
 const START = 'scripts/start.mjs';
 
@@ -31,5 +33,27 @@ test('npm start refuses a port that is taken, and serves on it once it is free',
     expect(await (await fetch(`http://localhost:${port}/`)).text()).toContain('Raftlight');
   } finally {
     child.kill();
+  }
+});
+
+test('a page that is still being built says so, and opens by itself', async ({ page }) => {
+  const build = new EventEmitter();
+  const serve = serveFullBuild(
+    'dist',
+    once(build, 'done').then(() => true),
+  );
+  const server = createHttpServer(
+    (request, response) => void serve(request, response, () => response.writeHead(404).end()),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+
+  try {
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/article/`);
+    await expect(page.getByText('still being built')).toBeVisible();
+
+    build.emit('done');
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  } finally {
+    server.close();
   }
 });
