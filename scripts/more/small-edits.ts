@@ -4,11 +4,9 @@
  */
 import { parseArgs } from 'node:util';
 import { groupBy } from '#base/arrays.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion, withProgress } from '#base/work.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
-import { searchCode } from '#features/find-run/model/code/search-code.ts';
-import { simplifyFinding } from '#features/find-run/model/code/simplify.ts';
-import { tryStoredRuns } from '#features/find-run/model/code/stored-runs.ts';
+import { judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -21,6 +19,7 @@ const pattern = new RegExp(positionals[0] ?? '');
 
 interface Judgement {
   readonly finding: CodeFinding | null;
+  readonly forbidden: readonly string[];
   /** The time until the first finding, and until the end. */
   readonly firstSeconds: number;
   readonly seconds: number;
@@ -32,18 +31,16 @@ function judge(code: string): Judgement {
   const getSeconds = (): number => process.cpuUsage(start).user / 1e6;
 
   let firstSeconds = Infinity;
-  const record = ({ finding }: Pick<Judgement, 'finding'>): CodeFinding | null => {
-    if (finding !== null) firstSeconds = Math.min(firstSeconds, getSeconds());
-    return finding;
-  };
+  const judging = values['no-search'] === true ? tryStoredRuns(subject) : judgeCode(subject);
+  const { finding, observations } = runToCompletion(
+    withProgress(judging, (judgement) => {
+      if (judgement.finding !== null && firstSeconds === Infinity) firstSeconds = getSeconds();
+    }),
+  );
 
-  let finding = record(runToCompletion(tryStoredRuns(subject, { report: record })));
-  if (values['no-search'] !== true) {
-    for (const report of searchCode({ subject, seed: 1, known: finding })) finding = record(report());
-  }
-
-  finding &&= runToCompletion(simplifyFinding(finding));
-  return { finding, firstSeconds, seconds: getSeconds() };
+  const seconds = getSeconds();
+  const forbidden = observations.deviations.map(({ kind }) => kind);
+  return { finding, forbidden, firstSeconds: Math.min(firstSeconds, seconds), seconds };
 }
 
 /** Counts a script's steps, or the rows of a timed run's story up to the harm. */
@@ -79,7 +76,7 @@ const waits: number[] = [];
 const lengths: number[] = [];
 
 for (const { name, text } of listSmallEdits().filter((edit) => pattern.test(edit.name))) {
-  const { finding, firstSeconds, seconds } = judge(text);
+  const { finding, forbidden, firstSeconds, seconds } = judge(text);
   const verdict = finding?.kind ?? 'nothingFound';
   const cells = [name, verdict, `${seconds.toFixed(1)} s`];
   verdicts.push(verdict);
@@ -89,8 +86,9 @@ for (const { name, text } of listSmallEdits().filter((edit) => pattern.test(edit
     const length = measureLength(finding);
     waits.push(firstSeconds);
     lengths.push(length);
-    cells.push(formatHarm(finding), source, `length ${length}`);
+    cells.push(formatHarm(finding), source, `length ${length}`, `cause ${finding.cause?.kind ?? 'none'}`);
   }
+  if (forbidden.length > 0) cells.push(`forbidden ${forbidden.join(' ')}`);
   console.log(cells.join('\t'));
 }
 

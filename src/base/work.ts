@@ -22,6 +22,16 @@ export async function runToCompletionAsync<Result>(work: AsyncWork<Result>): Pro
 }
 
 /** Returns the same work with another measure of progress. */
+export function* withProgress<Result, From, To>(
+  work: Work<Result, From>,
+  convert: (progress: From) => To,
+): Work<Result, To> {
+  let next = work.next();
+  for (; next.done !== true; next = work.next()) yield convert(next.value);
+  return next.value;
+}
+
+/** Like `withProgress`, for asynchronous work. */
 export async function* mapProgress<Result, From, To>(
   work: AsyncWork<Result, From>,
   convert: (progress: From) => To,

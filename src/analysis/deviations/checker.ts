@@ -64,8 +64,14 @@ export class DeviationChecker {
     }
   }
 
-  /** Must be called after every step, in order. */
-  observe(run: ClusterRun): void {
+  /** Must be called after every step, in order. Returns the deviations that the step brings to light. */
+  observe(run: ClusterRun): Deviation[] {
+    const knownCount = this.deviations.length;
+    this.checkStep(run);
+    return this.deviations.slice(knownCount);
+  }
+
+  private checkStep(run: ClusterRun): void {
     const { before, after, action } = run.record;
     const server = getRaftState(after);
     if (server === null) return;

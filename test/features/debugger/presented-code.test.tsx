@@ -1,10 +1,12 @@
+import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
+import { runToCompletion } from '#base/work.ts';
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
 import PresentedCode from '#features/debugger/code/presented-code.tsx';
 import { type CodeSubject, getCodeSubject } from '#features/find-run/model/code/subject.ts';
-import { showPassedTest } from '#features/find-run/state/example-run.ts';
+import { showTest } from '#features/find-run/state/example-run.ts';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
@@ -96,7 +98,7 @@ it.each([
   removeCodeLine('vote.timer');
   app().notice?.action?.run();
   await expect.poll(() => app().scenario.code, { timeout: 60_000 }).toBeDefined();
-  showPassedTest('oneCommand', getCodeSubject(app().scenario) as CodeSubject);
+  showTest(runToCompletion(runCodeTest('oneCommand', getCodeSubject(app().scenario) as CodeSubject)));
   expect(getLayout(app()).column).toBe('code');
 
   returnToOriginal();

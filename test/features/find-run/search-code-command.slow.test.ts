@@ -18,7 +18,7 @@ it.each([
   ['slower', 0, { 'replicate.send': null }],
   ['nothingFound', 0, { 'start.role': null }],
 ])('gives the verdict %s the exit code %i', async (verdict, exitCode, changes) => {
-  const { exit, output } = await runCliInMemory('search a.json --json --seconds 1', {
+  const { exit, output } = await runCliInMemory('search a.json --json', {
     'a.json': { code: editCode(changes) },
   });
   expect(JSON.parse(output)).toMatchObject({ verdict });

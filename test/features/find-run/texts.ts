@@ -5,4 +5,4 @@ import { en as page } from '../../english.ts';
 
 /** The texts of the page and the feature. Imported by path, because Playwright has no `import.meta.glob`. */
 export const en = { ...page, ...messages };
-export const zhHans = { ...chinesePage, ...chinese };
+export const zhHans = { ...chinesePage, ...(chinese as unknown as typeof messages) };

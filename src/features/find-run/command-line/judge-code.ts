@@ -1,22 +1,28 @@
 import { joinLines } from '#base/escape-controls.ts';
 import { omit } from '#base/omit.ts';
-import { runToCompletion } from '#base/work.ts';
-import { type CliIo, ExitCode, printResult } from '#package/cli/io.ts';
+import { findDeviationLine } from '#listing/deviation-line.ts';
+import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
 import { buildStory } from '#story/story.ts';
 import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { describeFinding } from '../describe/code-finding.ts';
-import { type CodeFinding, isAtLeast } from '../model/code/finding.ts';
+import {
+  describeFinding,
+  describeObservedDeviation,
+  describePass,
+  describeWorstFinding,
+} from '../describe/code-finding.ts';
+import { type CodeFinding, failsAsCluster, isAtLeast } from '../model/code/finding.ts';
+import { JUDGING_PHASES, type Judgement, type Judging, judgeCode } from '../model/code/judge.ts';
+import { findMissingName } from '../model/code/missing-name.ts';
+import type { ObservedDeviation } from '../model/code/observations.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';
-import { searchCode } from '../model/code/search-code.ts';
-import { simplifyFinding } from '../model/code/simplify.ts';
-import { tryStoredRuns } from '../model/code/stored-runs.ts';
 import type { CodeSubject } from '../model/code/subject.ts';
+import { listCodeTests } from '../model/code/tests.ts';
 import { englishTexts as en } from '../texts/english.ts';
-import { type JudgeOptions, saveFoundRun, searchWithin } from './judge.ts';
+import { type JudgeOptions, saveFoundRun } from './judge.ts';
 
 const words = en.codeVerdict;
 
@@ -28,22 +34,28 @@ export function runJudgeCodeCommand(
   io: CliIo,
 ): ExitCode {
   const { seed, seconds, out, json } = options;
-  const { tests, finding: known } = runToCompletion(tryStoredRuns(subject, { ownRun }));
-  const { events, timedOut, finding: found } = searchWithin(searchCode({ subject, seed, known }), seconds, io);
-  const finding = found === null || found === known ? known : runToCompletion(simplifyFinding(found));
-  if (!saveFoundRun(finding?.scenario, out, io)) return ExitCode.badInput;
+  const judgement = judgeWithin(judgeCode(subject, seed, ownRun), seconds, io);
+  const { phase, tests, finding, events } = judgement;
+  const { deviations } = judgement.observations;
 
-  const verdict = finding?.kind ?? 'nothingFound';
-  const sentence = finding === null ? words.tried(tests.length, events) : describeFinding(finding, en);
-  const text = [`${words.kinds[verdict].toUpperCase()}. ${sentence}`];
-  if (finding !== null) text.push(...formatStory(finding));
-  text.push(...formatTests(tests));
-  if (timedOut) text.push(`Time ran out after ${seconds} s. To finish the search, increase --seconds.`);
+  const missingName = findMissingName(finding);
+  if (missingName !== undefined) {
+    printDiagnostics([`${words.noVerdict}. ${words.declare(missingName)}`], io);
+    return ExitCode.badInput;
+  }
+  if (!saveFoundRun(finding?.scenario ?? deviations[0]?.scenario, out, io)) return ExitCode.badInput;
+
+  const text = formatJudgement(judgement);
+  const unfinished = phase === 'done' ? [] : JUDGING_PHASES.slice(JUDGING_PHASES.indexOf(phase));
+  if (unfinished.length > 0)
+    text.push(`Time ran out after ${seconds} s. ${describeUnfinished(judgement)} To finish, increase --seconds.`);
 
   const report = {
-    verdict,
-    tried: { events, timedOut },
+    verdict: finding?.kind ?? 'nothingFound',
+    tried: { events, timedOut: unfinished.length > 0, unfinished },
     ...(finding && omit(finding, 'kind')),
+    cause: finding?.cause ? locateDeviation({ ...finding.cause, scenario: finding.scenario }) : null,
+    deviations: deviations.map((deviation) => ({ ...locateDeviation(deviation), scenario: deviation.scenario })),
     tests: tests.map((test) => ({ name: test.name, result: test.finding?.kind ?? 'passed' })),
     text,
     script: finding?.scenario.script?.text ?? null,
@@ -52,11 +64,82 @@ export function runJudgeCodeCommand(
   return isAtLeast(finding, 'stuck') ? ExitCode.unsafe : ExitCode.ok;
 }
 
+const PROGRESS_INTERVAL_MS = 100;
+
+/** Returns what is known when the judging ends or the time is up. */
+function judgeWithin(judging: Judging, seconds: number, io: CliIo): Judgement {
+  const startMs = performance.now();
+  let shownMs = -Infinity;
+
+  for (;;) {
+    const { done, value: judgement } = judging.next();
+    const spentMs = performance.now() - startMs;
+    if (done === true || spentMs >= seconds * 1000) return judgement;
+    if (spentMs - shownMs < PROGRESS_INTERVAL_MS) continue;
+
+    shownMs = spentMs;
+    io.progress?.(describeProgress(judgement, Math.floor(spentMs / 1000)));
+  }
+}
+
+function describeProgress({ phase, subject, tests, events }: Judgement, seconds: number): string {
+  if (phase === 'tests') return `Test ${tests.length + 1} of ${listCodeTests(subject).length}, ${seconds} s`;
+  return phase === 'scripts' ? `Playing the stored scripts, ${seconds} s` : en.findRun.searching(events, seconds);
+}
+
+function describeUnfinished({ phase, subject, tests }: Judgement): string {
+  const testCount = listCodeTests(subject).length;
+  if (phase === 'tests')
+    return `Left out: ${testCount - tests.length} of ${testCount} tests, the stored scripts and the search.`;
+  if (phase === 'scripts') return 'Left out: some of the stored scripts, and the search.';
+  return phase === 'search' ? 'Left out: the rest of the search.' : 'The run is not shortened.';
+}
+
+function formatJudgement(judgement: Judgement): string[] {
+  const { phase, tests, finding, observations } = judgement;
+  const label = words.kinds[finding?.kind ?? 'nothingFound'].toUpperCase();
+  const lines: string[] = [];
+
+  if (finding !== null && finding.kind !== 'slower') {
+    const { cause, scenario } = finding;
+    lines.push(`${label}. ${describeWorstFinding(finding, phase === 'done', en)}`);
+    if (cause !== null) lines.push(`Cause, ${formatDeviation({ ...cause, scenario })}`);
+    lines.push(...formatStory(finding));
+  } else {
+    const hasSearched = judgement.events > 0;
+    lines.push(`${label}. ${hasSearched ? describePass(judgement, en) : 'No harm so far.'}`);
+  }
+
+  if (!failsAsCluster(finding)) {
+    for (const deviation of observations.deviations)
+      lines.push(`Warning, ${formatDeviation(deviation)}`, ...formatStory(deviation));
+  }
+  return [...lines, ...formatTests(tests)];
+}
+
+interface LocatedDeviation extends Pick<ObservedDeviation, 'kind' | 'step' | 'server'> {
+  /** Null if the code has no handler for the event. */
+  readonly line: number | null;
+}
+
+function locateDeviation(deviation: ObservedDeviation): LocatedDeviation {
+  const { kind, step, server, scenario } = deviation;
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  timeline.extendTo({ steps: step });
+  return { kind, step, server, line: findDeviationLine(timeline, deviation)?.origin?.firstRow ?? null };
+}
+
+function formatDeviation(deviation: ObservedDeviation): string {
+  const { step, line } = locateDeviation(deviation);
+  const place = line === null ? `event ${step}` : `event ${step}, line ${line} of the code`;
+  return `${place}: ${describeObservedDeviation(deviation, en)}`;
+}
+
 /** A flood has thousands of events that say the same. */
 const MAX_TOLD_STEPS = 500;
 
-function formatStory({ kind, scenario, step }: CodeFinding): string[] {
-  const lastStep = kind === 'stuck' || kind === 'slower' ? Math.min(step, MAX_TOLD_STEPS) : step;
+function formatStory({ kind, scenario, step }: CodeFinding | ObservedDeviation): string[] {
+  const lastStep = kind === 'stuck' ? Math.min(step, MAX_TOLD_STEPS) : step;
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: lastStep });
 

@@ -118,7 +118,7 @@ function judgeWithin(rules: RuleSources, { seed, seconds, triesStoredScripts }: 
 }
 
 /** Runs a search to its end or until time is up, and returns how far it has got. */
-export function searchWithin<Progress extends { readonly events: number }>(
+function searchWithin<Progress extends { readonly events: number }>(
   search: Work<Progress, () => Progress>,
   seconds: number,
   io: CliIo,

@@ -1,13 +1,43 @@
 import { formatAddress } from '#engine/cluster/names.ts';
 import { INVARIANTS } from '#engine/safety/invariants.ts';
+import { describeDeviation } from '#texts/describe/deviation.ts';
 import { describeCodeProblem } from '#texts/describe/edits.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
-import type { CodeFinding } from '../model/code/finding.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
+import { type CodeFinding, isSingleServerStall } from '../model/code/finding.ts';
+import type { Judgement } from '../model/code/judge.ts';
+import { findMissingName } from '../model/code/missing-name.ts';
+import type { ObservedDeviation } from '../model/code/observations.ts';
 import type { SearchTexts } from '../texts/index.ts';
+
+/** Explains the worst finding of a judgement. `isFinal` says that the search has found nothing worse. */
+export function describeWorstFinding(finding: CodeFinding, isFinal: boolean, texts: SearchTexts): string {
+  const sentence = describeFinding(finding, texts);
+  const isOnlyFailure = isFinal && isSingleServerStall(finding);
+  return isOnlyFailure ? sentence + texts.betweenSentences + texts.codeVerdict.onlySingleServer : sentence;
+}
+
+/** Says what was tried on code that has done no harm, with the remarks on it. */
+export function describePass({ tests, events }: Judgement, texts: SearchTexts): string {
+  const words = texts.codeVerdict;
+  const sentences = [words.tried(tests.length, events)];
+
+  const slowerCount = tests.filter(({ finding }) => finding?.kind === 'slower').length;
+  if (slowerCount > 0) sentences.push(words.slowerIn(slowerCount));
+
+  return sentences.join(texts.betweenSentences);
+}
+
+export function describeObservedDeviation(deviation: ObservedDeviation, texts: SearchTexts): string {
+  return describeDeviation(deviation, getHostNamer(deviation.scenario), texts);
+}
 
 /** Says what harm edited code does. A finding of a test begins with the test's name, since its figures are of that run. */
 export function describeFinding(finding: CodeFinding, texts: SearchTexts): string {
-  const { inTest, tests } = texts.codeVerdict;
+  const { inTest, tests, declare } = texts.codeVerdict;
+  const missingName = findMissingName(finding);
+  if (missingName !== undefined) return declare(missingName);
+
   const harm = describeHarm(finding, texts);
   return finding.test === undefined ? harm : inTest(tests[finding.test], harm);
 }

@@ -30,19 +30,18 @@ export const THOROUGH_STALL_CHECK: Effort = { tries: 16, timeouts: 100 };
  * Detects that a broken rule has permanently stalled the cluster or excluded servers, although all servers are up and
  * connected and a client sends commands. Null unless every trial ends the same way while correct Raft always recovers,
  * both from this state and after the same faults. Otherwise the cause would be bad luck, not the rule. A custom rule
- * or edited code must also cope with servers that stay down, as far as Raft does.
+ * must also cope with servers that stay down, as far as Raft does.
  */
 export function detectPermanentStall(spec: ClusterSpec, world: World, { tries, timeouts }: Effort): LastingHarm | null {
   const isDown = world.hosts.some(({ up }) => !up);
-  const isCustom = spec.rules !== undefined || spec.code !== undefined;
-  if ((isDown && !isCustom) || world.links.some(({ cut }) => cut)) return null;
+  if ((isDown && spec.rules === undefined) || world.links.some(({ cut }) => cut)) return null;
   const harm = classifyTrial(runTrial(spec, world, 0, timeouts));
   if (harm === null) return null;
   const all = Array.from({ length: tries }, (_, index) => index);
   const endsAlike = (trialIndex: number): boolean =>
     JSON.stringify(classifyTrial(runTrial(spec, world, trialIndex, timeouts))) === JSON.stringify(harm);
   if (!all.slice(1).every(endsAlike)) return null;
-  const correctSpec = { ...omit(spec, 'rules', 'code'), broken: [] };
+  const correctSpec = { ...omit(spec, 'rules'), broken: [] };
   const correctRun = openClusterRun(correctSpec);
   while (correctRun.step < world.step && correctRun.advance());
   const recovers = (start: World): boolean =>
@@ -50,9 +49,7 @@ export function detectPermanentStall(spec: ClusterSpec, world: World, { tries, t
       (trialIndex) => runTrial(correctSpec, start, trialIndex, 2 * RECOVERY_LIMIT_IN_TIMEOUTS).behind?.length === 0,
     );
 
-  // Edited code can leave a state that Raft never has to recover from, such as a follower without a timer.
-  const recoversFromHere = spec.code !== undefined || recovers(world);
-  return recoversFromHere && recovers(correctRun.world()) ? harm : null;
+  return recovers(world) && recovers(correctRun.world()) ? harm : null;
 }
 
 /** A cheap first test: whether one trial from this state leaves the cluster or a server behind. */
@@ -134,10 +131,10 @@ function findFirstAcknowledged(run: ClusterRun, requestsBefore: number): Finishe
 function listServersMissingEntry(
   run: ClusterRun,
   { index, term }: FinishedOperation,
-  { rules, code }: ClusterSpec,
+  { rules }: ClusterSpec,
 ): readonly ServerId[] {
   const members = membersOf(findMostCommittedServer(run).configuration);
-  const mustCommit = rules?.followerCommit !== undefined || code !== undefined;
+  const mustCommit = rules?.followerCommit !== undefined;
   return listRaftStates(run)
     .filter(({ id }) => members.includes(id) && run.host(id).up)
     .filter(

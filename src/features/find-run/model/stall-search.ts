@@ -48,7 +48,7 @@ export class ClusterStallSearch implements IncrementalSearch {
   /** After the first find, the search looks for shorter runs until this event count. */
   private eventLimit = Infinity;
 
-  /** Without a broken rule, the search tests the custom rules or the code of `ordinary`, under its settings. */
+  /** Without a broken rule, the search tests the custom rules of `ordinary`, under its settings. */
   constructor(broken: BrokenRuleName | null, ordinary: ClusterSpec, seed: number) {
     this.broken = broken;
     this.ordinary = ordinary;

@@ -1,29 +1,22 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
-import type { Work } from '#base/work.ts';
+import { withProgress } from '#base/work.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { createPageStore, watchStore } from '#page/store/page-store.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { delay, runWork } from '#scheduler/run-work.ts';
-import type { CodeFinding } from '../model/code/finding.ts';
-import { simplifyFinding } from '../model/code/simplify.ts';
-import { type StoredRunResults, tryStoredRuns } from '../model/code/stored-runs.ts';
+import { pickWorse } from '../model/code/finding.ts';
+import { concludeJudgement, type Judgement, type Judging, startJudgement, tryStoredRuns } from '../model/code/judge.ts';
 import { type CodeSubject, getCodeSubject } from '../model/code/subject.ts';
 import { startVerdictSearch } from './verdict-search.ts';
 
-export interface CodeVerdict extends StoredRunResults {
-  readonly subject: CodeSubject;
-  readonly phase: 'testing' | 'searching' | 'done';
-  readonly searchedEvents: number;
-}
-
 /** The verdict on the latest program. A finished one stays while the user looks at Raft, and is reused on return. */
-export const codeVerdictStore = createPageStore<CodeVerdict | null>(() => null);
+export const codeVerdictStore = createPageStore<Judgement | null>(() => null);
 
 const judging = pageState(() => ({ controller: new AbortController() }));
 
-export function isVerdictOn(verdict: CodeVerdict | null, scenario: Scenario): verdict is CodeVerdict {
+export function isVerdictOn(verdict: Judgement | null, scenario: Scenario): verdict is Judgement {
   return isDeepEqual(verdict?.subject, getCodeSubject(scenario));
 }
 
@@ -34,43 +27,44 @@ export function requestCodeVerdict(): void {
   if (subject === null || isVerdictOn(codeVerdictStore.getState(), state.scenario)) return;
 
   judging().controller = new AbortController();
-  codeVerdictStore.setState({ subject, phase: 'testing', tests: [], finding: null, searchedEvents: 0 }, true);
+  codeVerdictStore.setState(startJudgement(subject), true);
   void judge(subject, toScenarioWithActions(state.scenario, currentTimeline(state)), judging().controller.signal);
 }
 
-function update(change: Partial<CodeVerdict>): void {
-  codeVerdictStore.setState(change);
+function publish(judgement: Judgement): void {
+  codeVerdictStore.setState(judgement, true);
+}
+
+/** Runs a part of the judging in time slices. Returns undefined if it is aborted. */
+async function runAndPublish(work: Judging, signal: AbortSignal): Promise<Judgement | undefined> {
+  const judgement = await runWork(withProgress(work, publish), { signal });
+  if (judgement === undefined || signal.aborted) return undefined;
+
+  publish(judgement);
+  return judgement;
 }
 
 async function judge(subject: CodeSubject, ownRun: Scenario, signal: AbortSignal): Promise<void> {
   // The edit itself renders first.
   await delay();
 
-  const stored = await runWork(tryStoredRuns(subject, { ownRun, report: update }), { signal });
-  if (stored === undefined || signal.aborted) return;
+  const stored = await runAndPublish(tryStoredRuns(subject, ownRun), signal);
+  if (stored === undefined || stored.phase === 'done' || signal.aborted) return;
 
-  const known = stored.finding;
-  if (known?.kind === 'unsafe') {
-    update({ ...stored, phase: 'done' });
-    return;
-  }
+  let { finding } = stored;
+  const search = startVerdictSearch(
+    { subject, seed: 1, known: finding, observations: stored.observations },
+    (progress) => {
+      // A finding keeps its identity until a worse one comes, because the user may be looking at its run.
+      finding = pickWorse(finding, progress.finding);
+      publish({ ...stored, events: progress.events, finding });
+      if (!progress.isDone) return;
 
-  update({ ...stored, phase: 'searching' });
-  const search = startVerdictSearch({ subject, seed: 1, known }, ({ events, finding, isDone }) => {
-    // A finding keeps its identity until a worse one comes, because the user may be looking at its run.
-    const isWorse = finding?.kind !== codeVerdictStore.getState()?.finding?.kind;
-    update(isWorse ? { searchedEvents: events, finding } : { searchedEvents: events });
-    if (!isDone) return;
-
-    search.stop();
-    if (finding === null || finding.kind === known?.kind) update({ phase: 'done' });
-    else void runWork(finishWith(finding), { signal });
-  });
+      search.stop();
+      void runAndPublish(concludeJudgement(stored, progress), signal);
+    },
+  );
   signal.addEventListener('abort', search.stop);
-}
-
-function* finishWith(found: CodeFinding): Work {
-  update({ finding: yield* simplifyFinding(found), phase: 'done' });
 }
 
 // The next edit cancels the work, also while no verdict is in sight.

@@ -1,15 +1,16 @@
+import type { Deviation } from '#analysis/deviations/kinds.ts';
 import type { AppState, ScenarioOrigin, UndoSnapshot } from '#page/store/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { CodeFinding } from '../model/code/finding.ts';
 
 /** A test or a counterexample that is open in the place of the user's own run. */
 interface ExampleRun {
-  /** Null for a test that has passed. */
+  /** Null for a test that has passed, and for a forbidden step without harm. */
   readonly finding: CodeFinding | null;
   /** The run as it was opened. An edit or an action makes another one, which need not show the finding. */
   readonly timeline: Timeline;
-  /** The first step that differs from Raft. */
-  readonly causeStep: number;
+  /** The finding's cause, or the forbidden step that the run shows. */
+  readonly deviation: Deviation | null;
   /** The user's own run, with its what-ifs. */
   readonly ownRun: UndoSnapshot;
 }

@@ -6,13 +6,15 @@ import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { describeFinding } from '../describe/code-finding.ts';
-import { type CodeFinding, isAtLeast } from '../model/code/finding.ts';
+import { describeObservedDeviation, describePass, describeWorstFinding } from '../describe/code-finding.ts';
+import { type CodeFinding, isAtLeast, pickWorse } from '../model/code/finding.ts';
+import type { Judgement } from '../model/code/judge.ts';
+import { findMissingName } from '../model/code/missing-name.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';
-import { CODE_SEARCH_BUDGET } from '../model/code/search-code.ts';
+import { getSearchBudget } from '../model/code/search-code.ts';
 import { listCodeTests } from '../model/code/tests.ts';
-import { type CodeVerdict, codeVerdictStore, isVerdictOn, requestCodeVerdict } from '../state/code-verdict-store.ts';
-import { leaveExample, showFinding, showPassedTest } from '../state/example-run.ts';
+import { codeVerdictStore, isVerdictOn, requestCodeVerdict } from '../state/code-verdict-store.ts';
+import { leaveExample, showDeviation, showFinding, showTest } from '../state/example-run.ts';
 import { getExampleRun } from '../state/example-store.ts';
 import { getSearchTexts } from '../texts/index.ts';
 
@@ -30,11 +32,10 @@ export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureS
     if (scenario.code !== undefined) requestCodeVerdict();
   }, [scenario]);
 
-  const openTest = ({ name, finding }: CodeTestResult): void => {
+  const openTest = (test: CodeTestResult): void => {
     onShow();
     setShowsTests(false);
-    if (finding !== null) showFinding(finding);
-    else if (verdict !== null) showPassedTest(name, verdict.subject);
+    showTest(test);
   };
 
   const passed = verdict?.tests.filter(({ finding }) => !isAtLeast(finding, 'stuck')).length ?? 0;
@@ -67,14 +68,14 @@ export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureS
 /** The part of the progress bar that the tests fill. */
 const SHARE_OF_TESTS = 0.2;
 
-function measureProgress({ subject, tests, finding, searchedEvents }: CodeVerdict): number {
-  const budget = isAtLeast(finding, 'stuck') ? CODE_SEARCH_BUDGET.eventsAfterStall : CODE_SEARCH_BUDGET.events;
-  const searched = Math.min(1, searchedEvents / budget);
+function measureProgress({ subject, tests, finding, events }: Judgement): number {
+  const { timedEvents, chosenEvents } = getSearchBudget(finding);
+  const searched = Math.min(1, events / (timedEvents + chosenEvents));
   return (SHARE_OF_TESTS * tests.length) / listCodeTests(subject).length + (1 - SHARE_OF_TESTS) * searched;
 }
 
 interface SummaryProps {
-  readonly verdict: CodeVerdict | null;
+  readonly verdict: Judgement | null;
   readonly onShow: () => void;
 }
 
@@ -86,7 +87,7 @@ function Summary({ verdict, onShow }: SummaryProps) {
   const isUnchanged = useAppState((state) => currentTimeline(state) === example?.timeline);
   const open = isUnchanged ? (example?.finding ?? null) : null;
   const worst = verdict?.finding ?? null;
-  const offered = worst !== null && !isAtLeast(open, worst.kind) ? worst : null;
+  const offered = isAtLeast(worst, 'stuck') && pickWorse(open, worst) !== open ? worst : null;
 
   const show = (finding: CodeFinding): void => {
     onShow();
@@ -97,26 +98,26 @@ function Summary({ verdict, onShow }: SummaryProps) {
     <div role="status">
       {open !== null && (
         <div className="code-verdict-summary">
-          <FindingText finding={open} />
-          <HarmButton causeStep={example?.causeStep ?? 0} harmStep={open.step} />
+          <FindingText finding={open} verdict={verdict} />
+          <HarmButton causeStep={open.cause?.step ?? open.step} harmStep={open.step} />
         </div>
       )}
       {offered !== null && (
         <div className="code-verdict-summary">
-          <FindingText finding={offered} />
-          <Button className="button primary" onClick={() => show(offered)}>
-            {words.showMe}
-          </Button>
+          <FindingText finding={offered} verdict={verdict} />
+          {findMissingName(offered) === undefined && (
+            <Button className="button primary" onClick={() => show(offered)}>
+              {words.showMe}
+            </Button>
+          )}
         </div>
       )}
       {open === null && offered === null && (
         <div className="code-verdict-summary">
           {verdict?.phase === 'done' ? (
-            <p>
-              <b>{words.kinds.nothingFound}</b> {words.tried(verdict.tests.length, verdict.searchedEvents)}
-            </p>
+            <Pass verdict={verdict} onShow={onShow} />
           ) : (
-            <p>{words[verdict?.phase ?? 'testing']}</p>
+            <p>{(verdict?.events ?? 0) > 0 ? words.searching : words.testing}</p>
           )}
         </div>
       )}
@@ -124,16 +125,51 @@ function Summary({ verdict, onShow }: SummaryProps) {
   );
 }
 
-function FindingText({ finding }: { readonly finding: CodeFinding }) {
+function FindingText({ finding, verdict }: { readonly finding: CodeFinding; readonly verdict: Judgement | null }) {
   const texts = useFeatureTexts(getSearchTexts);
+  const { kinds, noVerdict } = texts.codeVerdict;
+  const isFinal = verdict?.phase === 'done' && verdict.finding === finding;
+
   return (
     <p>
-      <b data-verdict={finding.kind}>{texts.codeVerdict.kinds[finding.kind]}</b> {describeFinding(finding, texts)}
+      <b data-verdict={finding.kind}>{findMissingName(finding) === undefined ? kinds[finding.kind] : noVerdict}</b>{' '}
+      {describeWorstFinding(finding, isFinal, texts)}
     </p>
   );
 }
 
-/** Moves between the first difference from Raft and the harm. It takes over the focus that *Show me* has lost. */
+/** The verdict on code that has done no harm: a warning of its first forbidden step, or else a pass with its remarks. */
+function Pass({ verdict, onShow }: { readonly verdict: Judgement; readonly onShow: () => void }) {
+  const texts = useFeatureTexts(getSearchTexts);
+  const words = texts.codeVerdict;
+  const [deviation] = verdict.observations.deviations;
+
+  if (deviation === undefined) {
+    return (
+      <p>
+        <b>{words.kinds.nothingFound}</b> {describePass(verdict, texts)}
+      </p>
+    );
+  }
+
+  const show = (): void => {
+    onShow();
+    showDeviation(deviation);
+  };
+
+  return (
+    <>
+      <p>
+        <b>{words.warning}</b> {words.noHarmBut(describeObservedDeviation(deviation, texts))}
+      </p>
+      <Button className="button primary" onClick={show}>
+        {words.showMe}
+      </Button>
+    </>
+  );
+}
+
+/** Moves between the cause and the harm. It takes over the focus that *Show me* has lost. */
 function HarmButton({ causeStep, harmStep }: { readonly causeStep: number; readonly harmStep: number }) {
   const words = useFeatureTexts(getSearchTexts).codeVerdict;
   const isAtHarm = useAppState(({ cursor }) => cursor.step === harmStep);

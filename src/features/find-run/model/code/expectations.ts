@@ -2,11 +2,33 @@ import { listServerHosts, type ServerHost } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { type ClusterRun, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import { listClients } from '#engine/safety/history.ts';
+import { getLastActionUs } from '#engine/simulation/plan.ts';
 import type { Stall } from './finding.ts';
 
 /** What any correct Raft achieves once a majority is up and connected, however it keeps its books. */
+export interface Expectation {
+  /** The time from which it applies. */
+  readonly fromUs: number;
+  /** For how long it must hold under one leader. */
+  readonly calmMs: number;
+  /** Returns the first thing that the cluster still has to do, or null. */
+  readonly findUnmet: (run: ClusterRun) => Stall | null;
+}
 
-export function listWrittenKeys({ actions }: ClusterSpec): string[] {
+/** After the last action: a leader that stays, every command answered, and every write applied on all running servers. */
+export function expectAllDone(spec: ClusterSpec, calmMs: number): Expectation {
+  const keys = listWrittenKeys(spec);
+  return { fromUs: getLastActionUs(spec), calmMs, findUnmet: (run) => findUnfinishedWork(run, keys) };
+}
+
+/** A leader, and the write of this key applied on all running servers. */
+export function expectRecovery(fromUs: number, key: string): Expectation {
+  const findUnmet = (run: ClusterRun): Stall | null =>
+    findCurrentLeader(run) === null ? { symptom: 'noLeader' } : findUnappliedWrite(run, [key]);
+  return { fromUs, calmMs: 0, findUnmet };
+}
+
+function listWrittenKeys({ actions }: ClusterSpec): string[] {
   const keys: string[] = [];
   for (const { action } of actions) {
     if (action.do === 'tell' && isClientOrder(action.order) && action.order.operation.kind === 'set')
@@ -15,8 +37,7 @@ export function listWrittenKeys({ actions }: ClusterSpec): string[] {
   return keys;
 }
 
-/** Returns the first thing that the cluster still has to do, or null. */
-export function findUnmetExpectation(run: ClusterRun, writtenKeys: readonly string[]): Stall | null {
+function findUnfinishedWork(run: ClusterRun, writtenKeys: readonly string[]): Stall | null {
   const leader = findCurrentLeader(run)?.raft;
   if (leader === undefined) return { symptom: 'noLeader' };
 
@@ -28,13 +49,15 @@ export function findUnmetExpectation(run: ClusterRun, writtenKeys: readonly stri
   const awaitsCommand = leader.log.lastTerm < leader.currentTerm && leader.commitIndex < leader.log.lastIndex;
   if (isAnswered && awaitsCommand) return null;
 
+  return findUnappliedWrite(run, writtenKeys) ?? (isAnswered ? null : { symptom: 'noAnswer' });
+}
+
+function findUnappliedWrite(run: ClusterRun, writtenKeys: readonly string[]): Stall | null {
   const running = listServerHosts(run).filter(({ up }) => up);
   if (!writtenKeys.every((key) => running.some((host) => hasCommitted(host, key)))) return { symptom: 'noCommit' };
 
   const behind = running.filter((host) => !writtenKeys.every((key) => hasApplied(host, key)));
-  if (behind.length > 0) return { symptom: 'notApplied', servers: behind.map(({ address }) => address) };
-
-  return isAnswered ? null : { symptom: 'noAnswer' };
+  return behind.length === 0 ? null : { symptom: 'notApplied', servers: behind.map(({ address }) => address) };
 }
 
 function hasApplied({ state }: ServerHost, key: string): boolean {

@@ -1,10 +1,7 @@
-import type { Work } from '#base/work.ts';
-import { openClusterRun } from '#engine/cluster/cluster.ts';
-import type { ClusterRun, CodeFailure } from '#engine/cluster/types.ts';
+import type { Deviation } from '#analysis/deviations/kinds.ts';
+import type { CodeFailure } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import { createInvariantMonitor } from '#engine/safety/monitor.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { CodeTestName } from './tests.ts';
 
@@ -26,6 +23,8 @@ export type CodeFinding = CodeHarm & {
   readonly scenario: Scenario;
   /** The step at which the harm shows. */
   readonly step: number;
+  /** The deviation from the paper that leads to the harm, if one was found. */
+  readonly cause: Deviation | null;
   /** Present if the run is that of a test. */
   readonly test?: CodeTestName;
 };
@@ -36,59 +35,18 @@ export function isAtLeast(finding: CodeFinding | null, kind: CodeFinding['kind']
   return KINDS_BY_SEVERITY.indexOf(finding?.kind) >= KINDS_BY_SEVERITY.indexOf(kind);
 }
 
+/** Figure 2 does not say how a single server gets by without replies, so such a stall must not hide any other. */
+export function isSingleServerStall(finding: CodeFinding | null): boolean {
+  return finding?.kind === 'stuck' && finding.scenario.servers === 1;
+}
+
+/** Whether the code fails, other than by stalling as a single server. */
+export function failsAsCluster(finding: CodeFinding | null): boolean {
+  return isAtLeast(finding, 'stuck') && !isSingleServerStall(finding);
+}
+
 /** Returns the more severe finding, or the first on a tie. */
 export function pickWorse(first: CodeFinding | null, second: CodeFinding | null): CodeFinding | null {
+  if (isSingleServerStall(first) && failsAsCluster(second)) return second;
   return second === null || isAtLeast(first, second.kind) ? first : second;
-}
-
-/** Whether the latest step has crashed a server although no action asked for that. It needs no trace events. */
-export function hasCodeFailed({ record: { action, before, after } }: ClusterRun): boolean {
-  if (after?.up !== false || action?.do === 'crash' || action?.do === 'wipe') return false;
-  return before?.up === true || action?.do === 'restart';
-}
-
-/** Plays a scenario with code, and keeps its first violation or else its first crash. */
-export class MonitoredRun {
-  readonly run: ClusterRun;
-  finding: CodeFinding | null = null;
-  private readonly scenario: Scenario;
-  private readonly monitor: ReturnType<typeof createInvariantMonitor>;
-
-  constructor(scenario: Scenario) {
-    const spec = scenarioToSpec(scenario);
-    this.scenario = scenario;
-    this.run = openClusterRun(spec);
-    this.monitor = createInvariantMonitor(spec, this.run.world());
-    if (this.run.hosts.some(({ up }) => !up)) this.finding = explainCrash(scenario, 0);
-  }
-
-  /** Takes one step. Returns false if none is due by `limitUs`, or once the run is unsafe. */
-  advance(limitUs?: number): boolean {
-    const { run, scenario } = this;
-    if (this.finding?.kind === 'unsafe' || !run.advance(limitUs)) return false;
-
-    const violation = this.monitor.observe(run).at(-1);
-    if (violation !== undefined) this.finding = { kind: 'unsafe', violation, scenario, step: run.step };
-    else if (hasCodeFailed(run)) this.finding ??= explainCrash(scenario, run.step);
-    return true;
-  }
-}
-
-/** Returns the first violation or else the first crash of a run, up to a step and a time. */
-export function* findFailure(scenario: Scenario, lastStep: number, limitUs?: number): Work<CodeFinding | null> {
-  const monitored = new MonitoredRun(scenario);
-  while (monitored.run.step < lastStep && monitored.advance(limitUs)) yield;
-  return monitored.finding;
-}
-
-/** Replays a step with trace events, which name the line that has failed. */
-function explainCrash(scenario: Scenario, step: number): CodeFinding | null {
-  const run = openClusterRun(scenarioToSpec(scenario), null, true);
-  while (run.step < step && run.advance());
-
-  for (const { server, fact } of run.events) {
-    if (fact.type === 'CodeFailed' && server !== null)
-      return { kind: 'crashes', server, line: fact.line, failure: fact.failure, scenario, step };
-  }
-  return null;
 }

@@ -7,16 +7,18 @@ import { compileIfValid } from '#script/transcription/transcribe.ts';
 import { formatRuleLines, listNonDefaultSwitches } from '#script/writing/rule-lines.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { listStoredScripts, sortByLineCount } from '../stored-scripts.ts';
-import { type CodeFinding, findFailure, pickWorse } from './finding.ts';
+import { type CodeFinding, pickWorse } from './finding.ts';
+import { findFailure } from './monitored-run.ts';
+import type { Observations } from './observations.ts';
 import type { CodeSubject } from './subject.ts';
 
 /** A refused line is no finding: a correct program need not follow a script that was written for our Raft. */
-export function* tryScripts(subject: CodeSubject): Work<CodeFinding | null> {
+export function* tryScripts(subject: CodeSubject, observations: Observations): Work<CodeFinding | null> {
   const sources = [...listStoredScripts(SYMPTOMS), ...EDITED_CODE_SCRIPTS];
   let worst: CodeFinding | null = null;
 
   for (const text of sortByLineCount(sources.map((source) => adaptScript(source, subject)))) {
-    worst = pickWorse(worst, yield* tryScript(text, subject.code));
+    worst = pickWorse(worst, yield* tryScript(text, subject.code, observations));
     if (worst?.kind === 'unsafe') break;
   }
   return worst;
@@ -29,9 +31,9 @@ function adaptScript(source: string, { raft }: CodeSubject): string {
 }
 
 /** Plays a script under the code. Returns its violation or crash, with the script truncated after the failing line. */
-export function* tryScript(text: string, code: string): Work<CodeFinding | null> {
+export function* tryScript(text: string, code: string, observations?: Observations): Work<CodeFinding | null> {
   const { script } = yield* compileDraft(text, code);
-  const failure = script && (yield* findFailure(script.scenario, script.world.step));
+  const failure = script && (yield* findFailure(script.scenario, script.world.step, Infinity, observations));
   const line = failure && findScriptLine(scenarioToSpec(failure.scenario), failure.step);
   if (line === null) return null;
 

@@ -1,16 +1,13 @@
-import { US_PER_SECOND } from '#base/time.ts';
-import { runToCompletion, type Work } from '#base/work.ts';
-import { openClusterRun } from '#engine/cluster/cluster.ts';
-import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
-import { getLastActionUs } from '#engine/simulation/plan.ts';
+import { runToCompletion, type Work, withProgress } from '#base/work.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { alternateSearches } from '../alternate-searches.ts';
 import type { FoundRun, SearchGoalPredicate } from '../moves.ts';
 import { createVerdictSearch } from '../random.ts';
-import { ClusterStallSearch } from '../stall-search.ts';
-import { type CodeFinding, findFailure, hasCodeFailed, isAtLeast, pickWorse, type Stall } from './finding.ts';
+import { type CodeFinding, failsAsCluster, isAtLeast, pickWorse } from './finding.ts';
+import { findFailure, hasCodeFailed } from './monitored-run.ts';
+import type { Observations } from './observations.ts';
+import { drawRandomTest, playIncidents, playRandomTest, shrinkStall } from './random-tests.ts';
 import type { CodeSubject } from './subject.ts';
 
 export interface CodeSearchTask {
@@ -18,68 +15,87 @@ export interface CodeSearchTask {
   readonly seed: number;
   /** What the stored runs have shown. They run apart, so that the worker does not need the script compiler. */
   readonly known: CodeFinding | null;
+  readonly observations: Observations;
 }
 
 export interface CodeSearchProgress {
   readonly events: number;
   /** The worst finding so far, including the known one. */
   readonly finding: CodeFinding | null;
+  readonly observations: Observations;
 }
 
+type CodeSearch = Work<CodeSearchProgress, () => CodeSearchProgress>;
+
 /** Interpreted code is slower than the engine, so it gets fewer events than a custom rule. */
-export const CODE_SEARCH_BUDGET = { events: 200_000, eventsAfterStall: 40_000 };
+const FULL_BUDGET = { timedEvents: 66_000, chosenEvents: 134_000 };
+/** What stalls or crashes may also be unsafe, which matters more. */
+const BUDGET_AFTER_FAILURE = { timedEvents: 15_000, chosenEvents: 40_000 };
+const EVENTS_PER_BATCH = 200;
+
+export function getSearchBudget(finding: CodeFinding | null): typeof FULL_BUDGET {
+  return failsAsCluster(finding) ? BUDGET_AFTER_FAILURE : FULL_BUDGET;
+}
 
 const isUnsafe: SearchGoalPredicate = (_, violations) => violations.length > 0;
 const isUnsafeOrCrashes: SearchGoalPredicate = (run, violations) => violations.length > 0 || hasCodeFailed(run);
 
 /** Searches random runs for something worse than what is known. The same task gives the same result. */
-export function* searchCode(task: CodeSearchTask): Work<CodeSearchProgress, () => CodeSearchProgress> {
-  let progress: CodeSearchProgress = { events: 0, finding: task.known };
-  if (!isAtLeast(progress.finding, 'crashes')) progress = yield* searchFor(isUnsafeOrCrashes, task, progress);
-  if (progress.finding?.kind === 'crashes') progress = yield* searchFor(isUnsafe, task, progress);
+export function* searchCode(task: CodeSearchTask): CodeSearch {
+  let progress = yield* searchTimedRuns(task);
+  if (!isAtLeast(progress.finding, 'crashes')) progress = yield* searchEventOrders(isUnsafeOrCrashes, task, progress);
+  if (progress.finding?.kind === 'crashes') progress = yield* searchEventOrders(isUnsafe, task, progress);
   return progress;
 }
 
-function* searchFor(
-  wanted: SearchGoalPredicate,
-  { subject, seed }: CodeSearchTask,
-  before: CodeSearchProgress,
-): Work<CodeSearchProgress, () => CodeSearchProgress> {
-  const base: Scenario = { raftlight: 1, servers: 3, ...subject };
-  const spec = scenarioToSpec(base);
-  const safety = createVerdictSearch(spec, { seed, wanted, more: { events: 5000, runs: 3 } });
-  const stalls = isAtLeast(before.finding, 'stuck') ? null : new ClusterStallSearch(null, spec, seed);
-
-  let { finding } = before;
-  let lastRun: FoundRun | null = null;
-  const report = (): CodeSearchProgress => {
-    const run = safety.shortest?.foundRun ?? stalls?.progress.foundRun ?? null;
-    if (run !== null && run !== lastRun) finding = pickWorse(before.finding, toFinding(base, run));
-    lastRun = run;
-    return { events: before.events + safety.progress.events + (stalls?.progress.events ?? 0), finding };
+/** Plays random tests, which also show stalls and forbidden steps. */
+function* searchTimedRuns({ subject, seed, known, observations }: CodeSearchTask): CodeSearch {
+  let finding = known;
+  let events = 0;
+  const report = (): CodeSearchProgress => ({ events, finding, observations });
+  const countEvent = (): typeof report => {
+    events++;
+    return report;
   };
 
-  for (const _ of alternateSearches(safety, stalls, CODE_SEARCH_BUDGET)) yield report;
+  for (let number = 0; finding?.kind !== 'unsafe' && events < getSearchBudget(finding).timedEvents; number++) {
+    const test = drawRandomTest(subject, seed, number);
+    const play = failsAsCluster(finding) ? playIncidents : playRandomTest;
+
+    let found = yield* withProgress(play(test, observations), countEvent);
+    if (found?.kind === 'stuck') found = yield* withProgress(shrinkStall(test, found), countEvent);
+    finding = pickWorse(finding, found);
+  }
   return report();
 }
 
-/** A stall is shown this many election timeouts after the first command that it affects. */
-const TIMEOUTS_OF_STALL = 2;
+/** Chooses each event itself, which reaches orders of events that timed faults hardly produce. */
+function* searchEventOrders(
+  wanted: SearchGoalPredicate,
+  { subject, seed }: CodeSearchTask,
+  before: CodeSearchProgress,
+): CodeSearch {
+  const { observations } = before;
+  const base: Scenario = { raftlight: 1, servers: 3, ...subject };
+  const search = createVerdictSearch(scenarioToSpec(base), { seed, wanted, more: { events: 5000, runs: 3 } });
+  const { chosenEvents } = getSearchBudget(before.finding);
 
-function toFinding(base: Scenario, { spec, step, harm, later = 0 }: FoundRun): CodeFinding | null {
-  const scenario = canonicalScenario(mergeSpecIntoScenario(base, spec));
-  if (harm === undefined) return runToCompletion(findFailure(scenario, step));
+  let { finding } = before;
+  let lastRun: FoundRun | undefined;
+  const report = (): CodeSearchProgress => ({ events: before.events + search.progress.events, finding, observations });
+  const isOver = ({ events, foundRun, isComplete } = search.progress): boolean =>
+    foundRun === null ? events >= chosenEvents : isComplete;
 
-  // The cluster may stand still because its servers crash.
-  const failure = runToCompletion(findFailure(scenario, Infinity, getLastActionUs(spec)));
-  if (failure !== null) return failure;
+  while (!isOver()) {
+    search.advance(EVENTS_PER_BATCH);
 
-  const firstCommandUs = getLastActionUs({ actions: spec.actions.slice(0, spec.actions.length - later + 1) });
-  const run = openClusterRun(spec);
-  while (run.advance(firstCommandUs + TIMEOUTS_OF_STALL * spec.electionTimeout.highUs));
-
-  const stall: Stall =
-    harm.kind === 'leftOut' ? { symptom: 'notApplied', servers: harm.servers } : { symptom: 'noCommit' };
-  const waitedSeconds = Math.floor((RECOVERY_LIMIT_IN_TIMEOUTS * spec.electionTimeout.highUs) / US_PER_SECOND);
-  return { kind: 'stuck', ...stall, waitedSeconds, scenario, step: run.step };
+    const run = search.shortest?.foundRun;
+    if (run !== undefined && run !== lastRun) {
+      const scenario = canonicalScenario(mergeSpecIntoScenario(base, run.spec));
+      finding = pickWorse(before.finding, runToCompletion(findFailure(scenario, run.step, Infinity, observations)));
+    }
+    lastRun = run;
+    yield report;
+  }
+  return report();
 }

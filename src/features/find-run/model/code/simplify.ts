@@ -1,8 +1,16 @@
+import { DeviationChecker } from '#analysis/deviations/checker.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type { Work } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import type { ClusterRun } from '#engine/cluster/types.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { writeCounterexample } from '../counterexample-script.ts';
 import { minimizeRunForGoal } from '../minimize-run.ts';
-import { type CodeFinding, findFailure, hasCodeFailed } from './finding.ts';
+import type { SearchGoalPredicate } from '../moves.ts';
+import type { CodeFinding } from './finding.ts';
+import { findFailure, hasCodeFailed } from './monitored-run.ts';
+import type { ObservedDeviation } from './observations.ts';
 import { tryScript } from './scripts.ts';
 
 const EVENTS_PER_BATCH = 50;
@@ -14,7 +22,7 @@ export function* simplifyFinding(finding: CodeFinding): Work<CodeFinding> {
   if (finding.kind === 'stuck' || finding.kind === 'slower' || code === undefined || script !== undefined)
     return finding;
 
-  const shortest = yield* removeNeedlessEvents(finding);
+  const shortest = yield* shortenFinding(finding);
   if (shortest.kind !== 'unsafe') return shortest;
 
   const written = yield* writeCounterexample({ ...shortest, invariant: shortest.violation.invariant });
@@ -22,21 +30,65 @@ export function* simplifyFinding(finding: CodeFinding): Work<CodeFinding> {
   return scripted?.kind === 'unsafe' ? scripted : shortest;
 }
 
-function* removeNeedlessEvents(finding: CodeFinding): Work<CodeFinding> {
-  const { kind, scenario, step } = finding;
-  const search = minimizeRunForGoal({ spec: scenarioToSpec(scenario), step }, (run, violations) =>
+function* shortenFinding(finding: CodeFinding): Work<CodeFinding> {
+  const { kind } = finding;
+  const moment = yield* removeNeedlessEvents(finding, (run, violations) =>
     kind === 'unsafe' ? violations.length > 0 : hasCodeFailed(run),
   );
+
+  const shortened = moment && (yield* findFailure(moment.scenario, moment.step));
+  return shortened?.kind === kind ? shortened : finding;
+}
+
+/** Returns a forbidden step of the same kind in a run that has only the events that it needs. */
+export function* simplifyDeviation(deviation: ObservedDeviation): Work<ObservedDeviation> {
+  const { kind, scenario } = deviation;
+  const revealed = scenario.script === undefined ? yield* replayUntilDeviation(scenario, deviation) : null;
+  if (revealed === null) return deviation;
+
+  const spec = scenarioToSpec(scenario);
+  const start = openClusterRun(spec);
+  const getChecker = weakMemoize((_: ClusterRun) => new DeviationChecker(spec, start));
+  const moment = yield* removeNeedlessEvents({ scenario, step: revealed.step }, (run) =>
+    getChecker(run)
+      .observe(run)
+      .some((other) => other.isForbidden && other.kind === kind),
+  );
+
+  const shortened = moment && (yield* replayUntilDeviation(moment.scenario, deviation));
+  return shortened?.deviation ?? deviation;
+}
+
+/** Returns a run's first forbidden step of a kind, and the step that reveals it, which may be a later one. */
+function* replayUntilDeviation(
+  scenario: Scenario,
+  { kind }: ObservedDeviation,
+): Work<{ deviation: ObservedDeviation; step: number } | null> {
+  const spec = scenarioToSpec(scenario);
+  const run = openClusterRun(spec);
+  const checker = new DeviationChecker(spec, run);
+
+  while (run.step < MAX_EVENTS && run.advance()) {
+    const found = checker.observe(run).find((other) => other.isForbidden && other.kind === kind);
+    if (found !== undefined) return { deviation: { ...found, scenario }, step: run.step };
+    yield;
+  }
+  return null;
+}
+
+type Moment = Pick<CodeFinding, 'scenario' | 'step'>;
+
+function* removeNeedlessEvents({ scenario, step }: Moment, wanted: SearchGoalPredicate): Work<Moment | null> {
+  const search = minimizeRunForGoal({ spec: scenarioToSpec(scenario), step }, wanted);
   while (!search.progress.isComplete && search.progress.events < MAX_EVENTS) {
     search.advance(EVENTS_PER_BATCH);
     yield;
   }
 
   const { foundRun } = search.progress;
-  if (foundRun === null) return finding;
+  if (foundRun === null) return null;
 
   // The shortened run loses and duplicates messages by its actions alone.
   const reliable = { ...scenario, network: { ...scenario.network, lossPercent: 0, duplicatePercent: 0 } };
-  const shortened = yield* findFailure(mergeSpecIntoScenario(reliable, foundRun.spec), foundRun.step);
-  return shortened?.kind === kind ? shortened : finding;
+  return { scenario: mergeSpecIntoScenario(reliable, foundRun.spec), step: foundRun.step };
 }

@@ -1,53 +1,39 @@
+import type { Program } from '#code/listing.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import { canonicalScenario } from '#scenario/format.ts';
-import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { burst, crash, heal, partition, restart, send, type TimedAction, takeSnapshot, timeOut } from './actions.ts';
 import type { CodeSubject } from './subject.ts';
 
 /**
  * The ordinary tests of edited code. Each is a scenario, and all expect the same after its last action: a leader that
- * stays, every command answered, and every write applied on all running servers (see `run-test.ts`).
+ * stays, every command answered, and every write applied on all running servers (see `expectations.ts`).
  *
  * A correct program may elect another server than a test intends, or elect it later. So a majority is up and connected
  * at the end, the client retries, and each write has its own key.
  */
-interface CodeTest extends Pick<Partial<Scenario>, 'servers' | 'raft' | 'network' | 'disks' | 'timers' | 'actions'> {
+interface CodeTest extends Pick<Partial<Scenario>, 'servers' | 'raft' | 'network' | 'disks' | 'timers'> {
+  readonly actions?: readonly TimedAction[];
+  /** Unless this is set, S1 starts an election after 10 ms. */
+  readonly waitsForTimeout?: true;
+  /** The logs that the servers find on their disks, as terms. All servers are in the highest of these. */
+  readonly logs?: readonly (readonly number[])[];
   /** For how long the leader must stay, if not for the usual time. */
   readonly calmMs?: number;
 }
 
-type Action = ScheduledActionJson;
-
 const SERVERS = ['S1', 'S2', 'S3'];
-
-const send = (at: number, command: string, server: string): Action => ({
-  at,
-  do: 'submit',
-  client: 'C1',
-  command,
-  server,
-});
-const crash = (at: number, server: string): Action => ({ at, do: 'crash', server });
-const restart = (at: number, server: string): Action => ({ at, do: 'restart', server });
-const timeOut = (at: number, server: string): Action => ({ at, do: 'fireTimer', server, timer: 'election' });
-const partition = (at: number, ...groups: string[][]): Action => ({ at, do: 'partition', groups });
-const takeSnapshot = (at: number, server: string): Action => ({ at, do: 'snapshot', server });
-const heal = (at: number): Action => ({ at, do: 'healAll' });
-
-/** One write for each key, 2 ms apart. */
-function burst(at: number, keys: readonly string[], server: string): Action[] {
-  return keys.map((key, index) => send(at + 2 * index, `set ${key} ${index + 1}`, server));
-}
 
 /** A retry after a timeout would add an entry, and so hide a server that always lags one entry behind. */
 const PATIENT_CLIENT = { clientTimeoutMs: 60_000 };
 
 const BASIC_TESTS = {
   /** The others are about to time out when they vote. */
-  firstElection: { timers: { scriptMs: { S1: [150], S2: [170], S3: [175] } } },
+  firstElection: { waitsForTimeout: true, timers: { scriptMs: { S1: [150], S2: [170], S3: [175] } } },
 
   steadyLeader: { calmMs: 3000 },
 
-  splitVote: { timers: { scriptMs: { S1: [150], S2: [150], S3: [150] } } },
+  splitVote: { waitsForTimeout: true, timers: { scriptMs: { S1: [150], S2: [150], S3: [150] } } },
 
   /** The command arrives just after a heartbeat. */
   oneCommand: { raft: PATIENT_CLIENT, actions: [send(130, 'set x 1', 'S1')] },
@@ -68,14 +54,14 @@ const BASIC_TESTS = {
 
   leaderCrash: { actions: [send(100, 'set x 1', 'S1'), crash(200, 'S1'), send(600, 'set y 2', 'S2')] },
 
-  /** Only S1 has x=1, so only S1 can win after S2's election has deposed it. */
+  /** Only S1 has x=1, so only S1 can win after S2's election has deposed it. Its old election timer has long expired. */
   deposedLeader: {
-    actions: [crash(80, 'S3'), crash(80, 'S2'), send(100, 'set x 1', 'S1'), restart(140, 'S2'), timeOut(141, 'S2')],
+    actions: [crash(80, 'S3'), crash(80, 'S2'), send(100, 'set x 1', 'S1'), restart(740, 'S2'), timeOut(741, 'S2')],
   },
 
   /** S3 lacks x=1 and cannot win, but for a while its timeouts are shorter than S2's. */
   staleCandidate: {
-    timers: { scriptMs: { S1: [10], S2: new Array<number>(20).fill(250), S3: new Array<number>(12).fill(160) } },
+    timers: { scriptMs: { S2: new Array<number>(20).fill(250), S3: new Array<number>(12).fill(160) } },
     actions: [partition(80, ['S1', 'S2'], ['S3']), send(100, 'set x 1', 'S1'), crash(200, 'S1'), heal(200)],
   },
 
@@ -131,6 +117,7 @@ const BASIC_TESTS = {
       ...SERVERS.map((server) => crash(250, server)),
       ...SERVERS.map((server) => restart(260, server)),
       send(600, 'set y 2', 'S2'),
+      send(700, 'get x', 'S1'),
     ],
   },
 
@@ -171,22 +158,52 @@ const BASIC_TESTS = {
     ],
   },
 
-  /**
-   * A single server needs no replies, so it can get ahead of its disk. It crashes twice with a write pending: first of
-   * its term, and then of an entry.
-   */
-  singleServer: {
-    servers: 1,
-    disks: { writeMs: 50 },
+  /** S1 crashes after S2 has acknowledged x=1, but before its own write ends. Then S1 and S3 are the majority. */
+  slowLeaderDisk: {
     actions: [
-      timeOut(20, 'S1'),
-      crash(80, 'S1'),
-      restart(90, 'S1'),
-      ...burst(500, ['x', 'y'], 'S1'),
-      crash(590, 'S1'),
-      restart(600, 'S1'),
-      send(1000, 'set z 3', 'S1'),
+      crash(100, 'S3'),
+      { at: 100, do: 'setDisk', server: 'S1', writeMs: 200 },
+      send(110, 'set x 1', 'S1'),
+      crash(240, 'S1'),
+      crash(240, 'S2'),
+      { at: 240, do: 'setDisk', server: 'S1' },
+      restart(250, 'S1'),
+      restart(250, 'S3'),
     ],
+  },
+
+  /** Figure 8. S1 copies its entry of term 1 to S2, and S3 can still replace it. */
+  olderTermEntry: {
+    logs: [[1], [], [2]],
+    actions: [
+      crash(5, 'S3'),
+      crash(500, 'S1'),
+      restart(530, 'S3'),
+      timeOut(531, 'S3'),
+      timeOut(532, 'S3'),
+      send(700, 'set x 1', 'S2'),
+    ],
+  },
+
+  /** S3's log is by far the longest, but lacks the committed x=1. */
+  longOldLog: {
+    logs: [[], [], new Array<number>(12).fill(1)],
+    actions: [
+      crash(5, 'S3'),
+      send(100, 'set x 1', 'S1'),
+      crash(350, 'S1'),
+      restart(380, 'S3'),
+      timeOut(381, 'S3'),
+      timeOut(382, 'S3'),
+      send(900, 'set y 2', 'S2'),
+    ],
+  },
+
+  /** S3's first rejection arrives long after its log has been repaired. */
+  lateRejection: {
+    logs: [[1], [1], []],
+    network: { latencyMs: 2, links: [{ from: 'S3', to: 'S1', scriptMs: [2, 300] }] },
+    actions: [send(100, 'set x 1', 'S1')],
   },
 } satisfies Record<string, CodeTest>;
 
@@ -283,29 +300,73 @@ const SNAPSHOT_TESTS = {
   },
 } satisfies Record<string, CodeTest>;
 
-const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS };
+/** Many otherwise correct programs fail this, so it comes last. */
+const LAST_TESTS = {
+  /**
+   * A single server needs no replies, so it can get ahead of its disk. It crashes twice with a write pending: first of
+   * its term, and then of an entry.
+   */
+  singleServer: {
+    servers: 1,
+    disks: { writeMs: 50 },
+    actions: [
+      timeOut(20, 'S1'),
+      crash(80, 'S1'),
+      restart(90, 'S1'),
+      ...burst(500, ['x', 'y'], 'S1'),
+      crash(590, 'S1'),
+      restart(600, 'S1'),
+      send(1000, 'set z 3', 'S1'),
+    ],
+  },
+} satisfies Record<string, CodeTest>;
+
+const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS, ...LAST_TESTS };
 
 export type CodeTestName = keyof typeof TESTS;
 
+const GIVEN_NAMES = ['currentTerm', 'votedFor', 'log', 'snapshot', 'commitIndex', 'lastApplied'];
+
 export function listCodeTests(subject: Pick<Scenario, 'code' | 'raft'>): readonly CodeTestName[] {
-  const hasSnapshots = toServerProgram(subject).code?.hasSnapshots === true;
-  return Object.keys(hasSnapshots ? TESTS : BASIC_TESTS) as CodeTestName[];
+  const { hasSnapshots, listing } = toServerProgram(subject).code as Program;
+  // A given disk would not fit what else a program saves, such as the term of its last entry.
+  const canStartFromLogs = listing.persistentNames.every((name) => GIVEN_NAMES.includes(name));
+
+  return (Object.keys(TESTS) as CodeTestName[]).filter((name) => {
+    if (name in SNAPSHOT_TESTS) return hasSnapshots;
+    return canStartFromLogs || !('logs' in TESTS[name]);
+  });
 }
 
 /** Longer than an election timeout. */
 const USUAL_CALM_MS = 400;
 const CLIENT_RETRIES = 1000;
 
-/** Unless a test says otherwise, it has three servers, and S1 times out first. */
+/** Unless a test says otherwise, it has three servers. */
 export function createTestRun(name: CodeTestName, { code, raft }: CodeSubject): { scenario: Scenario; calmMs: number } {
-  const { calmMs = USUAL_CALM_MS, ...test }: CodeTest = TESTS[name];
+  const { calmMs = USUAL_CALM_MS, waitsForTimeout, logs, actions = [], ...test }: CodeTest = TESTS[name];
+
+  // A given state overrides `start()`, so the servers restart in order to read it as the program does.
+  const opening = (logs ?? []).flatMap((_, index) => [crash(0, `S${index + 1}`), restart(0, `S${index + 1}`)]);
+  if (waitsForTimeout !== true) opening.push(timeOut(10, 'S1'));
+
   const scenario = canonicalScenario({
     raftlight: 1,
-    servers: 3,
-    timers: { scriptMs: { S1: [10] } },
+    servers: logs === undefined ? 3 : toGivenServers(logs),
     ...test,
     raft: { ...raft, clientRetries: CLIENT_RETRIES, ...test.raft },
+    actions: [...opening, ...actions].sort((a, b) => a.at - b.at),
     code,
   });
   return { scenario, calmMs };
+}
+
+/** An entry's command follows from its term and index: the second entry of term 1 is a=2. */
+function toGivenServers(logs: readonly (readonly number[])[]): Scenario['servers'] {
+  const currentTerm = Math.max(...logs.flat());
+
+  return logs.map((terms, position) => {
+    const log = terms.map((term, offset) => ({ term, command: `set ${'abcdefgh'.charAt(term - 1)} ${offset + 1}` }));
+    return { id: `S${position + 1}`, state: { currentTerm, log } };
+  });
 }

@@ -15,7 +15,16 @@ export const codeVerdict = {
     linearizability: 'A client can get a wrong answer.',
     exactlyOnce: 'A command can run twice.',
   },
-  winsTwice: 'A server can be elected twice in one term.',
+  winsTwice:
+    'A server can be elected twice in one term. This check is stricter than the paper, which only forbids two different leaders.',
+  noVerdict: 'No verdict',
+  declare: (name: string) =>
+    `Declare a variable named ${name}. The checks read it, and cannot judge your code without it.`,
+  onlySingleServer: 'Nothing fails with more servers.',
+  warning: 'Warning',
+  noHarmBut: (deviation: string) => `No harm found, but ${deviation}`,
+  slowerIn: (count: number) =>
+    fillTemplate('Your code is slower than the original code in {count} {count:test|tests}.', { count }),
   crashes: (line: number, problem: string) => `Line ${line} can fail. ${problem}`,
   stalls: {
     noLeader: (seconds: number) => `There is no leader after ${seconds} seconds. Raft elects one.`,
@@ -31,10 +40,12 @@ export const codeVerdict = {
     }),
   flood: 'The servers flood the network with messages.',
   costs: {
-    elections: (own: number, raft: number) => `It takes ${own} elections. Raft needs ${raft}.`,
-    answerMs: (own: number, raft: number) => `The client waits up to ${own} ms. Under Raft it waits up to ${raft} ms.`,
-    settleMs: (own: number, raft: number) => `The servers need ${own} ms to finish. Raft needs ${raft} ms.`,
-    messages: (own: number, raft: number) => `It takes ${own} messages. Raft needs ${raft}.`,
+    elections: (own: number, raft: number) => `It takes ${own} elections. The original code needs ${raft}.`,
+    answerMs: (own: number, raft: number) =>
+      `The client waits up to ${own} ms. With the original code it waits up to ${raft} ms.`,
+    settleMs: (own: number, raft: number) =>
+      `The servers need ${own} ms to finish. The original code needs ${raft} ms.`,
+    messages: (own: number, raft: number) => `It takes ${own} messages. The original code needs ${raft}.`,
   },
   inTest: (test: string, sentence: string) => `Test “${test}”: ${sentence}`,
   tried: (tests: number, events: number) =>
@@ -62,6 +73,10 @@ export const codeVerdict = {
     slowNetwork: 'Slow network',
     oldLeaderAfterRestart: 'Old leader after a restart',
     slowDisk: 'Slow disk',
+    slowLeaderDisk: 'Leader with a slow disk',
+    olderTermEntry: 'Entry from an older term',
+    longOldLog: 'Long log from an older term',
+    lateRejection: 'Late rejection',
     singleServer: 'Single server',
     takeSnapshots: 'Taking snapshots',
     installSnapshot: 'Catching up by snapshot',

@@ -1,4 +1,5 @@
+import { messages as deviationTexts } from '#texts/en/deviations.ts';
 import { codeVerdict } from './code-verdict.ts';
 import { findRun } from './find-run.ts';
 
-export const messages = { findRun, codeVerdict };
+export const messages = { findRun, codeVerdict, ...deviationTexts };

@@ -1,8 +1,9 @@
 import type { Translated } from '#texts/template.ts';
+import { messages as deviationTexts } from '#texts/zh-Hans/deviations.ts';
 import type { messages as english } from '../en/index.ts';
 import { codeVerdict } from './code-verdict.ts';
 import { findRun } from './find-run.ts';
 
-const own = { findRun, codeVerdict };
+const own = { findRun, codeVerdict, ...deviationTexts };
 
 export const messages = own satisfies Translated<typeof english, typeof own>;

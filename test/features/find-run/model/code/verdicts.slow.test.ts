@@ -2,12 +2,12 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { omit } from '#base/omit.ts';
 import { runToCompletion } from '#base/work.ts';
 import { listGaps } from '#code/coverage.ts';
-import { findCauseStep } from '#features/find-run/model/code/cause.ts';
-import { type CodeFinding, findFailure } from '#features/find-run/model/code/finding.ts';
+import { findFailure } from '#features/find-run/model/code/monitored-run.ts';
+import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { searchCode } from '#features/find-run/model/code/search-code.ts';
 import { simplifyFinding } from '#features/find-run/model/code/simplify.ts';
-import { tryStoredRuns } from '#features/find-run/model/code/stored-runs.ts';
+import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { pickSwitches } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
@@ -112,18 +112,17 @@ it('finds every diff unsafe whose demonstration breaks a guarantee', () => {
 });
 
 it('opens a counterexample at the unsaved vote that gets lost', () => {
-  const { scenario, step } = judge(editCode({ 'persist.write': 'disk.write(currentTerm, log)' }))
+  const { scenario, cause } = judge(editCode({ 'persist.write': 'disk.write(currentTerm, log)' }))
     .finding as CodeFinding;
-  const timeline = Timeline.of(scenarioToSpec(scenario));
   expect(scenario.script?.text).toContain('S3 restarts');
-  expect(timeline.eventsOf(findCauseStep(timeline, step)).at(-1)?.server).toBe(3);
+  expect(cause).toMatchObject({ kind: 'voteUnsaved', server: 3 });
 });
 
 describe('the user’s own run', () => {
   it('shows a harm that needs its cluster', () => {
     const code = editCode({ 'lead.timer': 'if len(peers) == 6:\n  log.at(0)' });
     const ownRun: Scenario = { raftlight: 1, servers: 7, code };
-    const { finding } = runToCompletion(tryStoredRuns(toSubject(code), { ownRun }));
+    const { finding } = runToCompletion(tryStoredRuns(toSubject(code), ownRun));
     expect(finding).toMatchObject({ kind: 'crashes', scenario: { servers: 7 } });
   });
 
@@ -131,12 +130,12 @@ describe('the user’s own run', () => {
     const text = 'S1 wins with S3\nS3 loses its disk\nS3 restarts\nS2 wins with S3';
     const ownRun = runToCompletion(compileIfValid(text, RAFT_CODE))?.scenario as Scenario;
     expect(runToCompletion(findFailure(ownRun, 100))?.kind).toBe('unsafe');
-    expect(runToCompletion(tryStoredRuns(toSubject(RAFT_CODE), { ownRun })).finding).toBeNull();
+    expect(runToCompletion(tryStoredRuns(toSubject(RAFT_CODE), ownRun)).finding).toBeNull();
   });
 });
 
 describe('the search', () => {
-  const search = (code: string) => searchCode({ subject: toSubject(code), seed: 1, known: null });
+  const search = (code: string) => searchCode({ ...startJudgement(toSubject(code)), seed: 1, known: null });
 
   it('finds the same violation each time, which becomes a script under the code', () => {
     const code = editCode({ 'vote.record': null });

@@ -1,0 +1,35 @@
+import type { Harm } from '#analysis/deviations/cause.ts';
+import type { Stage } from '#analysis/deviations/kinds.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterRun } from '#engine/cluster/types.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
+import type { Stall } from './finding.ts';
+
+/** The stage of Raft's work at which each harm shows. The invariants that are not listed are about answers. */
+const INVARIANT_STAGES: Partial<Record<Violation['invariant'], Stage>> = {
+  electionSafety: 'election',
+  leaderAppendOnly: 'replication',
+  logMatching: 'replication',
+  leaderCompleteness: 'commit',
+  committedStays: 'commit',
+  stateMachineSafety: 'apply',
+};
+
+const SYMPTOM_STAGES: Record<Stall['symptom'], Stage> = {
+  noLeader: 'election',
+  changingLeaders: 'election',
+  flood: 'replication',
+  noCommit: 'commit',
+  notApplied: 'apply',
+  noAnswer: 'answer',
+};
+
+/** `run` must be at the violation's step. */
+export function violationToHarm({ invariant, servers, index }: Violation, run: ClusterRun): Harm {
+  const term = getRaftState(run.record.after)?.currentTerm;
+  return { stage: INVARIANT_STAGES[invariant] ?? 'answer', servers, index, term };
+}
+
+export function stallToHarm(stall: Stall): Harm {
+  return { stage: SYMPTOM_STAGES[stall.symptom], servers: 'servers' in stall ? stall.servers : [] };
+}

@@ -1,0 +1,85 @@
+import { type Work, withProgress } from '#base/work.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { type CodeFinding, failsAsCluster, pickWorse } from './finding.ts';
+import { createObservations, type Observations, type ObservedDeviation } from './observations.ts';
+import { tryOwnRun } from './own-run.ts';
+import { type CodeTestResult, runCodeTest } from './run-test.ts';
+import { tryScripts } from './scripts.ts';
+import { type CodeSearchProgress, searchCode } from './search-code.ts';
+import { simplifyDeviation, simplifyFinding } from './simplify.ts';
+import type { CodeSubject } from './subject.ts';
+import { listCodeTests } from './tests.ts';
+
+export const JUDGING_PHASES = ['tests', 'scripts', 'search', 'shortening'] as const;
+
+/** What is known about a program so far. */
+export interface Judgement {
+  readonly subject: CodeSubject;
+  /** The phase that is under way. */
+  readonly phase: (typeof JUDGING_PHASES)[number] | 'done';
+  readonly tests: readonly CodeTestResult[];
+  /** The worst finding. */
+  readonly finding: CodeFinding | null;
+  readonly observations: Observations;
+  /** The events of the search. */
+  readonly events: number;
+}
+
+/** It yields the same object until there is news. */
+export type Judging = Work<Judgement, Judgement>;
+
+export function startJudgement(subject: CodeSubject): Judgement {
+  return { subject, phase: 'tests', tests: [], finding: null, observations: createObservations(), events: 0 };
+}
+
+/** Runs all phases in turn. The page calls the three parts itself, since it searches in a worker. */
+export function* judgeCode(subject: CodeSubject, seed = 1, ownRun?: Scenario): Judging {
+  const stored = yield* tryStoredRuns(subject, ownRun);
+  if (stored.phase === 'done') return stored;
+
+  const search = searchCode({ subject, seed, known: stored.finding, observations: stored.observations });
+  const searched = yield* withProgress(search, (report) => ({ ...stored, ...report() }));
+  return yield* concludeJudgement(stored, searched);
+}
+
+/** Tries code on the tests, the stored scripts and the run in which the user has edited it. */
+export function* tryStoredRuns(subject: CodeSubject, ownRun?: Scenario): Judging {
+  let judgement = startJudgement(subject);
+  const { observations } = judgement;
+  const track = <Result>(work: Work<Result>): Work<Result, Judgement> => withProgress(work, () => judgement);
+
+  for (const name of listCodeTests(subject)) {
+    const test = yield* track(runCodeTest(name, subject, observations));
+    judgement = {
+      ...judgement,
+      tests: [...judgement.tests, test],
+      finding: pickWorse(judgement.finding, test.finding),
+    };
+  }
+
+  // A script is easier to follow than a timed run, so it wins a tie.
+  judgement = { ...judgement, phase: 'scripts' };
+  let finding = pickWorse(yield* track(tryScripts(subject, observations)), judgement.finding);
+  if (ownRun !== undefined && finding?.kind !== 'unsafe')
+    finding = pickWorse(finding, yield* track(tryOwnRun(ownRun, observations)));
+
+  judgement = { ...judgement, finding };
+  finding &&= yield* track(simplifyFinding(finding));
+  return { ...judgement, finding, phase: finding?.kind === 'unsafe' ? 'done' : 'search' };
+}
+
+/** Shortens the runs that the verdict offers. A finding of the stored runs keeps its identity unless there is a worse one. */
+export function* concludeJudgement(stored: Judgement, searched: CodeSearchProgress): Judging {
+  const { events, observations } = searched;
+  let finding = pickWorse(stored.finding, searched.finding);
+  const judgement: Judgement = { ...stored, events, observations, finding, phase: 'shortening' };
+
+  if (finding !== null && finding !== stored.finding)
+    finding = yield* withProgress(simplifyFinding(finding), () => judgement);
+  if (failsAsCluster(finding)) return { ...judgement, finding, phase: 'done' };
+
+  const deviations: ObservedDeviation[] = [];
+  for (const deviation of observations.deviations)
+    deviations.push(yield* withProgress(simplifyDeviation(deviation), () => judgement));
+  return { ...judgement, finding, observations: { ...observations, deviations }, phase: 'done' };
+}
