@@ -61,12 +61,18 @@ export function findCauseOfStall(
   endUs: number,
 ): Deviation | null {
   const { deviations } = checker;
+  const duties = checker.listOverdueDuties(endUs);
+
+  // Applying and answering depend on no other server, so an open duty there is explanation enough.
+  const isLocal = harm.stage === 'apply' || harm.stage === 'answer';
+  const localDuty = duties.find(({ kind }) => isLocal && DEVIATION_KINDS[kind][0] === harm.stage);
+  if (localDuty !== undefined) return localDuty;
 
   // What is allowed explains a stall only if it keeps happening.
   const recurring = new Set(deviations.filter(({ step }) => step > stalledStep).map(({ kind }) => kind));
   const lasting = deviations.filter(({ kind, isForbidden }) => isForbidden || recurring.has(kind));
 
-  const suspects = sortByStep([...lasting, ...checker.listOverdueDuties(endUs)]);
+  const suspects = sortByStep([...lasting, ...duties]);
   return suspects.find((deviation) => canCause(deviation, harm, checker)) ?? null;
 }
 
