@@ -41,7 +41,7 @@ type DeclaredVariable = Assignment & { readonly line: Line };
 
 /** Edited code that is ready to run. */
 export interface Program extends ServerProgram {
-  /** Its lines as a diff against Raft's. */
+  /** Its lines. Those of an edit are a diff against Raft's. */
   readonly listing: Listing;
   readonly warnings: readonly CodeProblem[];
 }

@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '#base/result.ts';
 import { alignLines } from './align.ts';
+import { isOwnProgram, toOwnLines } from './authorship.ts';
 import { checkListing } from './check.ts';
 import { CodeError, type CodeProblem } from './language/problems.ts';
 import { parseSourceText, type SourceLine } from './language/source-text.ts';
@@ -36,9 +37,11 @@ function compile(text: string, switches: ListingSwitches): Compiled {
 
   const hasSnapshots = hasSnapshotHandler(lines);
   const raft = getListing({ ...switches, snapshots: hasSnapshots, pipelining: false });
-  const listing = assembleListing(alignLines(raft.lines, lines));
+  const aligned = alignLines(raft.lines, lines);
+  const isOwn = isOwnProgram(text, aligned);
+  const listing = assembleListing(isOwn ? toOwnLines(aligned) : aligned);
   const { errors, warnings } = checkListing(listing);
   if (errors.length > 0) return fail(errors);
 
-  return ok({ text, listing, warnings, hasSnapshots, step: (task) => stepProgram(listing, task) });
+  return ok({ text, listing, warnings, hasSnapshots, isOwn, step: (task) => stepProgram(listing, task) });
 }

@@ -6,8 +6,15 @@ import type { Scenario } from './types.ts';
 /** Most runs have no edited code, so the interpreter is loaded when a scenario first needs it. */
 let interpreter: typeof Interpreter | undefined;
 
+let loadCodeNotes: (() => Promise<unknown>) | undefined;
+
+/** Sets what else must load before a run under edited code is shown. This layer knows neither stories nor texts. */
+export function setCodeNotesLoader(load: () => Promise<unknown>): void {
+  loadCodeNotes = load;
+}
+
 export async function loadInterpreter(): Promise<void> {
-  interpreter ??= await import('#code/index.ts');
+  [interpreter] = await Promise.all([interpreter ?? import('#code/index.ts'), loadCodeNotes?.()]);
 }
 
 export function getInterpreter(): typeof Interpreter {

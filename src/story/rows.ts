@@ -16,7 +16,15 @@ import {
 import { isSplitVote } from './reasons.ts';
 import { changesServer, isCommitRefused, isSignificant, isTurningPoint } from './significance.ts';
 import { StepReader } from './step-reader.ts';
-import { changesLog, findFault, getLeaderCommit, getReceived, getServerStates, type StoryStep } from './story-step.ts';
+import {
+  changesLog,
+  findFault,
+  getLeaderCommit,
+  getReceived,
+  getServerStates,
+  runsEditedCode,
+  type StoryStep,
+} from './story-step.ts';
 
 /**
  * One exchange, or one fault or repair. Rows are ordered by their first step and may overlap in time, but they respect
@@ -167,7 +175,13 @@ class RowGrouper {
 
 function needsNewRow(step: StoryStep, row: StoryRow): boolean {
   const isOtherLine = getFirstStep(row).scriptLine !== step.scriptLine;
-  return isOtherLine || isWrongAfterRight(step, row) || isCopyAfterDecision(step, row);
+  return isOtherLine || isWrongAfterRight(step, row) || isCopyAfterDecision(step, row) || outdatesNote(step, row);
+}
+
+/** A row's notes follow its sentence, so a note such as "commitIndex is 0" must not share a row with a later commit. */
+function outdatesNote(step: StoryStep, { steps }: StoryRow): boolean {
+  if (!runsEditedCode(step) || !changesServer(step)) return false;
+  return steps.some((other) => other.host === step.host && other.differsFromEngine);
 }
 
 function needsLastRow(step: StoryStep): boolean {

@@ -1,3 +1,4 @@
+import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { listNewlyHeldSends } from '#engine/cluster/held-sends.ts';
@@ -17,6 +18,15 @@ import type { DifferenceFromRaft, StoryStep, Transit } from './story-step.ts';
 
 /** A message is late if it takes this many times as long as the slowest one on its link. */
 const LATE_FACTOR = 3;
+
+type DeviationFinder = (timeline: Timeline, step: number) => Deviation | null;
+
+/** Every visit loads the story, but the checks of the paper load only with edited code. */
+let findDeviation: DeviationFinder | undefined;
+
+export function setDeviationFinder(finder: DeviationFinder): void {
+  findDeviation = finder;
+}
 
 /** Turns consecutive steps of a replay into story steps. */
 export class StepReader {
@@ -45,7 +55,9 @@ export class StepReader {
   read(run: ClusterRun): StoryStep {
     const { timeline } = this;
     const { step, atUs, address: host, before, after, action } = run.record;
-    const { differs, difference } = this.compareWithRaft(run);
+    const { differs: isNewDifference, difference } = this.compareWithRaft(run);
+    const deviation = findDeviation?.(timeline, step) ?? null;
+    const differs = isNewDifference || deviation !== null;
     const events = !isQuietStep(timeline, step) ? run.events : differs ? timeline.eventsOf(step) : [];
     const facts = events.map(({ fact }) => fact);
     const isOverruled = facts.some((fact) => 'decision' in fact && fact.decision.brokenBy !== undefined);
@@ -66,6 +78,7 @@ export class StepReader {
       facts,
       differsFromEngine: differs || isOverruled,
       difference,
+      deviation,
       violations: [...selectByStep(timeline.violations, step), ...selectByStep(timeline.staleReads, step)],
     };
   }
@@ -80,6 +93,7 @@ export class StepReader {
       };
 
     const difference = twin?.findDifferenceAfter(run) ?? null;
+    if (timeline.spec.code.isOwn) return { differs: false, difference };
     // What a script does between its lines has no row to tell it in.
     if (difference === null || isScaffoldingStep(timeline.spec, run.step)) return { differs: false, difference };
 

@@ -1,3 +1,4 @@
+import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { clamp } from '#base/clamp.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
@@ -31,9 +32,11 @@ export interface StoryStep {
   readonly sent: readonly { readonly to: Address; readonly message: WireMessage }[];
   /** Empty for a step that the index shows to be quiet. */
   readonly facts: readonly Fact[];
-  /** True if a broken, custom or forced rule made the step go differently than under Raft, or its `difference` is news. */
+  /** True if a broken, custom or forced rule made the step go differently than under Raft, or edited code gets a note. */
   readonly differsFromEngine: boolean;
   readonly difference: DifferenceFromRaft | null;
+  /** What edited code does against the paper here, unless the story has told that before. */
+  readonly deviation: Deviation | null;
   /** The invariants that the step violated, and the stale reads that the settings allow. */
   readonly violations: readonly Violation[];
 }
@@ -194,15 +197,21 @@ export interface LogChange {
   readonly added: EntrySpan | null;
 }
 
-/** Whether a new snapshot ends with another entry than the old log had at that index. */
+/** Whether the entry after a new snapshot stays in the log. */
+function keepsTail(was: Log, is: Log): boolean {
+  return is.baseIndex > was.baseIndex && isSameEntry(was.entryAt(is.baseIndex + 1), is.entryAt(is.baseIndex + 1));
+}
+
+/** Whether a new snapshot replaces the whole log, which had another entry at the snapshot's last index. */
 export function conflictsWithSnapshot(was: Log, is: Log): boolean {
   const term = was.termAt(is.baseIndex);
-  return is.baseIndex > was.baseIndex && term !== undefined && term !== is.baseTerm;
+  return is.baseIndex > was.baseIndex && term !== undefined && term !== is.baseTerm && !keepsTail(was, is);
 }
 
 /** Compares by value, because a follower may remove entries and append equal ones in one step. */
 export function compareLogs(was: Log, is: Log): LogChange {
   let first = Math.max(firstChangedLogIndex(was, is), was.baseIndex + 1);
+  if (keepsTail(was, is)) first = Math.max(first, is.baseIndex + 1);
   while (isSameEntry(was.entryAt(first), is.entryAt(first))) first++;
   if (conflictsWithSnapshot(was, is)) first = is.baseIndex;
 

@@ -27,6 +27,8 @@ export interface Line {
   readonly holdsFor: boolean | null;
   /** Whether running the line settles what an event is about. */
   readonly isOutcome: boolean;
+  /** Whether it is part of a program of the author's own, to which the listing's comments do not apply. */
+  readonly isOwn?: boolean;
   readonly addedBy?: Change;
   /** A removed line is shown struck out, and never runs. */
   readonly removedBy?: Change;

@@ -128,6 +128,8 @@ export interface ServerProgram {
   readonly text: string;
   /** Whether it has lines for snapshots. Without them, its runs must not have any. */
   readonly hasSnapshots: boolean;
+  /** Whether it is its author's own, and no edit of the listing. This changes only how it is shown. */
+  readonly isOwn: boolean;
   step(task: ServerTask): ServerOutcome;
 }
 

@@ -15,6 +15,7 @@ import { buildStory } from '#story/story.ts';
 import { createRelevanceTest, type StorySubject } from '#story/subject.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeRunDifferences } from '#texts/describe/script/written-run.ts';
+import { enableDeviationNotes } from '#texts/describe/story/deviation-notes.ts';
 import { formatLogs, formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
@@ -115,6 +116,7 @@ async function executeStory(scenario: Scenario, args: StoryArguments, io: CliIo)
     io.out(`${JSON.stringify({ rows: rows.map((row) => storyRowToJson(row, context)) }, null, 2)}\n`);
     return ExitCode.ok;
   }
+  enableDeviationNotes();
   const story = buildStory(timeline, { firstStep, lastStep: timeline.steps, subject: subject.value });
   const headings = listStoryHeadings(input, story).map(({ text }) => text);
   io.out(`${joinLines([...headings, ...formatTranscript(story, context), ...formatLogs(timeline.steps, context)])}\n`);

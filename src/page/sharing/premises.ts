@@ -96,7 +96,9 @@ function describeRules(
     ...broken.map((rule) => topbar.notRaft + common.signs.colon + rule),
   ];
 
-  if (view.spec.code !== undefined) {
+  if (view.spec.code?.isOwn === true) {
+    items.push(...view.spec.code.text.split('\n').filter((row) => row.trim() !== ''));
+  } else if (view.spec.code !== undefined) {
     const { formatChangedLines, getListing } = getInterpreter();
     items.push(...formatChangedLines(getListing(view.spec.raft, view.spec)));
   }

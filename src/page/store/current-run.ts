@@ -1,7 +1,8 @@
 import { at } from '#base/assert.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { hasStopList } from './scene/stop-list.ts';
-import type { AppState, Branch, UndoSnapshot } from './types.ts';
+import type { AppState, Branch, ExampleRun, UndoSnapshot } from './types.ts';
 
 /** The one place that works out what kind of run is open, and what the user's input means in it. */
 
@@ -73,6 +74,17 @@ export function findOriginalSceneBranch(state: RunState): Branch | null {
 /** Returns the original of a what-if that someone else has made, or null. */
 export function findReceivedOriginal(state: RunState): Branch | null {
   return getSnapshotBranch(state).isReceived === true ? getCurrentRun(state).original : null;
+}
+
+export function getExampleRun({ source }: Pick<RunState, 'source'>): ExampleRun | undefined {
+  return source.kind === 'custom' ? source.example : undefined;
+}
+
+/** Returns the open example if `timeline` is its run as it was opened. */
+export function findUnchangedExample(state: RunState, { spec }: Timeline): ExampleRun | undefined {
+  const example = getExampleRun(state);
+  const opened = state.branches.find(({ id }) => id === example?.branchId);
+  return opened?.timeline.spec === spec && spec.actions.length === example?.actionCount ? example : undefined;
 }
 
 /** Returns whether the user is writing this scene, and has not saved it yet. */

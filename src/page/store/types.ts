@@ -1,3 +1,4 @@
+import type { Deviation } from '#analysis/deviations/kinds.ts';
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { LineTarget, UncheckedSteps } from '#listing/path/line-scan.ts';
@@ -58,7 +59,22 @@ export interface ScenarioOriginParams {
     /** Set once the user has changed it in the scene editor. */
     readonly isDraft?: true;
     readonly editOf?: SceneRef;
+    readonly example?: ExampleRun;
   };
+}
+
+/**
+ * A test or a counterexample that is open in place of the user's own run. It is plain data in the run's origin, and so
+ * lasts through edits, what-ifs, undo and reloads.
+ */
+export interface ExampleRun {
+  /** These two identify the run as it was opened. After an edit or an action, it need not show the same. */
+  readonly branchId: number;
+  readonly actionCount: number;
+  /** The finding's cause, or the forbidden step that the run shows. */
+  readonly cause: Deviation | null;
+  /** The serialized session to return to. Null in a presentation, where the example is a what-if of the lecture. */
+  readonly ownRun: object | null;
 }
 
 export type ScenarioOrigin = {

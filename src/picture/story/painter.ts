@@ -9,6 +9,7 @@ import type { StoryRow } from '#story/rows.ts';
 import { listRowsOf, type Story, type StoryItem } from '#story/story.ts';
 import { changesTermOrRole, type StoryStep, winsElection } from '#story/story-step.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
+import { getScriptLineLabel } from '#texts/describe/story/context.ts';
 import { describeInitialNotes } from '#texts/describe/story/notes.ts';
 import { describeStoryItem, type StoryItemText, toPlainText } from '#texts/describe/story/story.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
@@ -212,7 +213,7 @@ export class StoryPainter {
     this.y += NAMES_HEIGHT + (hasTerms ? TERMS_HEIGHT : 0);
     if (!layout.isStacked && layout.timeRight > 0)
       marks.push(
-        captionAt(layout.timeRight, this.y - 10, this.hasLineNumbers ? context.texts.story.line : 'ms', {
+        captionAt(layout.timeRight, this.y - 10, this.hasLineNumbers ? getScriptLineLabel(context) : 'ms', {
           anchor: 'end',
         }),
       );

@@ -32,9 +32,10 @@ export function readNewFollower(step: StoryStep): StatementOf<'stepsDown' | 'fol
   const term = is.currentTerm;
 
   if (!stepsDown(step)) {
-    const wasCandidate = was.role === 'candidate' && is.leaderId !== null;
+    const leader = runsEditedCode(step) ? findRequestingLeader(step, term) : is.leaderId;
+    const wasCandidate = was.role === 'candidate' && leader !== null;
     const refuser = findRefuser(step);
-    return is.role === 'follower' ? [{ kind: 'follows', leader: is.leaderId, term, wasCandidate, refuser }] : [];
+    return is.role === 'follower' ? [{ kind: 'follows', leader, term, wasCandidate, refuser }] : [];
   }
 
   const sender = getReceived(step)?.from ?? null;
@@ -42,6 +43,16 @@ export function readNewFollower(step: StoryStep): StatementOf<'stepsDown' | 'fol
   const rule = findFact(step, 'RoleChanged')?.decision?.rule;
   if (rule === 'checkQuorumRule') return [{ kind: 'stepsDown', cause: 'noQuorum', term, sender: null }];
   return [{ kind: 'stepsDown', cause: rule === 'removedLeaderRule' ? 'removed' : 'other', term, sender: null }];
+}
+
+/** A program may keep `currentLeader` in any way or not at all, so only a leader's request shows whom it follows. */
+function findRequestingLeader(step: StoryStep, term: number): number | null {
+  const request = getReceived(step);
+  if (request === null) return null;
+
+  const { from, message } = request;
+  const isFromLeader = message.type === 'AppendEntriesRequest' || message.type === 'InstallSnapshotRequest';
+  return isFromLeader && message.term === term ? from : null;
 }
 
 function findRefuser(step: StoryStep): number | null {

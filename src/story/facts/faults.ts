@@ -27,7 +27,7 @@ export function readFaultRow(row: StoryRow, timeline: Timeline): StoryFact[] {
 
   const steps = count === 1 ? [last] : row.steps;
   return steps.flatMap((step) =>
-    [...readFault(step), ...readEffects(step, timeline)].map((statement) => toFact(statement, step)),
+    [...readFault(step, timeline), ...readEffects(step, timeline)].map((statement) => toFact(statement, step)),
   );
 }
 
@@ -47,15 +47,16 @@ function readCrash(step: StoryStep): Statement[] {
   return findFact(step, 'Restarted') === undefined ? [failure] : [{ kind: 'hostFault', type: 'Restarted' }, failure];
 }
 
-function readFault(step: StoryStep): Statement[] {
+function readFault(step: StoryStep, { spec }: Timeline): Statement[] {
   const fault = findFault(step);
 
   switch (fault?.type) {
     case 'Crashed': {
       const { removed } = getLogChange(step);
       if (removed === null) return readCrash(step);
-      // A broken rule can also lose what was written.
-      return [...readCrash(step), { kind: step.differsFromEngine ? 'losesInCrash' : 'unwritten', entries: removed }];
+      // A broken rule or edited code can also lose what was written.
+      const mayHaveWritten = step.differsFromEngine || spec.code !== undefined;
+      return [...readCrash(step), { kind: mayHaveWritten ? 'losesInCrash' : 'unwritten', entries: removed }];
     }
     case 'Restarted':
     case 'Paused':

@@ -1,4 +1,5 @@
 import { findBrokenRulesAffectingStep } from '#analysis/broken-rules/broken-rule-effects.ts';
+import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { groupBy } from '#base/arrays.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
@@ -31,6 +32,7 @@ interface Remarks {
   customAnswer: { deviation: CustomDeviation };
   raftAnswer: { deviation: CustomDeviation };
   differs: { difference: DifferenceFromRaft };
+  breaksPaper: { deviation: Deviation };
   brokenRule: { rule: BrokenRuleName };
   /** `rule` is null if it is secret or unknown. */
   deviates: { rule: Decision['rule'] | null };
@@ -96,7 +98,7 @@ function readLoss(step: StoryStep, timeline: Timeline): Remark[] {
 /** What a custom rule compared comes first, and then what Raft would have done. */
 function readCauses(step: StoryStep, timeline: Timeline, rules: RuleSources | undefined): Remark[] {
   if (!step.differsFromEngine) return [];
-  if (step.difference !== null) return [{ kind: 'differs', difference: step.difference }];
+  if (step.difference !== null || step.deviation !== null) return readCodeCauses(step, timeline);
 
   const decisions = readDecisions(step, timeline);
   const deviation = rules === undefined ? null : findCustomDeviation(timeline, step.step, rules);
@@ -104,6 +106,13 @@ function readCauses(step: StoryStep, timeline: Timeline, rules: RuleSources | un
 
   const instead: Remark[] = decisions.length > 0 ? decisions : [{ kind: 'raftAnswer', deviation }];
   return [{ kind: 'customAnswer', deviation }, ...instead];
+}
+
+function readCodeCauses({ deviation, difference }: StoryStep, { spec }: Timeline): Remark[] {
+  const remarks: Remark[] = [];
+  if (deviation !== null) remarks.push({ kind: 'breaksPaper', deviation });
+  if (difference !== null && spec.code?.isOwn !== true) remarks.push({ kind: 'differs', difference });
+  return remarks;
 }
 
 /** A broken rule may also give Raft's answer for other values than Raft would compare. */

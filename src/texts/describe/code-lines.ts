@@ -14,8 +14,9 @@ export function formatCode({ code, addedBy }: Line, rules: Scenario['rules']): s
 }
 
 /** The user's own comment comes first. A wrong line has no other, since Raft's would not be true of it. */
-export function getLineComment({ id, addedBy, origin }: Line, { listing }: ListingTexts): string | undefined {
+export function getLineComment({ id, addedBy, origin, isOwn }: Line, { listing }: ListingTexts): string | undefined {
   if (origin !== undefined && origin.comment !== '') return origin.comment;
+  if (isOwn === true) return undefined;
 
   const comments: TextsById = listing.comments;
   return addedBy === undefined || addedBy.kind === 'switch' ? comments[id] : undefined;
@@ -30,6 +31,7 @@ export function describeGaps(gaps: readonly Gap[], { listing }: ListingTexts): s
 
 /** Returns the sentence of a line's card. */
 export function describeLine(line: Line, shown: Listing, { listing, brokenRules }: ListingTexts): string {
+  if (line.isOwn === true) return listing.editing.lineOfOwnCode(line.origin?.firstRow ?? 1);
   if (line.addedBy?.kind === 'bug') return listing.brokenRule(brokenRules[line.addedBy.name]);
   if (line.addedBy?.kind === 'custom') return listing.customRule;
   if (line.addedBy?.kind === 'edit') return listing.editing.ownLine;

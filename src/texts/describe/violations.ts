@@ -54,6 +54,7 @@ function getFindingKey({
   servers: [first, second = first],
   values,
 }: Violation): keyof Texts['findings'] {
+  if (clause === 'snapshotsDiffer' && first === second) return 'ownSnapshotDiffers';
   if (clause !== undefined) return clause;
 
   switch (invariant) {

@@ -24,6 +24,7 @@ export const editTexts = {
 export const edits = {
   customRule: (name: string) => `custom rule “${name}”`,
   code: 'edited code',
+  ownCode: 'Your code',
   fixedByCode: (names: string) =>
     `The edited code alone decides, so you cannot change ${names}. Edit the code, or go back to Raft first.`,
   /** Null if the problem's own message, which is in English, is to be used. */

@@ -399,6 +399,7 @@ export const listing = {
     discard: 'Discard draft',
     backToRaft: 'Back to Raft',
     editor: 'Code editor. Press Escape to leave it.',
+    lineOfOwnCode: (line: number) => `Line ${line} of your code.`,
     ownLine: 'This line was edited. Raft’s code does not have it here.',
     removedLine: (sentence: string) => `This line was removed. In Raft: ${sentence}`,
     keptLine: (sentence: string) => `In Raft: ${sentence}`,

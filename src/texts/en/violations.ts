@@ -65,6 +65,7 @@ export const findings = {
     '{first}’s nextIndex for {second} is {nextIndex}, which is inconsistent with its matchIndex ({matchIndex}) and last log index ({lastLogIndex}).',
   snapshotTermDiffers:
     '{first}’s snapshot ends at index {index} with term {term}, but {second} had term {knownTerm} there.',
+  ownSnapshotDiffers: '{first}’s snapshot up to index {index} has other contents than it had before.',
   snapshotsDiffer: 'The snapshots of {first} and {second} up to index {index} have different contents.',
   committedStays: '{first} loses the entry at index {index}, which it has committed.',
   logTermsOrder: 'The terms in {first}’s log are out of order at index {index}.',

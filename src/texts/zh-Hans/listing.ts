@@ -376,6 +376,7 @@ const listing: typeof english = {
     discard: '放弃草稿',
     backToRaft: '恢复为 Raft',
     editor: '代码编辑器。按 Escape 离开。',
+    lineOfOwnCode: (line) => `你的代码的第 ${line} 行。`,
     ownLine: '这一行是修改过的。Raft 的代码在这里没有这一行。',
     removedLine: (sentence) => `这一行已删除。在 Raft 中：${sentence}`,
     keptLine: (sentence) => `在 Raft 中：${sentence}`,

@@ -59,6 +59,7 @@ export const findings = {
   nextIndexOutOfRange:
     '{first} 为 {second} 记下的 nextIndex 是 {nextIndex}，与它的 matchIndex {matchIndex} 和日志末尾 {lastLogIndex} 不符。',
   snapshotTermDiffers: '{first} 的快照止于索引 {index}、任期 {term}，而 {second} 在那里是任期 {knownTerm}。',
+  ownSnapshotDiffers: '{first} 到索引 {index} 的快照内容与之前不同。',
   snapshotsDiffer: '{first} 和 {second} 到索引 {index} 的快照内容不同。',
   committedStays: '{first} 失去了索引 {index} 处的条目，而它已提交这个条目。',
   logTermsOrder: '{first} 日志中的任期在索引 {index} 处次序错乱。',

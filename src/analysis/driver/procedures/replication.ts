@@ -333,8 +333,17 @@ export function explainInstallations({ events }: ScriptDriver): Remark[] {
   return remarks;
 }
 
-export function hasInstalled({ events }: ScriptDriver, receiver: ServerId): boolean {
-  return events.some(({ server, fact }) => server === receiver && fact.type === 'SnapshotInstalled');
+export function hasInstalled(driver: ScriptDriver, receiver: ServerId): boolean {
+  const facts = driver.events.filter(({ server }) => server === receiver).map(({ fact }) => fact);
+  if (driver.engine.spec.code === undefined) return facts.some(({ type }) => type === 'SnapshotInstalled');
+
+  // Edited code that installs a snapshot in its own way has none of Raft's events.
+  const lastIndex = driver.state(receiver).snapshot?.lastIndex;
+  return facts.some((fact) => {
+    if (fact.type !== 'MessageReceived') return fact.type === 'SnapshotInstalled';
+    const { message } = fact.envelope;
+    return message.type === 'InstallSnapshotRequest' && message.lastIndex === lastIndex;
+  });
 }
 
 export function isSnapshotInstalled(

@@ -37,7 +37,9 @@ export function LineCard({ line, decision }: Props) {
   return (
     <div className="code-card">
       <p>{describeLine(line, listing, texts)}</p>
-      {hasTools && line.addedBy?.kind !== 'edit' && <p className="insp-note">{texts.ruleAndSource(line.rule)}</p>}
+      {hasTools && line.isOwn !== true && line.addedBy?.kind !== 'edit' && (
+        <p className="insp-note">{texts.ruleAndSource(line.rule)}</p>
+      )}
       {(breakpointIds !== null || canEdit) && (
         <div className="text-buttons">
           {canEdit && change?.kind !== 'custom' && <EditButtons line={line} />}

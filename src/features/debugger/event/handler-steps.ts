@@ -87,8 +87,10 @@ export function listFaults(
   const own = steps.filter((other) => other.step === step && other.differsFromEngine && !isShown);
   const violations = timeline.violations.filter((violation) => violation.step === step);
   const context = { timeline, name, texts };
-  // The event's sentence names a difference of edited code.
-  const notes = listNotes(own, timeline).filter(({ kind }) => kind !== 'violation' && kind !== 'differs');
+  // The event's sentence names a difference of edited code, and a deviation stands at its line.
+  const notes = listNotes(own, timeline).filter(
+    ({ kind }) => kind !== 'violation' && kind !== 'differs' && kind !== 'breaksPaper',
+  );
   return [...describeNotes(notes, context), ...describeViolations(violations, context)];
 }
 

@@ -118,3 +118,8 @@ export function nameOperations(operations: readonly Operation[], { texts }: Stor
   const isCounted = labels.length > MAX_NAMED_COMMANDS || new Set(labels).size < labels.length;
   return isCounted ? fillTemplate(clients.several, { size: labels.length }) : formatListWithAnd(labels, texts);
 }
+
+/** Returns the word for a line of the run's script. Under edited code, "line" means a line of the code. */
+export function getScriptLineLabel({ timeline, texts }: StoryTextContext): string {
+  return timeline.spec.code === undefined ? texts.story.line : texts.story.scriptStep;
+}

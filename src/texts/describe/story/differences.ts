@@ -14,7 +14,7 @@ function formatValue(value: DifferingValue, { name }: StoryTextContext): string 
   return value.server === null ? 'none' : name(value.server);
 }
 
-/** Says what edited code does on the server `who`, and what Raft would do. */
+/** Says what edited code does on the server `who`, and what the original code would do. */
 export function describeDifference(difference: DifferenceFromRaft, who: string, context: StoryTextContext): string {
   const { name, texts } = context;
   const { differences } = texts.story;
@@ -92,6 +92,8 @@ export function describeCodeAtStart(context: StoryTextContext): string[] {
       );
       return others.length === 0 ? sentence : fillTemplate(texts.story.messages.likewise, { ...subjects, sentence });
     });
+
+  if (timeline.spec.code.isOwn) return [];
 
   const [first] = listDifferencesAtStart(timeline);
   return first === undefined ? [] : [describeDifference(first.difference, name(first.address), context)];

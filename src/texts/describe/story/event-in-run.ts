@@ -30,6 +30,7 @@ export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: 
   const context = { timeline, name, texts };
   const facts = findFault(step) === undefined ? listStepFacts(step, timeline) : [];
   const sentences = facts.length === 0 ? [text.sentence] : facts.map((fact) => describeFact(fact, context));
-  if (step.difference !== null) sentences.push(describeDifference(step.difference, name(step.host), context));
+  if (step.difference !== null && !timeline.spec.code.isOwn)
+    sentences.push(describeDifference(step.difference, name(step.host), context));
   return { title: text.title, sentence: sentences.join(texts.betweenSentences), ruling: null };
 }

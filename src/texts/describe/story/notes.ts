@@ -1,3 +1,4 @@
+import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { groupBy } from '#base/arrays.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { StoryNote } from '#story/facts/notes.ts';
@@ -15,6 +16,15 @@ import {
   type Subjects,
 } from './context.ts';
 import { describeCodeAtStart, describeDifference } from './differences.ts';
+
+type DeviationDescriber = (deviation: Deviation, context: StoryTextContext) => string;
+
+/** Set by `enableDeviationNotes`, because these sentences load only with edited code. */
+let describeDeviation: DeviationDescriber | undefined;
+
+export function setDeviationDescriber(describer: DeviationDescriber): void {
+  describeDeviation = describer;
+}
 
 /** Words the notes of a row, and says once what holds for several servers. */
 export function describeNotes(notes: readonly StoryNote[], context: StoryTextContext): string[] {
@@ -81,6 +91,8 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
       return describeCustomRule(note, subjects, context);
     case 'differs':
       return describeDifference(note.difference, nameHosts([note.step.host], context).who, context);
+    case 'breaksPaper':
+      return describeDeviation?.(note.deviation, context);
     case 'brokenRule':
       return fillTemplate(deviations.brokenRule, { ...subjects, rule: texts.brokenRules[note.rule] });
     case 'deviates':

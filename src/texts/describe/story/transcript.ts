@@ -6,6 +6,7 @@ import { getMainStep } from '#story/facts/row-facts.ts';
 import type { Story } from '#story/story.ts';
 import { fillTemplate } from '../../template.ts';
 import type { StoryTextContext } from './context.ts';
+import { getScriptLineLabel } from './context.ts';
 import { describeInitialNotes } from './notes.ts';
 import { describeStoryItem } from './story.ts';
 
@@ -17,7 +18,7 @@ export function formatTranscript(story: Story, context: StoryTextContext): strin
     if (item.kind === 'fold') return [['+', sentence]];
     const { atUs, scriptLine } = getMainStep(item, story.timeline);
     const margin =
-      scriptLine === null ? `${Math.round(atUs / US_PER_MS)} ms` : `${context.texts.story.line} ${scriptLine}`;
+      scriptLine === null ? `${Math.round(atUs / US_PER_MS)} ms` : `${getScriptLineLabel(context)} ${scriptLine}`;
     const row = [margin, sentence] as const;
     return [row, ...notes.map((note) => ['!', note] as const)];
   });

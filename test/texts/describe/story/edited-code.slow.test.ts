@@ -1,20 +1,29 @@
 import { expect, it } from 'vitest';
 import { isCommitSafe } from '#analysis/logs/entry-verdict.ts';
 import { findMajorities, NO_MAJORITIES } from '#analysis/majorities/majorities.ts';
+import { runToCompletion } from '#base/work.ts';
+import { withAuthorship } from '#code/authorship.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { describeSituation } from '#page/headline/situation.ts';
+import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { readDraft } from '#script/draft.ts';
 import { listHeadlines } from '#story/headlines.ts';
 import { buildStory } from '#story/story.ts';
+import { enableDeviationNotes } from '#texts/describe/story/deviation-notes.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { describeHeadline } from '#texts/describe/story/headline.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
-import { editCode, withCode } from '../../../code/programs.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
+import { compileOrThrow, editCode, editSnapshotCode, RAFT_CODE, withCode } from '../../../code/programs.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { patternOf } from '../../../text-patterns.ts';
+
+enableDeviationNotes();
+await loadInterpreter();
 
 /** S1 is cut off with y=2, and S2 commits y=3 at the same index. */
 const SCENARIO: Scenario = {
@@ -75,4 +84,74 @@ it('concludes nothing from Raft’s rules', () => {
   expect(findMajorities(timeline, step, { sinceStep: 0 })).toBe(NO_MAJORITIES);
   expect(headlines.map(({ reason }) => reason)).not.toContain(en.story.headlines.winReason);
   expect(situation.sentence).toMatch(patternOf(en.leadership.leaders.outnumbered, { server: 'S1' }));
+});
+
+function tellScript(script: string, code: string): string {
+  const { scenario } = runToCompletion(readDraft(`servers: S1 S2 S3\n${script.replaceAll(' / ', '\n')}`, code));
+  const spec = scenarioToSpec(scenario);
+  const timeline = runTimeline(spec, { steps: findScriptEnd(spec) ?? 0 });
+  const story = buildStory(timeline, { lastStep: timeline.steps });
+  return formatTranscript(story, { timeline, name: formatAddress, texts: en }).join('\n');
+}
+
+it('takes code that shares little with the listing for its author’s own, unless a comment says otherwise', () => {
+  const own = `${RAFT_CODE.slice(0, RAFT_CODE.indexOf('on start'))}on start():\n  electionTimer.start(200)\n`;
+  const { isOwn, listing } = compileOrThrow(own);
+  expect(isOwn).toBe(true);
+  expect(listing.lines.filter(({ addedBy, removedBy }) => addedBy ?? removedBy)).toEqual([]);
+
+  expect(compileOrThrow(editCode({ 'vote.persist': null })).isOwn).toBe(false);
+  expect(compileOrThrow(withAuthorship(withAuthorship(own, true), false)).isOwn).toBe(false);
+});
+
+it('judges a program of one’s own only by the paper', () => {
+  const script = 'S1 wins / S1 commits k=1';
+  const harmless = editCode({ 'send.awaited': null, 'heartbeats.timer': 'heartbeatTimer.start(30)' });
+  expect(tellScript(script, harmless)).toContain('original code');
+  expect(tellScript(script, withAuthorship(harmless, true))).not.toContain('!');
+
+  const story = tellScript(script, withAuthorship(editCode({ 'vote.persist': null }), true));
+  expect(story.match(/!.*/g)).toEqual([expect.stringContaining('§5.2')]);
+});
+
+it('infers no leader from a stale currentLeader', () => {
+  const code = RAFT_CODE.replace(/(def adoptTerm.*?) {2}currentLeader = none\n/s, '$1');
+  const story = tellScript('S1 wins / S1 commits k=1 with S2 / S3 starts an election / S3 asks S2 for its vote', code);
+  expect(story).toMatch(/S2 refuses/);
+  expect(story).not.toContain('follows S1 in term 2');
+});
+
+it.each([
+  [
+    'overwrites its disk at a restart',
+    'S1 wins / S1 commits k=1 / S2 restarts / S2 crashes',
+    RAFT_CODE.replace('on start():\n', '$&  persist()\n'),
+  ],
+  [
+    'commits only what all servers have',
+    'S1 wins / S1 commits k=1',
+    RAFT_CODE.replace(
+      /n = highestOnMajority.*/,
+      'n = disk.lastIndex\n  for peer in peers:\n    n = min(n, matchIndex[peer])',
+    ),
+  ],
+  [
+    'keeps the entries after a conflicting snapshot',
+    'S3 wins / S3 appends a=1 / S3 appends b=2 / S1 wins with S2 / S1 commits c=3 with S2 / S1 takes a snapshot / S1 sends its snapshot to S3 / S2 crashes',
+    editSnapshotCode({ 'compact.check': 'if index <= log.lastIndex:' }),
+  ],
+  [
+    'writes its snapshot without data',
+    'S2 wins / S2 commits k=1 / S2 takes a snapshot / S2 restarts',
+    editSnapshotCode({
+      'persist.write': 'disk.write(currentTerm, votedFor, log, Snapshot(snapshot.lastIndex, snapshot.lastTerm, none))',
+    }),
+  ],
+  [
+    'crashes at a line of the code',
+    'S1 wins / S2 restarts',
+    editCode({ 'start.commit': 'commitIndex = 0 - currentTerm' }),
+  ],
+])('tells the script of a server that %s', (_, script, code) => {
+  expect(tellScript(script, code)).toMatchSnapshot();
 });

@@ -343,6 +343,10 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
       listApplied(at, id, index).some((entry) => listApplied(at, other, index).some((theirs) => theirs !== entry)),
     ),
     fact(findings.appliedOther, (at, { first: id, index }) => new Set(listApplied(at, id, index)).size > 1),
+    fact(findings.ownSnapshotDiffers, (at, { first: id, index }) => {
+      const states = listStates(at, id).filter(({ snapshot }) => snapshot?.lastIndex === index);
+      return new Set(states.map(({ snapshot }) => JSON.stringify(snapshot?.data))).size > 1;
+    }),
     fact(findings.snapshotsDiffer, (at, { first, second, index }) => {
       const snapshots = [first, second]
         .flatMap((id) => listStates(at, id))

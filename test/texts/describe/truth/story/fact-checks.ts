@@ -99,8 +99,9 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     };
     return was.role === 'leader' && is.role !== 'leader' && is.currentTerm === term && causes[cause];
   },
-  follows: ({ leader, term, wasCandidate, refuser }, step) =>
-    matches(step.is, { role: 'follower', leaderId: leader, currentTerm: term }) &&
+  follows: ({ leader, term, wasCandidate, refuser }, step, { spec }) =>
+    matches(step.is, { role: 'follower', currentTerm: term }) &&
+    (spec.code === undefined ? step.is.leaderId === leader : leader === null || receives(step, leader, { term })) &&
     (!wasCandidate || step.was.role === 'candidate') &&
     (refuser === null || receives(step, refuser, { voteGranted: false, term })),
 
@@ -138,7 +139,9 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
   mismatches: ({ leader }, step) => receives(step, leader) && sends(step, { success: false }),
   receivesSnapshot: ({ leader }, step) => receives(step, leader, { type: 'InstallSnapshotRequest' }),
   installs: ({ leader, index, hasConflict }, step) =>
-    hasConflict === ((step.was.log.termAt(index) ?? step.is.log.baseTerm) !== step.is.log.baseTerm) &&
+    hasConflict ===
+      (step.is.log.lastIndex === index &&
+        (step.was.log.termAt(index) ?? step.is.log.baseTerm) !== step.is.log.baseTerm) &&
     receives(step, leader, { lastIndex: index }) &&
     step.is.log.baseIndex === index,
   takesSnapshot: ({ index }, { was, is }) => is.snapshot !== was.snapshot && is.snapshot?.lastIndex === index,

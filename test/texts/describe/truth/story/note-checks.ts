@@ -40,6 +40,8 @@ export function isTrueNote(note: StoryNote, step: Step, timeline: Timeline, hist
       return step.is.commitIndex === note.index && raft.is.commitIndex === note.allowed;
     case 'losesCommitted':
       return loses(step, note.entries) && isCommitted(history, step.number, note.entries.last, step.was);
+    case 'breaksPaper':
+      return note.deviation.step === step.number && note.deviation.server === step.is.id;
     case 'differs': {
       const isRunning =
         ({ timerDueUs, timerParkedUs }: World) =>

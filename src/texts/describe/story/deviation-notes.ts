@@ -1,0 +1,27 @@
+import type { Deviation } from '#analysis/deviations/kinds.ts';
+import { findForbiddenStep } from '#story/forbidden-steps.ts';
+import { setDeviationFinder } from '#story/step-reader.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { messages } from '../../en/deviations.ts';
+import { describeDeviation } from '../deviation.ts';
+import { setDeviationDescriber } from './notes.ts';
+
+interface Options {
+  /** Returns the sentences in the current language. They are English by default. */
+  readonly getSentences?: () => typeof messages;
+  /** Returns the cause of the finding that a run shows. It is told even if it is a repetition, or only a duty. */
+  readonly findCause?: (timeline: Timeline) => Deviation | null;
+}
+
+/** Makes stories and headlines tell what edited code does against the paper. Call it before such a run is told. */
+export function enableDeviationNotes({ getSentences = () => messages, findCause }: Options = {}): void {
+  setDeviationDescriber((deviation, { name }) => describeDeviation(deviation, name, getSentences()));
+
+  setDeviationFinder((timeline, step) => {
+    const cause = findCause?.(timeline);
+    if (cause?.step === step) return cause;
+
+    const forbidden = findForbiddenStep(timeline.spec, step);
+    return forbidden?.isNews === true ? forbidden.deviation : null;
+  });
+}
