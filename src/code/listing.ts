@@ -185,9 +185,10 @@ export function formatChangedLines(listing: Listing): string[] {
     );
 }
 
-/** Returns the name of the handler or function that a line stands in. */
+/** Returns the name of the handler or function that a line stands in, or of the constant that it defines. */
 export function getFunctionName({ lines }: Listing, id: string): string {
   const position = lines.findIndex((line) => line.id === id);
   const header = lines.findLast(({ depth }, index) => index <= position && depth === 0);
-  return header?.code.split(/\W+/)[1] ?? '';
+  const constant = header?.statement.kind === 'declaration' ? header.statement.variable : undefined;
+  return constant?.name ?? header?.code.split(/\W+/)[1] ?? '';
 }

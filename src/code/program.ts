@@ -1,14 +1,15 @@
 import { fail, ok, type Result } from '#base/result.ts';
 import { alignLines } from './align.ts';
 import { isOwnProgram, toOwnLines } from './authorship.ts';
-import { checkListing } from './check.ts';
-import { CodeError, type CodeProblem } from './language/problems.ts';
-import { parseSourceText, type SourceLine } from './language/source-text.ts';
+import { checkListing } from './checks/check.ts';
+import type { CodeProblem } from './language/problems.ts';
+import { parseProgram } from './language/source-text.ts';
 import { assembleListing, getListing, type Listing, type ListingSwitches, type Program } from './listing.ts';
 import { stepProgram } from './runtime/step.ts';
 import { hasSnapshotHandler } from './snapshot-use.ts';
 
-type Compiled = Result<Program, readonly CodeProblem[]>;
+/** A text with errors has warnings too, so that its author can fix everything at once. */
+type Compiled = Result<Program, readonly CodeProblem[]> & Pick<Program, 'warnings'>;
 
 /** Scripts and searches turn one scenario into many specs, so the latest programs are cached. */
 const recent: { readonly text: string; readonly raft: Listing; readonly compiled: Compiled }[] = [];
@@ -27,21 +28,17 @@ export function compileProgram(text: string, switches: ListingSwitches): Compile
 }
 
 function compile(text: string, switches: ListingSwitches): Compiled {
-  let lines: SourceLine[];
-  try {
-    lines = parseSourceText(text);
-  } catch (error) {
-    if (error instanceof CodeError) return fail([error.toProblem(1)]);
-    throw error;
-  }
+  const parsed = parseProgram(text);
+  const { lines } = parsed;
 
   const hasSnapshots = hasSnapshotHandler(lines);
   const raft = getListing({ ...switches, snapshots: hasSnapshots, pipelining: false });
   const aligned = alignLines(raft.lines, lines);
   const isOwn = isOwnProgram(text, aligned);
   const listing = assembleListing(isOwn ? toOwnLines(aligned) : aligned);
-  const { errors, warnings } = checkListing(listing);
-  if (errors.length > 0) return fail(errors);
+  const { errors, warnings } = checkListing(listing, parsed);
+  if (errors.length > 0) return { ...fail(errors), warnings };
 
-  return ok({ text, listing, warnings, hasSnapshots, isOwn, step: (task) => stepProgram(listing, task) });
+  const program: Program = { text, listing, warnings, hasSnapshots, isOwn, step: (task) => stepProgram(listing, task) };
+  return { ...ok(program), warnings };
 }

@@ -7,7 +7,7 @@ import { findPathAt } from '#listing/path/path.ts';
 import { firstSeed, sampleCases, sampleSize } from '../level.ts';
 import { getRandomSpec } from '../listing/random-inputs.ts';
 import { runTimeline } from '../run-timeline.ts';
-import { listSmallEdits, RAFT_CODE, withCode } from './programs.ts';
+import { IDIOMATIC_CODE, listSmallEdits, withCode } from './programs.ts';
 
 /** Every sixteenth seed has none of the listed switches. */
 const getBasicSpec = (index: number) => getRandomSpec(16 * (1 + (index % 8)));
@@ -32,17 +32,21 @@ it.each(EDITS.flatMap((edits) => sampleCases(edits, 6, 'release')))(
   },
 );
 
-const ROWS = RAFT_CODE.slice(0, RAFT_CODE.indexOf('declare provided')).split('\n');
+const ROWS = IDIOMATIC_CODE.slice(0, IDIOMATIC_CODE.indexOf('declare provided')).split('\n');
 const OPERANDS = [
   ...'0 1 -1 0.5 9999 99999999999 none true [] {} [me] me sender peers log disk.log votes clients nextIndex leader ok noOp'.split(
     ' ',
   ),
   ...'currentTerm commitIndex log.lastIndex log.at(1) log.from(1) randomTimeout() __proto__ me.constructor'.split(' '),
+  ...'() (me,1) {me} set() {me:votes} {sender:1} [(1,[me])] peers[::-1] votes.pop() clients.items() (log,)'.split(' '),
+  ...['[votes for p in peers]', '{p: nextIndex for p in peers}', 'any(p for p in range(9999))'],
 ];
-const STATEMENTS = [
-  ...['while true:', 'else:', 'break', 'votes = votes + votes + [me]', 'log.append(Entry(currentTerm, noOp))'],
-  ...['log.deleteFrom(1)', 'stateMachine.apply(Entry(0, noOp))', ...ROWS.map((row) => row.trim())],
+const HOSTILE_STATEMENTS = [
+  ...['while true:', 'else:', 'break', 'answered = answered + answered + [me]', 'log.append(Entry(currentTerm, noOp))'],
+  ...['log.deleteFrom(1)', 'stateMachine.apply(Entry(0, noOp))', 'answered.extend(answered)', 'del nextIndex[sender]'],
+  ...['awaited[me] = (awaited, awaited)', 'answered = [a for a in answered for b in answered]', 'matchIndex.clear()'],
 ];
+const STATEMENTS = [...HOSTILE_STATEMENTS, ...ROWS.map((row) => row.trim())];
 const CHARACTERS = Array.from('()[]{}:,.=+-*/#"\\ \t\r\0é😀');
 
 const pick = <Item>(items: readonly Item[], number: number) => items[number % items.length] as Item;
@@ -54,7 +58,8 @@ function mangleRow(row: string, kind: number, a: number, b: number) {
 
   if (kind === 0) return '';
   if (kind === 1) return row.slice(0, position) + pick(CHARACTERS, b) + row.slice(position + (b % 2));
-  if (kind <= 3 || words.length === 0) return `${indent}${pick(STATEMENTS, a % 3 === 0 ? b % 7 : b)}\n${row}`;
+  if (kind <= 3 || words.length === 0)
+    return `${indent}${pick(a % 3 === 0 ? HOSTILE_STATEMENTS : STATEMENTS, b)}\n${row}`;
 
   const word = pick(words, a);
   return row.slice(0, word.index) + pick(OPERANDS, b) + row.slice(word.index + word[0].length);

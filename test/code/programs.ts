@@ -102,6 +102,26 @@ export const CORRECT_VARIATIONS = {
   }),
 };
 
+/** The listing's behavior, written with sets, tuples, comprehensions and keyword arguments. */
+export const IDIOMATIC_CODE = `QUORUM = (len(peers) + 1) // 2 + 1\n${editCode({
+  'volatile.votes': 'votes: set = set()',
+  'election.votes': 'votes.clear()',
+  'count.add': 'votes.add(voter)',
+  'count.majority': 'if sum(1 for p in peers + [me] if p in votes) >= QUORUM > 0:',
+  'start.vote': 'votedFor, log = disk.votedFor, disk.log',
+  'vote.record': 'assert (lastLogTerm, lastLogIndex) >= (log.lastTerm, log.lastIndex)\nvotedFor = candidateId',
+  'vote.refuseStale': 'return reply(voteGranted=False, term=currentTerm)',
+  'lead.role': 'role, matchIndex = leader, {p: 0 for p in peers}',
+  'ack.next': 'if index >= nextIndex.get(sender, 1): nextIndex[sender] = index + 1',
+  'commit.index': [
+    'stored = [(index, p) for p, index in matchIndex.items()]',
+    'stored.extend([(disk.lastIndex, me)])',
+    'stored.sort(reverse=True)',
+    'del stored[QUORUM:]',
+    'n, _ = stored.pop() if stored[:1] else (0, me)',
+  ].join('\n'),
+})}`;
+
 export const editSnapshotCode = (changes: Record<string, string | null>) => editCode(changes, { snapshots: true });
 
 export const SNAPSHOT_BUGS = {

@@ -1,4 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
+import { quoteValue } from '#code/language/values.ts';
 import type { Memory } from '#code/runtime/server-turn.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ServerMember, TraceEvent } from '#engine/cluster/types.ts';
@@ -6,7 +7,7 @@ import { findLineHits } from '#listing/path/line-scan.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../run-timeline.ts';
-import { editCode } from './programs.ts';
+import { editCode, IDIOMATIC_CODE, RAFT_CODE } from './programs.ts';
 
 beforeAll(loadInterpreter);
 
@@ -69,11 +70,59 @@ it('keeps a program’s own persistent variable through a crash, and loses a vol
   expect([variables.get('starts'), variables.get('seen')]).toEqual([12, 1]);
 });
 
+it('stores tuples and sets on the disk, also by keyword', () => {
+  const changes = {
+    'persistent.log': 'log = []\nstarts = set()',
+    'start.role': 'starts, log = disk.starts, disk.log\nstarts.add((me, currentTerm))\npersist()\nstarts.add(0)',
+    'persist.write': 'disk.write(currentTerm, votedFor, starts=starts - {0}, log=log)',
+  };
+  const { variables } = server(play(changes, RESTART), 2).program as Memory;
+  expect(quoteValue(variables.get('starts') ?? null)).toBe('{(S2, 0), (S2, 1), 0}');
+});
+
 it('hashes a program’s own variables', () => {
-  const [one, two] = [1, 1.5].map((value) =>
-    stateHash(end(play({ 'volatile.role': `role = follower\nx = ${value}` }))),
-  );
-  expect(one).not.toBe(two);
+  const values = ['1', '1.5', '[1, 2]', '(1, 2)', '{1, 2}', '{2, 1}', '{1: 2}', '{1: {2}}'];
+  const hashes = values.map((value) => stateHash(end(play({ 'volatile.role': `role = follower\nx = ${value}` }))));
+  expect(new Set(hashes).size).toBe(values.length);
+});
+
+const GIVEN_CANDIDATE = {
+  servers: [
+    { id: 'S1', state: { currentTerm: 1, votedFor: 'S1', role: 'candidate', votes: ['S1'] } },
+    { id: 'S2' },
+    { id: 'S3' },
+  ],
+};
+
+it.each([
+  ['votes', '0', 'votes += 1'],
+  ['votes', 'set()', 'votes.add(me)'],
+  ['answered', '{}', 'answered[1] = 2'],
+  ['clients', '{}', 'clients[sender or me] = (1, 2)'],
+  ['clients', '[]', 'clients.append(sender)'],
+  ['nextIndex', '{}', 'pass'],
+  ['awaited', '{}', 'awaited[peers[0]] = true'],
+  ['currentLeader', '-1', 'currentLeader -= 1'],
+])('lets a program use %s = %s in its own way', (name, first, use) => {
+  const renamed = RAFT_CODE.replaceAll(new RegExp(`\\b${name}\\b`, 'g'), 'renamed');
+  const code = `${name} = ${first}\n${renamed.replace('def persist():', `$&\n  ${use}`)}`;
+
+  for (const start of [{}, GIVEN_CANDIDATE]) {
+    const scenario = { raftlight: 1, servers: 3, network: { latencyMs: 5 }, actions: [ELECT, WRITE], code, ...start };
+    const timeline = runTimeline(scenario, { atUs: 100_000 });
+    expect(listEvents(timeline, 'CodeFailed')).toEqual([]);
+    expect(server(timeline, 1).raft.commitIndex).toBe(1);
+  }
+});
+
+it('runs Raft in idiomatic Python as it runs the listing', () => {
+  const scenario = { raftlight: 1, servers: 3, actions: [ELECT, WRITE, ...RESTART] };
+  const [own, raft] = [IDIOMATIC_CODE, RAFT_CODE].map((code) =>
+    runTimeline({ ...scenario, code }, { atUs: 400_000 }),
+  ) as [Timeline, Timeline];
+
+  expect(server(own, 2).raft.lastApplied).toBe(1);
+  expect(listEvents(own, 'MessageSent')).toEqual(listEvents(raft, 'MessageSent'));
 });
 
 it.each([

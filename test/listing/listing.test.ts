@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkListing } from '#code/check.ts';
+import { checkListing } from '#code/checks/check.ts';
 import type { Visit } from '#code/language/interpreter.ts';
 import { isChangedLine } from '#code/language/lines.ts';
 import { listExpressions } from '#code/language/syntax.ts';
@@ -73,7 +73,7 @@ it.each(VARIANTS)('the listing of %s declares every name that it uses', (_, list
   });
 
   expect(undeclared).toEqual([]);
-  expect(checkListing(listing).errors).toEqual([]);
+  expect(checkListing(listing, { errors: [], uncertainNames: new Set() }).errors).toEqual([]);
 });
 
 it('gives each reply as many values as its handler takes', () => {

@@ -1,6 +1,6 @@
 import type { ServerId } from '#raft/configuration.ts';
 import { CodeError } from './problems.ts';
-import { hasType, isList, quoteValue, type Value, type ValueOf } from './values.ts';
+import { getItems, hasType, quoteValue, type Value, type ValueOf } from './values.ts';
 
 /** Each function returns a value as the type that its use requires, or throws. `name` is what the message calls it. */
 
@@ -42,8 +42,9 @@ export function asClient(value: Value, name: string): ValueOf<'client'>['tag'] {
 
 /** As in Python, a table stands for its keys. */
 export function asList(value: Value, name: string): readonly Value[] {
-  if (isList(value)) return value;
-  if (hasType(value, 'table')) return [...value.items.keys()];
+  const items = getItems(value);
+  if (items !== null) return items;
+  if (hasType(value, 'log')) throw new CodeError('logAsList');
   throw new CodeError('notList', { name, value: quoteValue(value) });
 }
 

@@ -1,12 +1,27 @@
 import { assert } from '#base/assert.ts';
 import type { Budget } from './budget.ts';
+import { buildCollection, checkItem, countItems, readElement, readSlice, withElement } from './collections.ts';
 import { asList } from './conversions.ts';
 import { LIMITS } from './limits.ts';
 import type { Block, Line } from './lines.ts';
-import { applyOperator, checkItem, countItems, isTruthy, readElement, readField } from './operators.ts';
+import { MUTATORS } from './mutators.ts';
+import { applyOperator, isTruthy, readField } from './operators.ts';
 import { CodeError } from './problems.ts';
-import { type Assignment, type Call, type Expression, isAlternative, type Statement } from './syntax.ts';
-import { createTable, type Detail, hasType, isList, type Table, type Value, type Variables } from './values.ts';
+import { orderArguments } from './signatures.ts';
+import {
+  type Arithmetic,
+  type Assignment,
+  type Call,
+  type Clause,
+  type Comparison,
+  type Comprehension,
+  type Expression,
+  isAlternative,
+  listPlaces,
+  type Place,
+  type Target,
+} from './syntax.ts';
+import { type Detail, getItems, hasType, isList, quoteValue, type Value, type Variables } from './values.ts';
 
 /** One execution of a line. */
 export interface Visit {
@@ -40,7 +55,7 @@ export interface Environment {
   /** The server's variables. Assigning to any other name creates a local variable. */
   readonly variables: Variables;
   readonly budget: Budget;
-  /** How long a list in a table may be. */
+  /** How large a collection may be that is assigned to an element. */
   readonly maxNestedItems: number;
   /** The line that is running. The interpreter sets it. */
   line: Line | null;
@@ -54,8 +69,7 @@ export interface Environment {
 /** How a statement ends. `unmet` is a condition that did not hold, so that its `elif` or `else` runs next. */
 type Completion = 'done' | 'unmet' | 'return' | 'break' | 'continue';
 
-/** A map is copied much faster than a line is interpreted. */
-const COPIED_ITEMS_PER_STEP = 10;
+const NO_KEYS: readonly Value[] = [];
 
 /** Runs the functions of a program by walking their trees. A mistake in the program throws a `CodeError`. */
 export class Interpreter {
@@ -66,8 +80,6 @@ export class Interpreter {
   private callDepth = 0;
   /** The value of the last `return`. */
   private result: Value = null;
-  /** A fresh copy that only one variable refers to. A loop can set its elements without copying it again. */
-  private draft: (Table & { readonly items: Map<Value, Value> }) | null = null;
 
   constructor(functions: ReadonlyMap<string, Block>, environment: Environment, recorder?: PathRecorder) {
     this.functions = functions;
@@ -157,7 +169,10 @@ export class Interpreter {
       case 'while':
         return this.runWhile(block, statement.value, visit);
       case 'for':
-        return this.runFor(block, statement, visit);
+        return this.runFor(block, statement.target, statement.value, visit);
+      case 'unpacking':
+        this.unpack(statement.target, statement.value, visit);
+        return 'done';
       case 'break':
       case 'continue':
         return statement.kind;
@@ -179,17 +194,13 @@ export class Interpreter {
     return 'done';
   }
 
-  private runFor(
-    block: Block,
-    { name, value }: Extract<Statement, { kind: 'for' }>,
-    visit: Visit | undefined,
-  ): Completion {
+  private runFor(block: Block, target: Target, value: Expression, visit: Visit | undefined): Completion {
     const items = asList(this.evaluate(value, visit), 'in …');
     this.environment.budget.spend(items.length);
 
     for (const item of items) {
       this.environment.line = block;
-      this.write(name, item);
+      this.bind(target, item, undefined);
       const completion = this.runBody(block, visit, visit && [{ kind: 'value', value: item }]);
       if (completion === 'return') return completion;
       if (completion === 'break') break;
@@ -197,44 +208,57 @@ export class Interpreter {
     return 'done';
   }
 
-  private assign({ name, key, value }: Assignment, visit: Visit | undefined): void {
-    const after = this.evaluateLine(value, visit);
+  private assign(assignment: Assignment, visit: Visit | undefined): void {
+    const { name, operator, value } = assignment;
+    if (operator === null) return this.bindPlace(assignment, this.evaluateLine(value, visit), visit);
+
+    const keys = this.evaluateAll(assignment.keys, visit);
+    const before = this.readPlace(name, keys);
+    this.store(name, keys, this.operate(operator, before, this.evaluate(value, visit), visit), visit);
+  }
+
+  private unpack(target: Target, value: Expression, visit: Visit | undefined): void {
+    // `a, b = x, y` builds no tuple, so that it can also assign a log.
+    const isParallel = value.kind === 'collection' && value.type === 'tuple';
+    this.bind(target, isParallel ? this.evaluateAll(value.items, visit) : this.evaluate(value, visit), visit);
+  }
+
+  private bind(target: Target, value: Value, visit: Visit | undefined): void {
+    if (!('parts' in target)) return this.bindPlace(target, value, visit);
+
+    const items = getItems(value);
+    const count = target.parts.length;
+    if (items?.length !== count) throw new CodeError('unpacking', { value: quoteValue(value), count });
+    for (const [position, part] of target.parts.entries()) this.bind(part, items[position] ?? null, visit);
+  }
+
+  private bindPlace({ name, keys }: Place, value: Value, visit: Visit | undefined): void {
+    this.store(name, keys.length === 0 ? NO_KEYS : this.evaluateAll(keys, visit), value, visit);
+  }
+
+  private readPlace(name: string, keys: readonly Value[]): Value {
+    return keys.reduce(readElement, this.read(name));
+  }
+
+  private store(name: string, keys: readonly Value[], after: Value, visit: Visit | undefined): void {
+    const isElement = keys.length > 0;
     let before: Value | undefined;
+    if (visit !== undefined) before = isElement ? this.readPlace(name, keys) : this.findVariable(name);
 
-    if (key === null) {
-      before = visit && this.findVariable(name);
-      this.write(name, after);
-    } else {
-      const element = this.evaluate(key, visit);
-      const collection = this.read(name);
-      before = readElement(collection, element);
-      this.write(name, this.withElement(collection, element, after));
-    }
+    this.write(name, isElement ? this.replaceElement(this.read(name), keys, 0, after) : after);
 
-    const isNew = before === undefined || (key !== null && before === null);
+    const isNew = before === undefined || (isElement && before === null);
     visit?.details.push(isNew ? { kind: 'value', value: after } : { kind: 'change', before: before ?? null, after });
   }
 
-  /** The key must have been checked by reading its element. */
-  private withElement(collection: Value, key: Value, item: Value): Value {
-    const { budget } = this.environment;
-    if (isList(collection)) {
-      budget.spend(collection.length);
-      return collection.with(key as number, checkItem(item, 'list'));
-    }
-
-    assert(hasType(collection, 'table'), 'only lists and tables have elements');
-    if (collection.items.get(key) === item) return collection;
-    if (this.draft === null || collection !== this.draft) {
-      budget.spend(Math.floor(collection.items.size / COPIED_ITEMS_PER_STEP));
-      this.draft = { type: 'table', items: new Map(collection.items), fallback: collection.fallback };
-    }
-
-    const { items } = this.draft;
-    if (item === null && collection.fallback === null) items.delete(key);
-    else items.set(key, checkItem(item, 'table', this.environment.maxNestedItems));
-    budget.checkSize(items.size);
-    return this.draft;
+  /** Returns a copy of the collection in which the keys from `depth` on lead to `item`. */
+  private replaceElement(collection: Value, keys: readonly Value[], depth: number, item: Value): Value {
+    const { budget, maxNestedItems } = this.environment;
+    const key = keys[depth] ?? null;
+    const old = readElement(collection, key);
+    const isLast = depth === keys.length - 1;
+    const element = isLast ? item : this.replaceElement(old, keys, depth + 1, item);
+    return withElement(collection, key, checkItem(element, maxNestedItems), budget);
   }
 
   private evaluateResult(expression: Expression, visit: Visit | undefined): Value {
@@ -258,32 +282,89 @@ export class Interpreter {
 
   evaluate(expression: Expression, visit?: Visit): Value {
     switch (expression.kind) {
-      case 'name': {
-        const value = this.read(expression.name);
-        if (value === this.draft) this.draft = null;
-        return value;
-      }
+      case 'name':
+        return this.read(expression.name);
       case 'binary':
         return this.evaluateBinary(expression, visit);
       case 'call':
         return this.evaluateCall(expression, visit);
       case 'literal':
         return expression.value;
-      case 'element': {
-        const { target, key } = expression;
-        // Reading one element makes no second reference to the draft.
-        const collection = target.kind === 'name' ? this.read(target.name) : this.evaluate(target, visit);
-        return readElement(collection, this.evaluate(key, visit));
-      }
+      case 'element':
+        return readElement(this.evaluate(expression.target, visit), this.evaluate(expression.key, visit));
       case 'field':
         return readField(this.evaluate(expression.target, visit), expression.name);
       case 'not':
         return !isTruthy(this.evaluate(expression.operand, visit));
-      case 'list':
-        return expression.items.map((item) => checkItem(this.evaluate(item, visit), 'list'));
-      case 'emptyTable':
-        return createTable(null);
+      case 'collection':
+        return buildCollection(expression.type, this.evaluateAll(expression.items, visit), this.environment.budget);
+      case 'comprehension':
+        return this.evaluateComprehension(expression, visit);
+      case 'conditional': {
+        const { condition, ifTrue, ifFalse } = expression;
+        return this.evaluate(isTruthy(this.evaluate(condition, visit)) ? ifTrue : ifFalse, visit);
+      }
+      case 'chain':
+        return this.evaluateChain(expression, visit);
+      case 'slice': {
+        const { target, bounds } = expression;
+        return readSlice(this.evaluate(target, visit), this.evaluateAll(bounds, visit), this.environment.budget);
+      }
     }
+  }
+
+  private evaluateAll(expressions: readonly Expression[], visit: Visit | undefined): Value[] {
+    return expressions.map((expression) => this.evaluate(expression, visit));
+  }
+
+  /** With `stopsAt`, it ends after the first item that has this truth value. */
+  private evaluateComprehension(
+    { type, items, clauses }: Comprehension,
+    visit: Visit | undefined,
+    stopsAt?: boolean,
+  ): Value {
+    const { budget } = this.environment;
+    const values: Value[] = [];
+    const rounds: Visit | undefined = visit && { ...visit, details: [] };
+
+    this.runClauses(clauses, rounds, () => {
+      values.push(...this.evaluateAll(items, rounds));
+      budget.checkSize(values.length / items.length);
+      return isTruthy(values.at(-1) ?? null) !== stopsAt;
+    });
+
+    // The values of all rounds would not fit beside the line, but its messages must be reachable.
+    for (const detail of rounds?.details ?? []) if (detail.kind === 'sent') visit?.details.push(detail);
+    return buildCollection(type === 'generator' ? 'list' : type, values, budget);
+  }
+
+  /** Calls `runRound` for each combination of the clauses' items. Returns false as soon as that does. */
+  private runClauses(
+    [clause, ...inner]: readonly Clause[],
+    visit: Visit | undefined,
+    runRound: () => boolean,
+  ): boolean {
+    if (clause === undefined) return runRound();
+
+    const { target, source, conditions } = clause;
+    const items = asList(this.evaluate(source, visit), 'in …');
+    this.environment.budget.spend(items.length);
+
+    // The clause's variables hide all others of the same name, until it ends.
+    const hidden = listPlaces(target).map(({ name }) => ({ name, value: this.locals.get(name) }));
+    for (const { name } of hidden) this.locals.set(name, null);
+
+    const isComplete = items.every((item) => {
+      this.bind(target, item, undefined);
+      const isSelected = conditions.every((condition) => isTruthy(this.evaluate(condition, visit)));
+      return !isSelected || this.runClauses(inner, visit, runRound);
+    });
+
+    for (const { name, value } of hidden) {
+      if (value === undefined) this.locals.delete(name);
+      else this.locals.set(name, value);
+    }
+    return isComplete;
   }
 
   private findVariable(name: string): Value | undefined {
@@ -305,10 +386,49 @@ export class Interpreter {
   }
 
   private evaluateCall(call: Call, visit: Visit | undefined): Value {
-    const args = call.args.map((argument) => this.evaluate(argument, visit));
-    const definition = this.functions.get(call.name);
-    if (definition !== undefined) return this.callFunction(definition, args, visit?.calls);
-    return this.environment.call(call, args, visit?.details);
+    const { name, args, keywords, place } = call;
+    if (place !== null) return this.mutate(call, place, visit);
+
+    const definition = this.functions.get(name);
+    if (definition === undefined)
+      return this.environment.call(call, this.evaluateProvidedArguments(call, visit), visit?.details);
+
+    const { statement } = definition;
+    let values: readonly Value[] = this.evaluateAll(args, visit);
+    if (keywords.length > 0 && statement.kind === 'function')
+      values = orderArguments(call, values, [statement.parameters]);
+    return this.callFunction(definition, values, visit?.calls);
+  }
+
+  /** As in Python, `any` and `all` run a generator only until they know their answer. */
+  private evaluateProvidedArguments({ name, args }: Call, visit: Visit | undefined): Value[] {
+    const first = name === 'any' || name === 'all' ? args[0] : undefined;
+    if (first?.kind !== 'comprehension' || first.type !== 'generator') return this.evaluateAll(args, visit);
+    return [this.evaluateComprehension(first, visit, name === 'any')];
+  }
+
+  private mutate(call: Call, place: Place, visit: Visit | undefined): Value {
+    const mutator = MUTATORS.get(call.name);
+    assert(mutator !== undefined, 'only the call of a mutator has a place');
+
+    const keys = this.evaluateAll(place.keys, visit);
+    const values = this.evaluateAll(call.args.slice(1), visit);
+    const receiver = this.readPlace(place.name, keys);
+    const args = orderArguments(call, [receiver, ...values], mutator.signatures).slice(1);
+
+    const { after, result = null } = mutator.run(receiver, args, this.environment.budget);
+    this.store(place.name, keys, after, visit);
+    return result;
+  }
+
+  private evaluateChain(chain: Extract<Expression, { kind: 'chain' }>, visit: Visit | undefined): boolean {
+    let left = this.evaluate(chain.left, visit);
+    for (const link of chain.links) {
+      const right = this.evaluate(link.right, visit);
+      if (this.operate(link.operator, left, right, visit) === false) return false;
+      left = right;
+    }
+    return true;
   }
 
   private evaluateBinary(expression: Extract<Expression, { kind: 'binary' }>, visit: Visit | undefined): Value {
@@ -317,15 +437,24 @@ export class Interpreter {
     if (operator === 'and') return isTruthy(left) ? this.evaluate(expression.right, visit) : left;
     if (operator === 'or') return isTruthy(left) ? left : this.evaluate(expression.right, visit);
 
-    const right = this.evaluate(expression.right, visit);
-    const leftCount = countItems(left);
-    const rightCount = countItems(right);
+    return this.operate(operator, left, this.evaluate(expression.right, visit), visit);
+  }
+
+  private operate(operator: Comparison | Arithmetic, left: Value, right: Value, visit: Visit | undefined): Value {
     const { budget } = this.environment;
-    budget.spend(operator === '-' ? leftCount * (rightCount + 1) : leftCount + rightCount);
-    if (operator === '+') budget.checkSize(leftCount + rightCount);
+    const canHaveItems = typeof left === 'object' || typeof right === 'object';
+    if (canHaveItems) budget.spend(countOperatorSteps(operator, left, right));
 
     const result = applyOperator(operator, left, right);
     if (typeof result === 'boolean') visit?.details.push({ kind: 'comparison', left, operator, right });
+    else if (canHaveItems && operator !== '-') budget.checkSize(countItems(result));
     return result;
   }
+}
+
+function countOperatorSteps(operator: Comparison | Arithmetic, left: Value, right: Value): number {
+  if (operator === '-' && isList(right)) return countItems(left) * (right.length + 1);
+
+  const isSetLookup = (operator === 'in' || operator === 'not in') && hasType(right, 'set');
+  return countItems(left) + (isSetLookup ? 0 : countItems(right));
 }

@@ -25,9 +25,9 @@ export const LIMITS = {
   logLength: 200_000,
   /** How far beyond the end of its log a server may move an index. */
   indexBeyondLog: 10_000,
-  /** The size of a list or a table, besides one item for each entry in the log. */
+  /** The size of a collection, besides one item for each entry in the log. */
   items: 10_000,
-  /** The length of a list that is stored in a table. */
+  /** The items, at all depths, of a collection that is stored in another. */
   nestedItems: 20,
   minTimerMs: 1,
   maxTimerMs: 1e9,

@@ -50,11 +50,14 @@ function parseLine(text: string, previous: Line | undefined): Line {
   assert(id !== undefined && rule !== null, `"${text}" needs an ID and a known rule`);
 
   const depth = indent.length / INDENT_WIDTH;
+  const { statement, errors } = parseStatement(tokenize(code, 1), getSection(depth, previous));
+  assert(statement !== null && errors.length === 0, `"${text}" must be a statement`);
+
   return {
     id,
     depth,
     code,
-    statement: parseStatement(tokenize(code, 1), getSection(depth, previous)),
+    statement,
     rule,
     holdsFor: sign === '' ? null : sign === '?',
     isOutcome: star !== undefined,
@@ -121,6 +124,15 @@ export function nestLines(lines: readonly Line[]): Block[] {
     if (!isRemoved && line.code.endsWith(':')) bodies.push(body);
   }
   return at(bodies, 0);
+}
+
+export function listKept(blocks: readonly Block[]): Block[] {
+  return blocks.filter(({ removedBy }) => removedBy === undefined);
+}
+
+/** Lists the statements inside a block, at all depths, without the removed ones. */
+export function listStatements({ body }: Block): Statement[] {
+  return listKept(body).flatMap((block) => [block.statement, ...listStatements(block)]);
 }
 
 /** Writes the lines that run as a program's text, with an empty row before each definition. */

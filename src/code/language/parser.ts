@@ -1,56 +1,101 @@
 import { at } from '#base/assert.ts';
-import { LIMITS } from './limits.ts';
-import { CodeError, type Position, type ProblemKind } from './problems.ts';
+import { STATEMENT_ADVICE } from './advice.ts';
+import { createCall, ExpressionParser, PRODUCTS, SUMS } from './expression-parser.ts';
+import { DELETE_ELEMENT, DELETE_SLICE } from './mutators.ts';
+import { FIELD_NAMES } from './operators.ts';
+import { CodeError } from './problems.ts';
 import {
+  type Arithmetic,
   type Assignment,
-  type Call,
-  type Comparison,
   type Expression,
   type Identifier,
-  type Operator,
+  listCalls,
+  type Place,
   SECTIONS,
   type Section,
   type Statement,
+  type Target,
+  toPlace,
 } from './syntax.ts';
-import { isName, LITERALS, type Token } from './tokens.ts';
+import { getBracketChange, isString, type Token } from './tokens.ts';
 
-const COMPARISONS = ['==', '!=', '<', '<=', '>', '>=', 'in'] as const;
-const SUMS = ['+', '-'] as const;
-const PRODUCTS = ['*', '/', '//', '%'] as const;
+const UPDATES = [...SUMS, ...PRODUCTS, '|', '&'] as const;
 
-/** The objects whose members are provided under dotted names. */
-export const PROVIDED_OBJECTS: readonly string[] = ['log', 'disk', 'stateMachine', 'electionTimer', 'heartbeatTimer'];
-
-/** By the token at which parsing stops: the construct of another language that it suggests, and its replacement. */
-const FOREIGN_CONSTRUCTS = new Map([
-  [':=', { found: ':=', instead: '=' }],
-  ['{', { found: '{ … }', instead: 'if …:' }],
-  ['**', { found: 'x ** 2', instead: 'x * x' }],
-  ['//', { found: '// …', instead: '# …' }],
-  ['&', { found: '&', instead: 'and' }],
-  ['|', { found: '|', instead: 'or' }],
-  ['for', { found: '[… for x in …]', instead: 'for x in …: items.append(…)' }],
-  ['if', { found: 'a if … else b', instead: 'if …: … else: …' }],
-]);
-
-/** Parses one statement. `section` is the `declare` block that it stands in, if any. Throws a `CodeError`. */
-export function parseStatement(tokens: readonly Token[], section: Section | null): Statement {
-  return new Parser(tokens).parseLine(section);
+interface ParsedStatement {
+  /** Null if an error has stopped the parser. */
+  readonly statement: Statement | null;
+  readonly errors: readonly CodeError[];
 }
 
-class Parser {
-  private readonly tokens: readonly Token[];
-  private index = 0;
-  private nesting = 0;
+/** Parses one statement. `section` is the `declare` block that it stands in, if any. */
+export function parseStatement(tokens: readonly Token[], section: Section | null): ParsedStatement {
+  const parsed = runParser(tokens, (parser) => parser.parseLine(section));
+  if (parsed.errors.length === 0) return parsed;
 
-  constructor(tokens: readonly Token[]) {
-    this.tokens = tokens;
+  // These words are valid names, so they count as keywords only in a line that means nothing else.
+  const first = at(tokens, 0);
+  if (section === null && ['assert', 'del', 'global'].includes(first.text))
+    return runParser(tokens, (parser) => parser.parseKeywordStatement());
+
+  const advice = tokens[1]?.text === '=' ? undefined : STATEMENT_ADVICE.get(first.text);
+  return advice === undefined
+    ? parsed
+    : { statement: null, errors: [new CodeError(advice.kind, advice.values, first)] };
+}
+
+function runParser(tokens: readonly Token[], parse: (parser: StatementParser) => Statement): ParsedStatement {
+  const parser = new StatementParser(tokens);
+  try {
+    const statement = parse(parser);
+    parser.expectEnd();
+    return { statement, errors: parser.errors };
+  } catch (error) {
+    if (!(error instanceof CodeError)) throw error;
+    return { statement: null, errors: [...parser.errors, error] };
+  }
+}
+
+class StatementParser extends ExpressionParser {
+  parseLine(section: Section | null): Statement {
+    return section === null ? this.parseStatement() : this.parseDeclaration(section);
   }
 
-  parseLine(section: Section | null): Statement {
-    const statement = section === null ? this.parseStatement() : this.parseDeclaration(section);
+  expectEnd(): void {
     if (this.next !== '') this.failAtNext('unexpected', { found: this.next });
-    return statement;
+  }
+
+  /** Parses `assert`, `del` or `global`. */
+  parseKeywordStatement(): Statement {
+    const keyword = this.parseName();
+
+    if (keyword.name === 'assert') {
+      const condition = this.parseExpression();
+      // The message is not evaluated. A failure quotes the whole line.
+      if (this.accept(',')) this.index = this.tokens.length;
+      return { kind: 'call', value: createCall(keyword, [condition]) };
+    }
+
+    if (keyword.name === 'global') {
+      do this.parseName();
+      while (this.accept(','));
+      return { kind: 'pass' };
+    }
+
+    const items: Expression[] = [];
+    do items.push(this.parseDeletion());
+    while (this.accept(','));
+    return { kind: 'call', value: { kind: 'collection', type: 'list', items } };
+  }
+
+  private parseDeletion(): Expression {
+    const start = this.position;
+    const deleted = this.parsePostfix();
+
+    if (deleted.kind === 'element')
+      return createCall({ name: DELETE_ELEMENT, at: start }, [deleted.target, deleted.key]);
+    if (deleted.kind === 'slice')
+      return createCall({ name: DELETE_SLICE, at: start }, [deleted.target, ...deleted.bounds]);
+    throw new CodeError('unsupported', { found: 'del x', instead: 'x = None' }, start);
   }
 
   private parseDeclaration(section: Section): Statement {
@@ -58,9 +103,25 @@ class Parser {
 
     const start = this.position;
     const target = this.parsePostfix();
-    const hasPlainKey = target.kind !== 'element' || target.key.kind === 'name';
+    if (this.accept(':')) this.skipTypeHint();
+
+    const hasPlainKey = target.kind !== 'element' || (target.key.kind === 'name' && target.target.kind === 'name');
     if (!hasPlainKey || !this.accept('=')) throw new CodeError('declaration', {}, start);
-    return { kind: 'declaration', section, variable: this.toAssignment(target, this.parseExpression()) };
+    return { kind: 'declaration', section, variable: this.toAssignment(target, null, this.parseAssignedValue()) };
+  }
+
+  /** Skips a type such as `dict[int, set] | None`. */
+  private skipTypeHint(): void {
+    do {
+      if (isString(this.next) || this.next === 'none') this.index++;
+      else this.parseName();
+      if (!this.accept('[')) continue;
+
+      for (let openBrackets = 1; openBrackets > 0; this.index++) {
+        if (this.next === '') this.expect(']');
+        openBrackets += getBracketChange(this.next);
+      }
+    } while (this.accept('|') || this.accept('.'));
   }
 
   /** The parameters in a line such as `send(to, message), reply(…)` are documentation. */
@@ -82,11 +143,10 @@ class Parser {
     if (header !== null) {
       if (this.next === '=') this.failAtNext('unsupported', { found: 'if a = b', instead: 'if a == b' });
       this.expect(':');
-      if (this.next !== '') throw new CodeError('sameLine', {}, this.position);
       return header;
     }
 
-    if (this.accept('return')) return { kind: 'return', value: this.next === '' ? null : this.parseExpression() };
+    if (this.accept('return')) return { kind: 'return', value: this.next === '' ? null : this.parseExpressions() };
     const kind = this.acceptOneOf(['break', 'continue', 'pass'] as const);
     return kind === undefined ? this.parseAssignmentOrCall() : { kind };
   }
@@ -102,9 +162,9 @@ class Parser {
     if (this.accept('while')) return { kind: 'while', value: this.parseExpression() };
 
     if (this.accept('for')) {
-      const variable = this.parseName();
+      const target = this.parseLoopTarget();
       this.expect('in');
-      return { kind: 'for', ...variable, value: this.parseExpression() };
+      return { kind: 'for', target, value: this.parseExpressions() };
     }
 
     if (!this.accept('declare')) return null;
@@ -116,215 +176,82 @@ class Parser {
   private parseSignature(kind: 'handler' | 'function'): Statement {
     const identifier = this.parseName();
     this.expect('(');
-    return { kind, ...identifier, parameters: this.parseList(')', () => this.parseName().name) };
+    const parameters = this.parseList(')', () => this.parseParameter());
+    if (this.accept('-', '>')) this.skipTypeHint();
+    return { kind, ...identifier, parameters };
+  }
+
+  private parseParameter(): string {
+    const { name } = this.parseName();
+    if (this.accept(':')) this.skipTypeHint();
+    if (this.next === '=') this.failAtNext('defaultValue', { name });
+    return name;
   }
 
   private parseAssignmentOrCall(): Statement {
     const start = this.position;
-    const left = this.parseExpression();
-    if (this.accept('=')) return this.toAssignment(left, this.parseExpression());
+    const left = this.parseExpressions();
 
-    const operator = [...SUMS, ...PRODUCTS].find((sign) => this.accept(`${sign}=`));
-    if (operator !== undefined) return this.toUpdate(left, operator, this.parseExpression());
+    // `try: x = 1` would read as a variable with a type.
+    if (left.kind === 'name' && !STATEMENT_ADVICE.has(left.name) && this.afterNext !== '' && this.accept(':')) {
+      this.skipTypeHint();
+      if (this.next === '') return { kind: 'pass' };
+    }
+
+    if (this.accept('=')) {
+      const value = this.parseAssignedValue();
+      return left.kind === 'collection'
+        ? { kind: 'unpacking', target: this.toTarget(left), value }
+        : this.toAssignment(left, null, value);
+    }
+
+    const operator = UPDATES.find((sign) => this.accept(`${sign}=`));
+    if (operator !== undefined) return this.toAssignment(left, operator, this.parseExpressions());
     const step = SUMS.find((sign) => this.accept(sign + sign));
-    if (step !== undefined) return this.toUpdate(left, step, { kind: 'literal', value: 1 });
+    if (step !== undefined) return this.toAssignment(left, step, { kind: 'literal', value: 1 });
 
-    if (this.next !== '') this.failAtNext('unexpected', { found: this.next });
-    if (left.kind !== 'call') throw new CodeError('noEffect', {}, start);
-    if (left.name !== '.append') return { kind: 'call', value: left };
-
-    if (left.args.length !== 2) throw new CodeError('arguments', { signature: 'items.append(item)' }, left.at);
-    return this.toUpdate(at(left.args, 0), '+', { kind: 'list', items: left.args.slice(1) });
+    this.expectEnd();
+    const statement = { kind: 'call', value: left } as const;
+    // `assert (a) if c else b` is an assertion about the whole expression.
+    const isChoice = left.kind === 'conditional' && this.tokens[0]?.text !== 'assert';
+    const isControlFlow = isChoice || (left.kind === 'comprehension' && left.type === 'list');
+    if (left.kind === 'call' || (isControlFlow && listCalls(statement).length > 0)) return statement;
+    throw new CodeError('noEffect', {}, start);
   }
 
-  private toUpdate(left: Expression, operator: Operator, right: Expression): Assignment {
-    const assignment = this.toAssignment(left, { kind: 'binary', operator, left, right });
-    return right.kind === 'list' ? { ...assignment, isInPlace: true } : assignment;
+  private parseAssignedValue(): Expression {
+    const value = this.parseExpressions();
+    if (this.next === '=') this.failAtNext('unsupported', { found: 'a = b = 0', instead: 'a, b = 0, 0' });
+    return value;
   }
 
-  private toAssignment(left: Expression, value: Expression): Assignment {
+  private toAssignment(left: Expression, operator: Arithmetic | null, value: Expression): Assignment {
+    return { kind: 'assignment', ...this.toAssignedPlace(left), operator, value };
+  }
+
+  private toTarget(left: Expression): Target {
+    const isSequence = left.kind === 'collection' && (left.type === 'tuple' || left.type === 'list');
+    return isSequence ? { parts: left.items.map((item) => this.toTarget(item)) } : this.toAssignedPlace(left);
+  }
+
+  private toAssignedPlace(left: Expression): Place {
+    const place = toPlace(left);
+    if (place !== null) return place;
+
+    const [start] = this.tokens;
+    if (left.kind === 'slice')
+      throw new CodeError(
+        'unsupported',
+        { found: 'items[a:b] = …', instead: 'items = items[:a] + … + items[b:]' },
+        start,
+      );
+
     const variable = left.kind === 'element' ? left.target : left;
-    if (variable.kind !== 'name' || variable.name.includes('.'))
-      throw new CodeError('notAssignable', {}, this.tokens[0]);
-
-    const key = left.kind === 'element' ? left.key : null;
-    return { kind: 'assignment', name: variable.name, at: variable.at, key, value, isInPlace: key !== null };
-  }
-
-  private parseExpression(): Expression {
-    const parseConjunction = (): Expression => this.parseChain(['and'], () => this.parseNegation());
-    return this.parseNested(() => this.parseChain(['or'], parseConjunction));
-  }
-
-  private parseNegation(): Expression {
-    if (this.accept('not')) return { kind: 'not', operand: this.parseNested(() => this.parseNegation()) };
-
-    const left = this.parseSum();
-    const operator = this.acceptComparison();
-    if (operator === undefined) return left;
-
-    const right = this.parseSum();
-    const { position } = this;
-    if (this.acceptComparison() === undefined) return { kind: 'binary', operator, left, right };
-    throw new CodeError('unsupported', { found: 'a < b < c', instead: 'a < b and b < c' }, position);
-  }
-
-  private acceptComparison(): Comparison | undefined {
-    if (this.accept('not', 'in')) return 'not in';
-    if (!this.accept('is')) return this.acceptOneOf(COMPARISONS);
-
-    const operator = this.accept('not') ? '!=' : '==';
-    if (!LITERALS.has(this.next)) this.failAtNext('unsupported', { found: 'a is b', instead: 'a == b' });
-    return operator;
-  }
-
-  private parseSum(): Expression {
-    return this.parseChain(SUMS, () => this.parseChain(PRODUCTS, () => this.parseUnary()));
-  }
-
-  private parseChain(operators: readonly Operator[], parseOperand: () => Expression): Expression {
-    let left = parseOperand();
-    for (;;) {
-      const operator = this.acceptOneOf(operators);
-      if (operator === undefined) return left;
-      left = { kind: 'binary', operator, left, right: parseOperand() };
+    if (variable.kind === 'field' && variable.target.kind === 'name') {
+      const object = variable.target.name;
+      if (object === 'self' || !FIELD_NAMES.includes(variable.name))
+        throw new CodeError('noObjects', { object, member: variable.name }, start);
     }
-  }
-
-  /** Unlike `not`, `!` binds tightly, as in the languages that have it. */
-  private parseUnary(): Expression {
-    const sign = this.acceptOneOf(['!', '-']);
-    if (sign === undefined) return this.parsePostfix();
-
-    const operand = this.parseNested(() => this.parseUnary());
-    if (sign === '!') return { kind: 'not', operand };
-    return { kind: 'binary', operator: '-', left: { kind: 'literal', value: 0 }, right: operand };
-  }
-
-  private parsePostfix(): Expression {
-    let target = this.parseOperand();
-    for (;;) {
-      if (this.accept('.')) target = this.parseMember(target);
-      else if (this.accept('[')) target = this.parseElement(target);
-      else return target;
-    }
-  }
-
-  private parseElement(target: Expression): Expression {
-    // Python would count from 0 and the paper from 1, so either reading would mislead somebody.
-    if (target.kind === 'name' && target.name === 'log') {
-      const instead = 'log.at(index), log.from(index), log.deleteFrom(index)';
-      throw new CodeError('unsupported', { found: 'log[…]', instead }, target.at);
-    }
-
-    const key = this.next === ':' ? null : this.parseExpression();
-    if (key === null || this.next === ':')
-      this.failAtNext('unsupported', { found: '[a:b]', instead: 'for i in range(a, b):' });
-    this.expect(']');
-    return { kind: 'element', target, key };
-  }
-
-  /** A method call such as `table.values()` becomes a call of `.values` with the table as its first argument. */
-  private parseMember(target: Expression): Expression {
-    const member = this.parseName();
-    const isCall = this.next === '(';
-
-    if (target.kind === 'name' && PROVIDED_OBJECTS.includes(target.name)) {
-      const dotted = { name: `${target.name}.${member.name}`, at: target.at };
-      return isCall ? this.parseCall(dotted, []) : { kind: 'name', ...dotted };
-    }
-    return isCall
-      ? this.parseCall({ ...member, name: `.${member.name}` }, [target])
-      : { kind: 'field', target, ...member };
-  }
-
-  private parseCall(identifier: Identifier, receiver: readonly Expression[]): Call {
-    this.expect('(');
-    const args = this.parseList(')', () => {
-      if (this.accept('reverse', '='))
-        this.failAtNext('unsupported', { found: 'reverse=', instead: 'reversed(sorted(…))' });
-      return this.parseExpression();
-    });
-    return { kind: 'call', ...identifier, args: [...receiver, ...args] };
-  }
-
-  private parseOperand(): Expression {
-    if (this.accept('[')) return { kind: 'list', items: this.parseList(']', () => this.parseExpression()) };
-    if (this.accept('{', '}')) return { kind: 'emptyTable' };
-    if (this.accept('(')) {
-      const inner = this.parseExpression();
-      this.expect(')');
-      return inner;
-    }
-
-    const word = this.next;
-    const value = /^\d{1,15}(?:\.\d{1,3})?$/.test(word) ? Number(word) : LITERALS.get(word);
-    if (value !== undefined) {
-      this.index++;
-      return { kind: 'literal', value };
-    }
-
-    if (!isName(word)) this.failAtNext(['', ':', ')'].includes(word) ? 'expectedValue' : 'unexpected', { found: word });
-    const identifier = this.parseName();
-    return this.next === '(' ? this.parseCall(identifier, []) : { kind: 'name', ...identifier };
-  }
-
-  private parseNested(parse: () => Expression): Expression {
-    if (this.nesting > LIMITS.nesting) throw new CodeError('tooDeep', { limit: LIMITS.nesting }, this.position);
-    this.nesting++;
-    const expression = parse();
-    this.nesting--;
-    return expression;
-  }
-
-  private parseList<Item>(closing: string, parseItem: () => Item): Item[] {
-    const items: Item[] = [];
-    while (this.next !== closing && this.next !== '') {
-      items.push(parseItem());
-      if (!this.accept(',')) break;
-    }
-    this.expect(closing);
-    return items;
-  }
-
-  private parseName(): Identifier {
-    const identifier = { name: this.next, at: this.position };
-    if (!isName(identifier.name)) throw new CodeError('expectedName', {}, identifier.at);
-    this.index++;
-    return identifier;
-  }
-
-  /** The text of the next token, or an empty string at the end. */
-  private get next(): string {
-    return this.tokens[this.index]?.text ?? '';
-  }
-
-  private get position(): Position {
-    const last = at(this.tokens, this.tokens.length - 1);
-    return this.tokens[this.index] ?? { line: last.line, column: last.column + last.text.length };
-  }
-
-  /** Consumes these tokens if all of them come next. */
-  private accept(...texts: readonly string[]): boolean {
-    const areNext = texts.every((text, offset) => this.tokens[this.index + offset]?.text === text);
-    if (areNext) this.index += texts.length;
-    return areNext;
-  }
-
-  private acceptOneOf<Text extends string>(texts: readonly Text[]): Text | undefined {
-    const { next } = this;
-    const found = texts.find((text) => text === next);
-    if (found !== undefined) this.index++;
-    return found;
-  }
-
-  private expect(expected: string): void {
-    if (!this.accept(expected)) this.failAtNext('expected', { expected });
-  }
-
-  private failAtNext(kind: ProblemKind, values: Readonly<Record<string, string>>): never {
-    const foreign = FOREIGN_CONSTRUCTS.get(this.next);
-    if (foreign !== undefined) throw new CodeError('unsupported', foreign, this.position);
-    throw new CodeError(/["'“‘]/.test(this.next) ? 'string' : kind, values, this.position);
+    throw new CodeError('notAssignable', {}, start);
   }
 }

@@ -18,11 +18,33 @@ const MESSAGES = {
   sameLine: 'Put what follows the colon on a line of its own, and indent it.',
   noEffect: 'This line does nothing. Assign a value with =, or call a function with ().',
   notAssignable: 'Only a variable or one of its elements can be assigned.',
-  topLevel: 'Only “on”, “def” and “declare” can start an unindented line. Indent this line.',
+  topLevel: 'Only “on”, “def”, “declare” or a new constant can start an unindented line. Indent this line.',
   nestedDefinition: 'A line with “on”, “def” or “declare” must not be indented.',
   declaration: 'Declare one variable with its first value, such as count = 0 or sent[peer] = 0.',
   strayElse: 'This line needs an “if” above it, with the same indentation.',
   outsideLoop: '“{name}” works only inside a loop.',
+  number: '“{found}” is not a valid number. Write up to 15 digits, and up to 3 more after the point.',
+  dash: '“{found}” is a typographic dash. Type a minus sign (-) instead.',
+  semicolon: 'A semicolon cannot join statements. Put each on a line of its own.',
+  backslash: 'A backslash cannot continue a line. Put the expression in parentheses instead.',
+  lineNumbers: 'The code was pasted with its line numbers. Remove them.',
+  diff: 'This is a diff. Paste the whole program, without + and - before its lines.',
+  outsideFence: 'This text is outside the ``` block. Remove it, or start it with #.',
+  openDocstring: 'This docstring never ends. Close it with {expected}.',
+  keywordOrder: 'This argument needs a name, because the one before it has one.',
+  defaultValue: 'A parameter cannot have a default value. Pass {name} in every call.',
+  setOperator: '“{found}” works only on two sets. Join conditions with “and” or “or”.',
+  logAsList:
+    'The log is not a list, and counts from 1. Instead of log[…], + or a loop over it, use log.at(index), log.termAt(index), log.from(index), log.append(entry) or log.deleteFrom(index).',
+  noClasses:
+    'The language has no classes, decorators or self. Put variables under “declare”, and write unindented “on” handlers and “def” functions.',
+  noObjects: 'There is no object “{object}”. Write {member} without “{object}.”.',
+  noImports: 'The language has no imports. Remove this line; “declare provided” lists what you can use.',
+  noExceptions:
+    'The language has no exceptions, so no “{found}”. Check with “if” first, or stop the server with “assert”.',
+  noThreads: 'The language has no “{found}”. Remove it: handlers run one at a time, and need no locks.',
+  noPrint: 'The language has no “{found}”. Remove it: the debugger shows the values of each line.',
+  noClock: 'A server has no clock to read or wait for. Use electionTimer.start(ms) or heartbeatTimer.start(ms).',
 
   // Names
   unknownName: 'Unknown name “{name}”. Assign it first, or declare it under “declare volatile”.',
@@ -35,9 +57,21 @@ const MESSAGES = {
   arguments: 'The values do not match. The form is {signature}.',
   notPersistent: 'disk.write takes one value for each variable under “declare persistent”: {names}.',
   shared:
-    '{name} is copied when it is assigned or passed, so only one copy would change. Change the original, or copy it with list(…).',
+    '{name} is copied when it is assigned or passed, so only one copy would change. Change the original, or copy it with list(…), set(…) or a comprehension.',
   unused: '“{name}” is never read, and is lost when the function ends.',
   unusedMisspelt: '“{name}” is never read. Did you mean {closest}?',
+  undeclared: '“{name}” is one of Raft’s variables. Declare it under “declare”, or choose another name.',
+  replyMessage: '{found} cannot be called. To answer a request, write {signature}.',
+  temporary: '{name} would change only a copy here. Use it on a variable or an element, such as table[key].',
+  missingName: 'Declare “{name}”. The picture and the checks read that name.',
+  otherName: 'Rename “{found}” to “{name}”. The picture and the checks read that name.',
+  maybeProvided:
+    'If “{name}” was not assigned above, this reads the provided {name}. Assign it in every case, or rename it.',
+  notHandler: 'Nothing calls {name}. To handle the event, write “on {handler}” instead of “def {name}”.',
+  unreachable: 'This line never runs, because of the “{found}” above it. Move it up, or check its indentation.',
+  replyFields: 'This reply to {handler} would crash the server. Write {signature}.',
+  replyIndex:
+    'This reply would crash the server. Write reply(term, success, index), where index is prevLogIndex + len(entries) on success, and otherwise prevLogIndex.',
 
   // Running
   unassigned: '{name} has no value yet.',
@@ -54,19 +88,25 @@ const MESSAGES = {
   noField: '{value} has no field “{name}”.',
   noElement: '{value} has no element {key}.',
   noEntry: 'The log has no entry {index}.',
+  overflow: '{operation} is out of range. Numbers must stay within ±{limit}.',
+  notKey: '{value} cannot be a key or a member of a set. Use a number, a server, a client or a short tuple of them.',
+  changesTuple: 'Nothing in the tuple {value} can be changed. Use a list instead.',
+  wrongReceiver: '{name} does not work on {value}. Start with a value such as {example}.',
+  unpacking: '{value} cannot be unpacked into {count} variables.',
+  assertion: 'The assertion does not hold.',
   nestedCollection:
-    'Lists and tables cannot hold tables, logs, snapshots or messages. Only a table can hold lists, of up to {limit} items.',
+    'A list, tuple, set or table cannot hold logs, snapshots or messages. One that is inside another can have up to {limit} items in all.',
   noRequest: 'This event is not a request from a server, so there is nothing to reply to.',
   sendsToItself: 'A server cannot send a message to itself.',
   tooManySteps: 'The event took more than {limit} steps. A loop may never end.',
   tooManyCalls: 'Calls are nested more than {limit} deep. A function may call itself forever.',
-  tooManyItems: 'A list or table has grown beyond {limit} items.',
+  tooManyItems: 'A list, tuple, set or table has grown beyond {limit} items.',
   tooManyMessages: 'The event sent more than {limit} messages.',
   tooManyWrites: 'The event wrote to disk more than {limit} times.',
 } as const;
 
 export type ProblemKind = keyof typeof MESSAGES;
-type ProblemValues = Readonly<Record<string, string | number>>;
+export type ProblemValues = Readonly<Record<string, string | number>>;
 
 /** A place in a program's text. Lines and columns start at 1. */
 export interface Position {

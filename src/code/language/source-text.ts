@@ -1,9 +1,11 @@
 import { at } from '#base/assert.ts';
 import { LIMITS } from './limits.ts';
 import { parseStatement } from './parser.ts';
-import { CodeError } from './problems.ts';
+import { type CodeProblem, createProblem, type ProblemKind, type ProblemValues } from './problems.ts';
+import { createPlaceholder, listPossiblyDefinedNames } from './recovery.ts';
+import { findPasteProblem, type Row, readRows } from './rows.ts';
 import type { Section, Statement } from './syntax.ts';
-import { type Token, tokenize } from './tokens.ts';
+import { BLOCK_KEYWORDS, DEFINITION_KEYWORDS, getBracketChange, type Token } from './tokens.ts';
 
 /** A statement of a program's text. */
 export interface SourceLine {
@@ -20,47 +22,35 @@ export interface LineOrigin {
   readonly lastRow: number;
   /** Empty if it has none. */
   readonly comment: string;
+  /** Whether it follows the colon of the statement before it, as in `if done: return`. */
+  readonly isInline: boolean;
 }
 
-interface Row {
-  readonly number: number;
-  readonly indent: string;
-  readonly code: string;
-  readonly comment: string;
-  readonly tokens: readonly Token[];
+export interface ParsedText {
+  /** A statement with an error has a placeholder, so that the others can still be checked. Empty if they cannot. */
+  readonly lines: readonly SourceLine[];
+  readonly errors: readonly CodeProblem[];
+  /** The names that the statements with errors may define. */
+  readonly uncertainNames: ReadonlySet<string>;
 }
 
-const MAX_ROWS_PER_STATEMENT = 12;
+/** Parses a program's text, and finds all its syntax errors. */
+export function parseProgram(text: string): ParsedText {
+  const refuse = (error: CodeProblem): ParsedText => ({ lines: [], errors: [error], uncertainNames: new Set() });
 
-/** Parses a program's text. Throws a `CodeError` at its first mistake. */
-export function parseSourceText(text: string): SourceLine[] {
   const rows = readRows(text);
-  const lines: SourceLine[] = [];
-  const indents = [rows[0]?.indent ?? ''];
+  if (!rows.ok) return refuse(rows.error);
 
-  for (let index = 0; index < rows.length; ) {
-    const parts = takeStatementRows(rows, index);
-    const first = at(parts, 0);
-    const last = at(parts, parts.length - 1);
-    index += parts.length;
+  const parser = new TextParser();
+  for (const statementRows of groupRows(rows.value)) parser.add(statementRows);
 
-    const code = parts.map((part) => part.code).join(' ');
-    checkLength(code, first.number);
+  const pasteProblem = findPasteProblem(rows.value, parser.errors);
+  return pasteProblem === null ? parser : refuse(pasteProblem);
+}
 
-    const previous = lines.at(-1);
-    const depth = enterIndent(indents, first, previous);
-    const tokens = parts.flatMap((part) => part.tokens);
-    if (tokens.length > LIMITS.tokens) throw new CodeError('tooManyTokens', { limit: LIMITS.tokens }, tokens[0]);
-    const statement = parseStatement(tokens, getSection(depth, previous));
-
-    const isDefinition = ['on', 'def', 'declare'].includes(at(tokens, 0).text);
-    if (isDefinition !== (depth === 0))
-      throw new CodeError(isDefinition ? 'nestedDefinition' : 'topLevel', {}, tokens[0]);
-
-    const origin = { firstRow: first.number, lastRow: last.number, comment: first.comment };
-    lines.push({ depth, code, statement, origin });
-  }
-  return lines;
+/** Returns the statements of a text that is known to be valid. */
+export function parseSourceText(text: string): readonly SourceLine[] {
+  return parseProgram(text).lines;
 }
 
 /** Returns the `declare` block that a line stands in, given the line above it. */
@@ -68,60 +58,173 @@ export function getSection(depth: number, previous: { readonly statement: Statem
   return depth > 0 && previous?.statement.kind === 'declaration' ? previous.statement.section : null;
 }
 
-/** Returns the rows that hold code. Text that was copied from a web page brings invisible characters and fences. */
-function readRows(text: string): Row[] {
-  const rows: Row[] = [];
+/** Groups the rows by statement, and drops docstrings. */
+function groupRows(rows: readonly Row[]): Row[][] {
+  const groups: Row[][] = [];
 
-  for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
-    const number = index + 1;
-    const [beforeComment = '', ...commentParts] = raw
-      .replace(/\p{Cf}/gu, '')
-      .replace(/[^\S\t]/g, ' ')
-      .split('#');
-    const indented = beforeComment.replace(/;\s*$/, '').trimEnd();
-    const code = indented.trimStart();
-    if (code === '' || code.startsWith('```')) continue;
-
-    checkLength(code, number);
-    if (rows.length === LIMITS.lines)
-      throw new CodeError('tooManyLines', { limit: LIMITS.lines }, { line: number, column: 1 });
-
-    const indent = indented.slice(0, -code.length);
-    rows.push({ number, indent, code, comment: commentParts.join('#').trim(), tokens: tokenize(indented, number) });
+  for (let start = 0; start < rows.length; ) {
+    const end = findLastRow(rows, start) + 1;
+    if (!at(rows, start).isString) groups.push(rows.slice(start, end));
+    start = end;
   }
-  return rows;
+  return groups;
 }
 
-function checkLength(code: string, line: number): void {
-  if (code.length > LIMITS.lineLength)
-    throw new CodeError('lineTooLong', { limit: LIMITS.lineLength }, { line, column: 1 });
-}
-
-/** A bracket that is never closed leaves its row alone, so that the error is reported there. */
-function takeStatementRows(rows: readonly Row[], start: number): Row[] {
-  const candidates = rows.slice(start, start + MAX_ROWS_PER_STATEMENT);
+/** If a bracket is never closed, only a comma or a bracket continues a row, so that the error is reported there. */
+function findLastRow(rows: readonly Row[], start: number): number {
   let openBrackets = 0;
+  for (let index = start; index < rows.length; index++) {
+    const { code, bracketChange } = at(rows, index);
+    if (index > start && /^(?:on|def|declare) /.test(code)) break;
 
-  for (const [offset, { tokens }] of candidates.entries()) {
-    for (const { text } of tokens) {
-      if (text === '(' || text === '[') openBrackets++;
-      if (text === ')' || text === ']') openBrackets--;
-    }
-    if (openBrackets <= 0) return candidates.slice(0, offset + 1);
+    openBrackets += bracketChange;
+    if (openBrackets <= 0 && !code.endsWith('\\')) return index;
   }
-  return candidates.slice(0, 1);
+
+  const { indent } = at(rows, start);
+  let last = start;
+  while (/[,([]$/.test(at(rows, last).code) && (rows[last + 1]?.indent.length ?? 0) > indent.length) last++;
+  return last;
 }
 
-/** Updates the indentations of the open blocks, and returns the row's depth. As in Python, each block chooses its own. */
-function enterIndent(indents: string[], { indent, tokens }: Row, previous: SourceLine | undefined): number {
-  const innermost = at(indents, indents.length - 1);
-  const isDeeper = indent !== innermost && indent.startsWith(innermost);
-  if (isDeeper && previous?.code.endsWith(':') === true) indents.push(indent);
+/** Returns the number of tokens up to and including the colon that opens a block, or else the number of all. */
+function countHeaderTokens(tokens: readonly Token[]): number {
+  if (!BLOCK_KEYWORDS.includes(at(tokens, 0).text)) return tokens.length;
 
-  const depth = indents.indexOf(indent);
-  if (depth < 0) throw new CodeError('indentation', {}, tokens[0]);
-  if (depth > LIMITS.nesting) throw new CodeError('tooDeep', { limit: LIMITS.nesting }, tokens[0]);
+  let openBrackets = 0;
+  for (const [index, { text }] of tokens.entries()) {
+    openBrackets += getBracketChange(text);
+    if (text === ':' && openBrackets === 0) return index + 1;
+  }
+  return tokens.length;
+}
 
-  indents.length = depth + 1;
-  return depth;
+/** Returns the text of the rows from the token `first` on, and before the token `end`. */
+function sliceCode(rows: readonly Row[], first: Token, end: Token | undefined): string {
+  const pieces: string[] = [];
+
+  for (const { number, indent, code } of rows) {
+    if (number < first.line || number > (end?.line ?? Infinity)) continue;
+    const from = number === first.line ? first.column - 1 : 0;
+    const to = number === end?.line ? end.column - 1 : undefined;
+    pieces.push((indent + code).slice(from, to).trim());
+  }
+  return pieces.join(' ');
+}
+
+class TextParser implements ParsedText {
+  readonly lines: SourceLine[] = [];
+  readonly errors: CodeProblem[] = [];
+  readonly uncertainNames = new Set<string>();
+  /** The indentations of the open blocks. As in Python, each block chooses its own. */
+  private readonly indents: string[] = [];
+  /** The wrong indentations that were reported in the current definition. */
+  private readonly wrongIndents = new Set<string>();
+  /** Rows that are indented further belong to a block that cannot be checked, such as a class. */
+  private maxIndentLength = Infinity;
+
+  /** Adds the statement on these rows, and the one after its colon. */
+  add(rows: readonly Row[]): void {
+    const first = at(rows, 0);
+    if (first.indent.length > this.maxIndentLength) return;
+    this.maxIndentLength = Infinity;
+
+    const depth = this.enterIndent(first);
+    const tokens = rows.flatMap((row) => row.tokens);
+    const body = tokens.splice(countHeaderTokens(tokens));
+    const [bodyStart] = body;
+
+    const lastRow = at(rows, rows.length - 1).number;
+    const comment = bodyStart === undefined ? first.comment : '';
+    const origin = { firstRow: first.number, lastRow: bodyStart?.line ?? lastRow, comment, isInline: false };
+    this.addStatement(tokens, { depth, code: sliceCode(rows, at(tokens, 0), bodyStart), origin });
+
+    if (bodyStart === undefined) return;
+    if (BLOCK_KEYWORDS.includes(bodyStart.text)) return this.report('sameLine', {}, bodyStart);
+
+    const bodyOrigin = { firstRow: bodyStart.line, lastRow, comment: first.comment, isInline: true };
+    this.addStatement(body, { depth: depth + 1, code: sliceCode(rows, bodyStart, undefined), origin: bodyOrigin });
+  }
+
+  private addStatement(tokens: readonly Token[], line: Omit<SourceLine, 'statement'>): void {
+    const { depth, code } = line;
+    const first = at(tokens, 0);
+    const isDefinition = DEFINITION_KEYWORDS.includes(first.text);
+    const section = isDefinition ? null : getSection(depth, this.lines.at(-1));
+    const opensBlock = BLOCK_KEYWORDS.includes(first.text) || code.endsWith(':');
+
+    let statement = this.parseWithinLimits(tokens, code, section);
+    if (depth === 0 && !isDefinition && statement !== null) statement = this.toConstant(statement, first);
+    if (depth > 0 && isDefinition) {
+      this.report('nestedDefinition', {}, first);
+      statement = null;
+    }
+
+    if (statement !== null) {
+      this.lines.push({ ...line, statement });
+      return;
+    }
+
+    for (const name of listPossiblyDefinedNames(tokens)) this.uncertainNames.add(name);
+    const isMisplaced = isDefinition !== (depth === 0);
+    if (!isMisplaced)
+      this.lines.push({ ...line, code: opensBlock ? '…:' : '…', statement: createPlaceholder(tokens, section) });
+    else if (opensBlock) this.maxIndentLength = first.column - 1;
+  }
+
+  private parseWithinLimits(tokens: readonly Token[], code: string, section: Section | null): Statement | null {
+    const first = at(tokens, 0);
+    const { statement, errors } = parseStatement(tokens.slice(0, LIMITS.tokens), section);
+
+    // Braces around a block join all its rows, whose length is not the mistake.
+    const problems = errors.map((error) => error.toProblem(first.line));
+    const isForeign = statement === null && problems.some(({ kind }) => kind === 'unsupported');
+    if (!isForeign && (code.length > LIMITS.lineLength || tokens.length > LIMITS.tokens)) {
+      if (code.length > LIMITS.lineLength) this.report('lineTooLong', { limit: LIMITS.lineLength }, first);
+      else this.report('tooManyTokens', { limit: LIMITS.tokens }, first);
+      return null;
+    }
+
+    this.errors.push(...problems);
+    return statement;
+  }
+
+  /** An assignment at the top level declares a volatile variable. */
+  private toConstant(statement: Statement, first: Token): Statement | null {
+    if (statement.kind === 'assignment' && statement.keys.length === 0 && statement.operator === null)
+      return { kind: 'declaration', section: 'volatile', variable: statement };
+
+    this.report(statement.kind === 'unpacking' ? 'declaration' : 'topLevel', {}, first);
+    return null;
+  }
+
+  /** Updates the indentations of the open blocks, and returns the row's depth. */
+  private enterIndent({ indent, tokens }: Row): number {
+    const { indents, wrongIndents } = this;
+    const first = at(tokens, 0);
+    if (indents.length === 0) indents.push(indent);
+
+    const innermost = at(indents, indents.length - 1);
+    const isDeeper = indent !== innermost && indent.startsWith(innermost);
+    if (isDeeper && this.lines.at(-1)?.code.endsWith(':') === true) indents.push(indent);
+
+    const depth = indents.indexOf(indent);
+    if (depth < 0) {
+      if (!wrongIndents.has(indent)) this.report('indentation', {}, first);
+      wrongIndents.add(indent);
+      return DEFINITION_KEYWORDS.includes(first.text) ? 0 : Math.max(1, indents.length - 1);
+    }
+
+    if (depth === 0) wrongIndents.clear();
+    if (depth > LIMITS.nesting) {
+      this.report('tooDeep', { limit: LIMITS.nesting }, first);
+      this.maxIndentLength = indent.length - 1;
+    }
+    indents.length = depth + 1;
+    return depth;
+  }
+
+  private report(kind: ProblemKind, values: ProblemValues, token: Token): void {
+    this.errors.push(createProblem(kind, values, token));
+  }
 }

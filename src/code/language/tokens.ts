@@ -5,7 +5,7 @@ export interface Token extends Position {
   readonly text: string;
 }
 
-const TOKEN = /\d+\.\d+|[\p{L}\d_]+|\/\/=?|[=!<>+\-*/%:]=|&&|\|\||\*\*|(?:\+\+|--)$|\S/gu;
+const TOKEN = /[fr]?(?:"[^"]*"|'[^']*')|\d+\.\d+|[\p{L}\d_]+|\/\/=?|[=!<>+\-*/%:|&]=|&&|\|\||\*\*|(?:\+\+|--)$|\S/gu;
 
 /** Spellings from Python, Go, JavaScript and the paper. */
 const STANDARD_SPELLINGS = new Map([
@@ -31,8 +31,9 @@ export function tokenize(row: string, line: number): Token[] {
   }));
 }
 
-const KEYWORDS: readonly string[] =
-  'declare on def if elif else for while in is and or not return break continue pass'.split(' ');
+export const DEFINITION_KEYWORDS: readonly string[] = ['declare', 'on', 'def'];
+export const BLOCK_KEYWORDS: readonly string[] = [...DEFINITION_KEYWORDS, 'if', 'elif', 'else', 'for', 'while'];
+const KEYWORDS: readonly string[] = [...BLOCK_KEYWORDS, ...'in is and or not return break continue pass'.split(' ')];
 
 export const LITERALS: ReadonlyMap<string, boolean | null> = new Map([
   ['none', null],
@@ -41,5 +42,16 @@ export const LITERALS: ReadonlyMap<string, boolean | null> = new Map([
 ]);
 
 export function isName(text: string): boolean {
-  return /^[\p{L}_]/u.test(text) && !KEYWORDS.includes(text) && !LITERALS.has(text);
+  return /^[\p{L}_]/u.test(text) && !isString(text) && !KEYWORDS.includes(text) && !LITERALS.has(text);
+}
+
+/** Whether a token is a string, or a quotation mark without its partner. */
+export function isString(text: string): boolean {
+  return /["'“‘]/.test(text);
+}
+
+/** Returns by how much a token changes the number of open brackets. */
+export function getBracketChange(text: string): number {
+  if (text === '(' || text === '[' || text === '{') return 1;
+  return text === ')' || text === ']' || text === '}' ? -1 : 0;
 }

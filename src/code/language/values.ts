@@ -6,6 +6,7 @@ import type { Command, RequestTag } from '#raft/command.ts';
 import type { Snapshot, SnapshotData } from '#raft/extensions/state.ts';
 import type { Log } from '#raft/log.ts';
 import type { ConflictHint, Message } from '#raft/messages.ts';
+import { ValueMap } from './value-map.ts';
 
 /** A server. It is no plain number, so that it can be shown by its name. */
 export interface HostValue {
@@ -23,7 +24,7 @@ export interface EntryValue {
 /** A variable with elements, such as `nextIndex`. */
 export interface Table {
   readonly type: 'table';
-  readonly items: ReadonlyMap<Value, Value>;
+  readonly items: ValueMap;
   /** The value of an element that was never set. */
   readonly fallback: Value;
 }
@@ -32,6 +33,9 @@ type TaggedValue =
   | HostValue
   | EntryValue
   | Table
+  | { readonly type: 'tuple'; readonly items: readonly Value[] }
+  /** Its members are the map's keys. */
+  | { readonly type: 'set'; readonly items: ValueMap }
   | { readonly type: 'log'; readonly log: Log }
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
   /** A saved state machine. */
@@ -64,7 +68,7 @@ export type Detail =
 
 const hosts: HostValue[] = [];
 
-/** Returns the same object for the same address, so that hosts compare with `===` and can be keys. */
+/** Returns the same object for the same address, so that hosts compare with `===`. */
 export function toHost(address: Address): HostValue {
   hosts[address] ??= { type: 'host', address };
   return hosts[address];
@@ -74,8 +78,29 @@ export function toOptionalHost(address: Address | null): HostValue | null {
   return address === null ? null : toHost(address);
 }
 
-export function createTable(fallback: Value, items: Iterable<readonly [Value, Value]> = []): Table {
-  return { type: 'table', items: new Map(items), fallback };
+export function createTable(fallback: Value, entries: Iterable<readonly [Value, Value]> = []): Table {
+  let items = ValueMap.empty;
+  for (const [key, value] of entries) items = items.with(key, value);
+  return { type: 'table', items, fallback };
+}
+
+export function createSet(members: readonly Value[]): Value {
+  return { type: 'set', items: members.reduce<ValueMap>((items, member) => items.with(member, true), ValueMap.empty) };
+}
+
+export function createTuple(items: readonly Value[]): Value {
+  return { type: 'tuple', items };
+}
+
+/** Returns the items of a list or a tuple, and null for any other value. */
+export function getSequence(value: Value): readonly Value[] | null {
+  if (isList(value)) return value;
+  return hasType(value, 'tuple') ? value.items : null;
+}
+
+/** Returns what a loop over the value visits, or null if it is no collection. A table stands for its keys. */
+export function getItems(value: Value): readonly Value[] | null {
+  return hasType(value, 'table') || hasType(value, 'set') ? value.items.keys() : getSequence(value);
 }
 
 export function readTable({ items, fallback }: Table, key: Value): Value {
@@ -91,16 +116,29 @@ export function hasType<Type extends ValueType>(value: Value | undefined, type: 
   return typeof value === 'object' && value !== null && !isList(value) && value.type === type;
 }
 
+/** Writes a list, a tuple or a set as Python does, up to `limit` items. */
+export function formatItems(
+  value: readonly Value[] | ValueOf<'tuple' | 'set'>,
+  formatItem: (item: Value) => string,
+  limit: number,
+): string {
+  const items = getItems(value) ?? [];
+  const parts = items.slice(0, limit).map(formatItem);
+  if (items.length > limit) parts.push('…');
+  const text = parts.join(', ');
+
+  if (isList(value)) return `[${text}]`;
+  if (value.type === 'set') return items.length === 0 ? 'set()' : `{${text}}`;
+  return items.length === 1 ? `(${text},)` : `(${text})`;
+}
+
 const MAX_QUOTED_ITEMS = 5;
 
 /** Writes a value briefly, for an error message. */
 export function quoteValue(value: Value): string {
   if (typeof value !== 'object' || value === null) return String(value ?? 'none');
-  if (isList(value)) {
-    const items = value.slice(0, MAX_QUOTED_ITEMS).map(quoteValue);
-    if (value.length > MAX_QUOTED_ITEMS) items.push('…');
-    return `[${items.join(', ')}]`;
-  }
+  if (isList(value) || value.type === 'tuple' || value.type === 'set')
+    return formatItems(value, quoteValue, MAX_QUOTED_ITEMS);
 
   switch (value.type) {
     case 'host':

@@ -35,6 +35,7 @@ export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expe
 /** Lists of servers are compared in any order, and tables without the server's own element. */
 function isSame(own: Value, expected: Value, me: Value): boolean {
   if (hasType(expected, 'snapshot')) return isSameSnapshot(asOptionalSnapshot(own), asOptionalSnapshot(expected));
+  if (hasType(own, 'set')) return isSame(own.items.keys(), expected, me);
   if (isList(own) && isList(expected))
     return own.length === expected.length && expected.every((item) => own.includes(item));
   if (!hasType(own, 'table') || !hasType(expected, 'table')) return own === expected;

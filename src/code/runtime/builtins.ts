@@ -7,12 +7,12 @@ import { isQuorum, quorumIndex } from '#raft/configuration.ts';
 import { type Entry, entriesOf, Log } from '#raft/log.ts';
 import type { Message } from '#raft/messages.ts';
 import { followersOf, peersOf } from '#raft/server.ts';
-import { asClient, asInteger, asList, asNumber, asServer, asServers, asType } from '../language/conversions.ts';
+import { asClient, asInteger, asNumber, asServer, asServers, asType } from '../language/conversions.ts';
 import { LIMITS } from '../language/limits.ts';
-import { applyOperator, checkItem, compareValues, getLength } from '../language/operators.ts';
 import { CodeError } from '../language/problems.ts';
 import type { Call } from '../language/syntax.ts';
-import { createTable, type EntryValue, hasType, readTable, toHost, type Value } from '../language/values.ts';
+import { type EntryValue, hasType, readTable, toHost, type Value } from '../language/values.ts';
+import { isIndex } from './bookkeeping.ts';
 import {
   asEntries,
   asIndex,
@@ -24,8 +24,11 @@ import {
   packResponse,
   packSnapshot,
   packVoteRequest,
+  REPLY_SIGNATURES,
   toEntries,
 } from './messages.ts';
+import { type Arguments, type ProvidedFunction, provide } from './provided-function.ts';
+import { PYTHON_FUNCTIONS } from './python-functions.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { asSnapshotData } from './snapshots.ts';
 
@@ -51,42 +54,19 @@ export const PROVIDED_VALUES: ReadonlyMap<string, ProvidedValue> = new Map<strin
   ['firstTimeout', ({ task }) => task.getTimeoutUs(1) / US_PER_MS],
 ]);
 
-/** The number of arguments is checked before a program runs, so a function may read as many as it has parameters. */
-export type Arguments = readonly [Value, Value, ...Value[]];
-
-interface ProvidedFunction {
-  /** A final `…` stands for any number of further ones. */
-  readonly parameters: readonly string[];
-  readonly run: (turn: ServerTurn, args: Arguments, call: Call) => Value | undefined;
-}
-
-function provide(signature: string, run: ProvidedFunction['run']): readonly [string, ProvidedFunction] {
-  const [name = '', ...parameters] = signature.match(/[\w.…]+/g) ?? [];
-  return [name, { parameters, run }];
-}
-
 function provideMessage(
   name: string,
   pack: (fields: Arguments, turn: ServerTurn) => Message,
 ): readonly [string, ProvidedFunction] {
   const parameters = HANDLER_PARAMETERS.get(name) ?? [];
-  return [name, { parameters, run: (turn, fields) => ({ type: 'message', message: pack(fields, turn) }) }];
+  return [
+    name,
+    { signatures: [parameters], run: (turn, fields) => ({ type: 'message', message: pack(fields, turn) }) },
+  ];
 }
 
 export const PROVIDED_FUNCTIONS: ReadonlyMap<string, ProvidedFunction> = new Map([
-  provide('min(a, …)', (_, args) => findExtreme('min', args)),
-  provide('max(a, …)', (_, args) => findExtreme('max', args)),
-  provide('abs(number)', (_, [number]) => Math.abs(asNumber(number, 'abs(…)'))),
-  provide('len(items)', (_, [items]) => getLength(items) ?? asList(items, 'len(…)').length),
-  provide('sum(items)', (_, [items]) => asList(items, 'sum(…)').reduce((a, b) => applyOperator('+', a, b), 0)),
-  provide('list(items)', (_, [items]) => asList(items, 'list(…)')),
-  provide('sorted(items)', (_, [items]) => sortValues(asList(items, 'sorted(…)'))),
-  provide('reversed(items)', (_, [items]) => asList(items, 'reversed(…)').toReversed()),
-  provide('range(a, …)', createRange),
-  provide('.keys(table)', (_, [table]) => [...asType(table, 'table', '….keys()').items.keys()]),
-  provide('.values(table)', (_, [table]) =>
-    Array.from(asType(table, 'table', '….values()').items.values(), (item) => checkItem(item, 'list')),
-  ),
+  ...PYTHON_FUNCTIONS,
 
   provide('lastIndexOf(entries)', (_, [entries]) => asEntries(entries).at(-1)?.index ?? 0),
   provide('isMajority(servers)', isMajority),
@@ -134,7 +114,7 @@ export const PROVIDED_FUNCTIONS: ReadonlyMap<string, ProvidedFunction> = new Map
     index: asIndex(index),
   })),
   provide('send(to, message)', send),
-  provide('reply(term, answer, …)', reply),
+  ['reply', { signatures: [['term', 'answer', '…'], ...[...REPLY_SIGNATURES.values()].flat()], run: reply }],
   provide('respond(client, result)', respond),
   provide('redirect(client, leader)', redirect),
 
@@ -159,30 +139,6 @@ function getSender({ task: { input } }: ServerTurn): Value {
   return isFromClient ? { type: 'client', tag: { client: from, request: message.request } } : toHost(from);
 }
 
-function findExtreme(name: 'min' | 'max', args: Arguments): Value {
-  const items = args.length === 1 ? asList(args[0], `${name}(…)`) : args;
-  if (items.length === 0) throw new CodeError('operands', { operation: `${name}([])` });
-
-  const sign = name === 'min' ? -1 : 1;
-  return items.reduce((best, item) => (sign * compareValues(item, best) > 0 ? item : best));
-}
-
-/** JavaScript engines sort in different ways, so the items are checked first, which makes an error the same on all. */
-function sortValues(items: readonly Value[]): Value {
-  for (const item of items) compareValues(items[0] ?? null, item);
-  return items.toSorted(compareValues);
-}
-
-function createRange({ budget }: ServerTurn, args: Arguments): Value {
-  const numbers = args.map((each) => asInteger(each, 'range(…)'));
-  const [start = 0, stop = 0, step = 1] = numbers.length === 1 ? [0, ...numbers] : numbers;
-  if (numbers.length > 3 || step === 0) throw new CodeError('operands', { operation: `range(${numbers.join(', ')})` });
-
-  const length = Math.max(0, Math.ceil((stop - start) / step));
-  budget.checkSize(length);
-  return Array.from({ length }, (_, position) => start + position * step);
-}
-
 function isMajority(turn: ServerTurn, [servers]: Arguments): boolean {
   turn.details?.push({ kind: 'value', value: servers });
   return isQuorum(turn.raft.configuration, asServers(servers, 'servers'));
@@ -191,7 +147,7 @@ function isMajority(turn: ServerTurn, [servers]: Arguments): boolean {
 function findHighestOnMajority(turn: ServerTurn, [others, own]: Arguments): number {
   const { id, configuration } = turn.raft;
   const table = asType(others, 'table', 'others');
-  turn.details?.push({ kind: 'value', value: createTable(0, [...table.items, [toHost(id), own]]) });
+  turn.details?.push({ kind: 'value', value: { ...table, items: table.items.with(toHost(id), own) } });
 
   return quorumIndex(configuration, (voter) =>
     voter === id ? asNumber(own, 'own') : asNumber(readTable(table, toHost(voter)), 'others[…]'),
@@ -280,7 +236,7 @@ function respond(turn: ServerTurn, [to, answer]: Arguments): undefined {
 function findAwaitedIndex(turn: ServerTurn, client: Value): number {
   const clients = turn.get('clients');
   if (hasType(clients, 'table')) {
-    for (const [index, waiting] of clients.items) if (waiting === client) return asIndex(index);
+    for (const { key, value } of clients.items.elements()) if (value === client && isIndex(key)) return key;
   }
   return turn.applied.at(-1)?.index ?? turn.log.lastIndex;
 }
@@ -329,12 +285,17 @@ function stopTimer(turn: ServerTurn, timer: number): undefined {
 /**
  * Returns the name under which each argument of `disk.write` is stored: its own if it is a persistent variable, and
  * otherwise that of the persistent variable at its position. So `disk.write(currentTerm, log)` and
- * `disk.write(currentTerm, none, log)` both lose the vote.
+ * `disk.write(currentTerm, none, log)` both lose the vote. A keyword argument is stored under its keyword.
  */
-export function listWrittenNames({ args }: Call, persistentNames: readonly string[]): (string | undefined)[] {
-  return args.map((argument, position) =>
-    argument.kind === 'name' && persistentNames.includes(argument.name) ? argument.name : persistentNames[position],
-  );
+export function listWrittenNames({ args, keywords }: Call, persistentNames: readonly string[]): (string | undefined)[] {
+  const firstNamed = args.length - keywords.length;
+
+  return args.map((argument, position) => {
+    if (position >= firstNamed) return persistentNames.find((name) => name === keywords[position - firstNamed]);
+    return argument.kind === 'name' && persistentNames.includes(argument.name)
+      ? argument.name
+      : persistentNames[position];
+  });
 }
 
 function writeToDisk(turn: ServerTurn, args: Arguments, call: Call): undefined {

@@ -13,6 +13,7 @@ import type { ConflictHint, Message, PreVoteRequest } from '#raft/messages.ts';
 import { asBoolean, asInteger, asList, asServer, asType } from '../language/conversions.ts';
 import { LIMITS } from '../language/limits.ts';
 import { CodeError } from '../language/problems.ts';
+import type { Signature } from '../language/signatures.ts';
 import { type EntryValue, toHost, type Value } from '../language/values.ts';
 import { asSnapshotData } from './snapshots.ts';
 
@@ -36,6 +37,22 @@ export const HANDLER_PARAMETERS: ReadonlyMap<string, readonly string[]> = new Ma
   ['InstallSnapshot', ['term', 'leaderId', 'lastIncludedIndex', 'lastIncludedTerm', 'data']],
   ['InstallSnapshotReply', ['term', 'index']],
 ]);
+
+/** The forms of `reply`, by the request that it answers. */
+export const REPLY_SIGNATURES: ReadonlyMap<string, readonly Signature[]> = new Map([
+  ['RequestVote', [['term', 'voteGranted']]],
+  ['PreVote', [['term', 'voteGranted']]],
+  [
+    'AppendEntries',
+    [
+      ['term', 'success', 'index'],
+      ['term', 'success', 'index', 'hint'],
+    ],
+  ],
+  ['InstallSnapshot', [['term', 'index']]],
+]);
+
+export const MAX_INDEX = LIMITS.logLength + LIMITS.indexBeyondLog;
 
 /** An input or a message, as the name of its handler and the arguments. */
 export interface HandlerCall {
@@ -128,7 +145,7 @@ export function asTerm(value: Value, name = 'term'): number {
 }
 
 export function asIndex(value: Value, name = 'index'): number {
-  return asInteger(value, name, 0, LIMITS.logLength + LIMITS.indexBeyondLog);
+  return asInteger(value, name, 0, MAX_INDEX);
 }
 
 export function asEntries(value: Value): EntryValue[] {

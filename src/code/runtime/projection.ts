@@ -15,10 +15,11 @@ import {
   peersOf,
   type Server,
 } from '#raft/server.ts';
-import { asClient, asInteger, asOptionalServer, asServers, asType } from '../language/conversions.ts';
+import { asInteger, asOptionalServer } from '../language/conversions.ts';
 import { LIMITS } from '../language/limits.ts';
 import { CodeError } from '../language/problems.ts';
-import { quoteValue, readTable, toHost, type Value } from '../language/values.ts';
+import { hasType, quoteValue, readTable, toHost, type Value } from '../language/values.ts';
+import { isIndex, readServers } from './bookkeeping.ts';
 import { asIndex, asTerm } from './messages.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { asOptionalSnapshot, EMPTY_SNAPSHOT } from './snapshots.ts';
@@ -45,7 +46,8 @@ function projectCommonState(turn: ServerTurn): Follower {
 
   next.currentTerm = asTerm(inspect(turn, 'currentTerm'), 'currentTerm');
   next.votedFor = asOptionalServer(inspect(turn, 'votedFor'), 'votedFor');
-  next.leaderId = asOptionalServer(inspect(turn, 'currentLeader'), 'currentLeader');
+  const currentLeader = turn.get('currentLeader');
+  next.leaderId = hasType(currentLeader, 'host') ? currentLeader.address : null;
   if (turn.listing.hasSnapshots) next.snapshot = asOptionalSnapshot(inspect(turn, 'snapshot'));
 
   // An index that the log has shrunk away from may stay. The invariants report that.
@@ -76,7 +78,7 @@ function withRole(turn: ServerTurn, common: Follower): Server {
     throw new CodeError('notLike', { name: 'role', example: 'follower', value: quoteValue(role) });
 
   const granted = projectVotes(turn);
-  const refused = asServers(inspect(turn, 'answered'), 'answered').filter((id) => !granted.includes(id));
+  const refused = (readServers(turn.get('answered')) ?? []).filter((id) => !granted.includes(id));
   if (role === 'candidate')
     return new MutableCandidate(common, { votesGranted: granted, votesRefused: refused, byTransfer: false });
 
@@ -86,7 +88,7 @@ function withRole(turn: ServerTurn, common: Follower): Server {
 }
 
 function projectVotes(turn: ServerTurn): readonly ServerId[] {
-  const votes = asServers(inspect(turn, 'votes'), 'votes');
+  const votes = readServers(turn.get('votes')) ?? [];
   return turn.raft.role === 'candidate' ? reuseIfEqual(turn.raft.votesGranted, votes) : votes;
 }
 
@@ -105,10 +107,12 @@ function projectLeader(turn: ServerTurn, common: Follower): Server {
   for (const { name, field, min } of PEER_TABLES) {
     if (wasLeader && !turn.changedAt.has(name)) continue;
 
-    const table = asType(inspect(turn, name), 'table', name);
+    const table = inspect(turn, name);
+    if (!hasType(table, 'table')) continue;
+
     for (const peer of peersOf(raft)) {
       const value = readTable(table, toHost(peer));
-      if (value === leader[field][peer]) continue;
+      if (typeof value !== 'number' || value === leader[field][peer]) continue;
 
       const index = asInteger(
         value,
@@ -125,11 +129,14 @@ function projectLeader(turn: ServerTurn, common: Follower): Server {
 }
 
 function projectInstalling(turn: ServerTurn, leader: MutableLeader): void {
-  const table = asType(inspect(turn, 'installing'), 'table', 'installing');
+  const table = inspect(turn, 'installing');
+  if (!hasType(table, 'table')) return;
+
   const latest = leader.snapshot ?? EMPTY_SNAPSHOT;
 
   for (const peer of peersOf(leader)) {
-    const lastIndex = asIndex(readTable(table, toHost(peer)), `installing[${formatAddress(peer)}]`);
+    const value = readTable(table, toHost(peer));
+    const lastIndex = typeof value === 'number' ? asIndex(value, `installing[${formatAddress(peer)}]`) : 0;
     if (lastIndex === (leader.installing[peer]?.snapshot.lastIndex ?? 0)) continue;
 
     const snapshot = lastIndex === latest.lastIndex ? latest : { ...latest, lastIndex };
@@ -168,11 +175,14 @@ function withContact(turn: ServerTurn, server: Server): Server {
 export function projectRequests(turn: ServerTurn): readonly TrackedRequest[] {
   if (!turn.changedAt.has('clients')) return turn.task.before.requests;
 
+  const clients = turn.get('clients');
+  if (!hasType(clients, 'table')) return [];
+
   const { log } = turn;
   const requests: TrackedRequest[] = [];
-  asType(inspect(turn, 'clients'), 'table', 'clients').items.forEach((client, key) => {
-    const index = asIndex(key);
-    requests.push({ index, term: log.termAt(index) ?? 0, tag: asClient(client, 'clients[…]') });
-  });
+  for (const { key: index, value } of clients.items.elements()) {
+    if (isIndex(index) && hasType(value, 'client'))
+      requests.push({ index, term: log.termAt(index) ?? 0, tag: value.tag });
+  }
   return requests.sort((a, b) => a.index - b.index);
 }

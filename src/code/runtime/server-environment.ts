@@ -2,15 +2,18 @@ import { assert } from '#base/assert.ts';
 import { EMPTY_STATE_MACHINE } from '#engine/cluster/machine.ts';
 import { HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
 import { rules } from '#raft/rules.ts';
+import { checkItem, countItems } from '../language/collections.ts';
 import { asList } from '../language/conversions.ts';
 import { type Environment, Interpreter, type PathRecorder } from '../language/interpreter.ts';
 import { LIMITS } from '../language/limits.ts';
-import { checkItem, countItems } from '../language/operators.ts';
+import { orderArguments } from '../language/signatures.ts';
 import type { Call } from '../language/syntax.ts';
-import { createTable, type Detail, type Value } from '../language/values.ts';
-import { type Arguments, PROVIDED_FUNCTIONS, PROVIDED_VALUES } from './builtins.ts';
+import { createTable, type Detail, toHost, type Value } from '../language/values.ts';
+import { adoptValue, readServers } from './bookkeeping.ts';
+import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from './builtins.ts';
 import { readFromDisk } from './disk.ts';
 import type { HandlerCall } from './messages.ts';
+import type { Arguments } from './provided-function.ts';
 import { ServerTurn } from './server-turn.ts';
 import { getEngineVariables, withGivenState } from './variables.ts';
 
@@ -67,21 +70,22 @@ export class ServerEnvironment extends ServerTurn implements Environment {
     if (this.listing.hasSnapshots) this.loadMachine(EMPTY_STATE_MACHINE);
     this.write('log', []);
 
-    for (const { line, name, key, value } of this.listing.variables) {
+    for (const { line, name, keys, value } of this.listing.variables) {
+      const [key] = keys;
       this.line = line;
       const first = interpreter.evaluate(value);
-      if (key === null) {
+      if (key === undefined) {
         this.write(name, first);
         continue;
       }
 
       const isByPeer = key.kind === 'name' && key.name === 'peer' && first !== null;
-      const keys = isByPeer ? asList(this.read('peers') ?? null, 'peers') : [];
+      const peers = isByPeer ? asList(this.read('peers') ?? null, 'peers') : [];
       this.write(
         name,
         createTable(
-          checkItem(first, 'table'),
-          keys.map((peer) => [peer, first]),
+          checkItem(first),
+          peers.map((peer) => [peer, first]),
         ),
       );
     }
@@ -120,15 +124,14 @@ export class ServerEnvironment extends ServerTurn implements Environment {
     const interpreter = new Interpreter(functions, this);
     if (role === 'leader') return interpreter.run(definition, []);
 
-    const votes = asList(this.get('votes'), 'votes');
-    const voter = votes.at(-1);
+    const votes = readServers(this.get('votes'))?.map(toHost) ?? [];
+    const voter = votes.pop();
     if (voter === undefined) return;
 
-    this.write('votes', votes.slice(0, -1));
-    this.write(
-      'answered',
-      asList(this.get('answered'), 'answered').filter((other) => other !== voter),
-    );
+    const answered = readServers(this.get('answered'))?.map(toHost) ?? [];
+    const others = answered.filter((other) => other !== voter);
+    this.write('votes', adoptValue('votes', this.get('votes'), votes));
+    this.write('answered', adoptValue('answered', this.get('answered'), others));
     interpreter.run(definition, [voter, true]);
   }
 
@@ -142,11 +145,13 @@ export class ServerEnvironment extends ServerTurn implements Environment {
     const provided = PROVIDED_FUNCTIONS.get(call.name);
     assert(provided !== undefined, 'calls are checked before a program runs');
 
-    // `len` often stands in a loop's condition, and does not visit the items.
-    if (call.name !== 'len') for (const argument of args) this.budget.spend(countItems(argument));
+    const visitsItems = call.name !== 'len' && call.name !== '.get';
+    if (visitsItems) for (const argument of args) this.budget.spend(countItems(argument));
 
+    // The keywords of `disk.write` are the program's own names.
+    const ordered = call.name === 'disk.write' ? args : orderArguments(call, args, provided.signatures);
     this.details = details;
-    const result = provided.run(this, args as Arguments, call) ?? null;
+    const result = provided.run(this, ordered as Arguments, call) ?? null;
     this.budget.spend(countItems(result));
     return result;
   }

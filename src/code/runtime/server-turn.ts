@@ -147,7 +147,6 @@ export class ServerTurn {
   }
 
   private set(name: string, value: Value): void {
-    // A table that the interpreter has copied changes in place, and so keeps its identity.
     if (this.variables.get(name) === value && !this.changedAt.has(name)) return;
 
     if (this.ownCopy === null || this.variables !== this.ownCopy) this.ownCopy = new Map(this.variables);

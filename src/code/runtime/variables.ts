@@ -7,7 +7,6 @@ import { Log } from '#raft/log.ts';
 import { type Durable, followersOf } from '#raft/server.ts';
 import {
   createTable,
-  hasType,
   isList,
   quoteValue,
   toHost,
@@ -16,6 +15,7 @@ import {
   type Variables,
 } from '../language/values.ts';
 import type { Listing } from '../listing.ts';
+import { adoptValue } from './bookkeeping.ts';
 import { toSnapshotValue } from './snapshots.ts';
 
 /** The variables that the engine and the views read, with the values that they have if a program does not declare them. */
@@ -101,16 +101,11 @@ export function toVariables({ raft, requests }: ServerMember, listing: Listing):
 
 /** Overrides a program's variables with a state that it did not compute: a given one, or one that was set by hand. */
 export function withGivenState(own: Variables, member: ServerMember, listing: Listing): Variables {
-  const variables = new Map([...own, ...toVariables(member, listing)]);
-  if (listing.hasPipelining && !variables.has('inFlight')) variables.set('inFlight', createTable(null));
+  const variables = new Map(own);
+  for (const [name, given] of toVariables(member, listing))
+    variables.set(name, adoptValue(name, own.get(name) ?? null, given));
 
-  // A program may keep elements that the engine lacks, such as `matchIndex[me]`.
-  for (const { name } of PEER_TABLES) {
-    const before = own.get(name);
-    const after = variables.get(name);
-    if (hasType(before, 'table') && hasType(after, 'table'))
-      variables.set(name, createTable(before.fallback, [...before.items, ...after.items]));
-  }
+  if (listing.hasPipelining && !variables.has('inFlight')) variables.set('inFlight', createTable(null));
   return variables;
 }
 
@@ -131,8 +126,12 @@ function encodeValue(value: Value): Json {
       return quoteValue(value);
     case 'client':
       return { client: quoteValue(value), request: value.tag.request };
+    case 'tuple':
+      return { tuple: value.items.map(encodeValue) };
+    case 'set':
+      return { set: value.items.keys().map(encodeValue) };
     case 'table':
-      return { items: [...value.items].map(encodeValue), fallback: encodeValue(value.fallback) };
+      return { items: value.items.entries().map(encodeValue), fallback: encodeValue(value.fallback) };
     case 'log': {
       const { baseIndex, baseTerm } = value.log;
       const log = value.log.toArray().map(encodeEntry);

@@ -35,7 +35,8 @@ export async function applyCodeOption(
 
   await loadInterpreter();
   const compiled = getInterpreter().compileProgram(code, loaded.scenario.raft ?? {});
-  if (!compiled.ok) return fail(locate(compiled.error));
+  const codeWarnings = locate(compiled.warnings);
+  if (!compiled.ok) return fail([...locate(compiled.error), ...codeWarnings.map((line) => `warning: ${line}`)]);
 
   const changed = withCode(loaded.scenario, code);
   if (!changed.ok) return fail(formatScenarioProblems(`with --code ${path}`, changed.error));
@@ -45,7 +46,7 @@ export async function applyCodeOption(
   if (ownCode !== undefined) notes.push("--code replaces the scenario's own code");
   if (broken.length > 0) notes.push(`--code replaces the scenario's broken rules: ${broken.join(', ')}`);
 
-  const warnings = [...loaded.warnings, ...locate(compiled.value.warnings)];
+  const warnings = [...loaded.warnings, ...codeWarnings];
   return ok({ ...loaded, scenario: changed.value, notes, warnings });
 }
 

@@ -1,5 +1,5 @@
 import type { Pass, Visit } from '#code/language/interpreter.ts';
-import { type Detail, hasType, isList, type Value } from '#code/language/values.ts';
+import { type Detail, formatItems, hasType, isList, type Value } from '#code/language/values.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import type { HandledInput } from '#listing/path/replay.ts';
 import { relabelHost } from '#texts/host-namer.ts';
@@ -78,11 +78,8 @@ function formatValue(value: Value, context: ValueContext): string {
   const format = (inner: Value): string => formatValue(inner, context);
 
   if (typeof value !== 'object' || value === null) return relabelHost(String(value ?? 'none'), context.name);
-  if (isList(value)) {
-    const items = value.slice(0, MAX_LISTED_ITEMS).map(format);
-    if (value.length > MAX_LISTED_ITEMS) items.push('…');
-    return `[${items.join(', ')}]`;
-  }
+  if (isList(value) || value.type === 'tuple' || value.type === 'set')
+    return formatItems(value, format, MAX_LISTED_ITEMS);
 
   switch (value.type) {
     case 'host':
@@ -92,7 +89,10 @@ function formatValue(value: Value, context: ValueContext): string {
     case 'log':
       return context.texts.listing.entryCount(value.log.lastIndex - value.log.baseIndex);
     case 'table': {
-      const items = [...value.items].slice(0, MAX_LISTED_ITEMS).map(([key, item]) => `${format(key)}:${format(item)}`);
+      const items = value.items
+        .entries()
+        .slice(0, MAX_LISTED_ITEMS)
+        .map(([key, item]) => `${format(key)}:${format(item)}`);
       if (value.items.size > MAX_LISTED_ITEMS) items.push('…');
       return `{${items.join(' ')}}`;
     }

@@ -1,7 +1,7 @@
 import { at } from '#base/assert.ts';
 import { type Change, formatLines, type Line } from '#code/language/lines.ts';
 import { type LineOrigin, parseSourceText } from '#code/language/source-text.ts';
-import { isAlternative } from '#code/language/syntax.ts';
+import { isAlternative, listAssignedPlaces } from '#code/language/syntax.ts';
 import { getListing, type Listing } from '#code/listing.ts';
 import type { SnapshotSources } from '#code/snapshot-use.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
@@ -29,8 +29,8 @@ export function equalsIgnoringBlankLines(one: string, other: string): boolean {
 type PlacedLine = Line & Pick<LineOrigin, 'firstRow' | 'lastRow'>;
 
 /** A removed line has an empty range of rows, right after the line before it. */
-function placeLines(rules: Rules): PlacedLine[] {
-  const written = parseSourceText(getProgramText(rules));
+function placeLines(rules: Rules, text = getProgramText(rules)): PlacedLine[] {
+  const written = parseSourceText(text);
   let keptCount = 0;
 
   return getListing(rules.raft, rules).lines.map((line) => {
@@ -41,6 +41,29 @@ function placeLines(rules: Rules): PlacedLine[] {
   });
 }
 
+/** Edits replace whole rows, so an `if done: return` at or just before an edited line is first split into two. */
+function splitInlineBodies(rules: Rules, isEdited: (line: Line) => boolean): string {
+  const text = getProgramText(rules);
+  const rows = text.split('\n');
+  const { lines } = getListing(rules.raft, rules);
+
+  for (const [position, { code, origin }] of [...lines.entries()].toReversed()) {
+    if (origin?.isInline !== true) continue;
+
+    const headerPosition = lines.findLastIndex((line, index) => index < position && line.removedBy === undefined);
+    const getsNextLine = lines[position + 1]?.removedBy !== undefined;
+    if (!lines.slice(headerPosition, position + (getsNextLine ? 2 : 1)).some(isEdited)) continue;
+
+    const header = at(lines, headerPosition);
+    const start = (header.origin ?? origin).firstRow - 1;
+    const indent = at(rows, start).replace(/\S.*/, '');
+    const step = header.depth === 0 ? '  ' : indent.slice(-Math.ceil(indent.length / header.depth));
+    const comment = origin.comment === '' ? '' : `  # ${origin.comment}`;
+    rows.splice(start, origin.lastRow - start, indent + header.code, indent + step + code + comment);
+  }
+  return rows.join('\n');
+}
+
 /** Returns a line's row in the source text. For a removed line, returns the row where it was removed. */
 export function findRow(rules: Rules, id: string): number {
   return placeLines(rules).findLast((line) => line.id === id)?.firstRow ?? 1;
@@ -48,13 +71,15 @@ export function findRow(rules: Rules, id: string): number {
 
 /** Whether a line introduces a name, so that the program may not compile without it. */
 export function definesName({ statement, depth, code }: Line, { variables }: Listing): boolean {
-  if (statement.kind === 'assignment') return !variables.some(({ name }) => name === statement.name);
+  if (statement.kind === 'assignment' || statement.kind === 'unpacking')
+    return listAssignedPlaces(statement).some((place) => !variables.some(({ name }) => name === place.name));
   return statement.kind === 'declaration' || (depth === 0 && !code.startsWith('on '));
 }
 
 /** Removes a line with its block. An `if` takes its `elif` and `else` along. */
 export function removeLine(rules: Rules, id: string): string {
-  const lines = placeLines(rules).filter(({ removedBy }) => removedBy === undefined);
+  const text = splitInlineBodies(rules, (line) => line.id === id);
+  const lines = placeLines(rules, text).filter(({ removedBy }) => removedBy === undefined);
   const position = lines.findIndex((line) => line.id === id);
   const first = at(lines, position);
 
@@ -65,7 +90,7 @@ export function removeLine(rules: Rules, id: string): string {
     lastRow = line.lastRow;
   }
 
-  const rows = getProgramText(rules).split('\n');
+  const rows = text.split('\n');
   const hasEmptyRowAbove = first.depth === 0 && rows[first.firstRow - 2] === '';
   const keptAbove = first.firstRow - (hasEmptyRowAbove ? 2 : 1);
   return [...rows.slice(0, keptAbove), ...rows.slice(lastRow)].join('\n');
@@ -73,11 +98,11 @@ export function removeLine(rules: Rules, id: string): string {
 
 /** Puts Raft's lines in place of one change, indented like the rest of the text. */
 export function restoreChange(rules: Rules, change: Change): string {
-  const text = getProgramText(rules);
+  const text = splitInlineBodies(rules, ({ addedBy, removedBy }) => addedBy === change || removedBy === change);
   const rows = text.split('\n');
   const indent = /^([ \t]+)\w/m.exec(text)?.[1] ?? '  ';
 
-  for (const { addedBy, removedBy, depth, code, firstRow, lastRow } of placeLines(rules).toReversed()) {
+  for (const { addedBy, removedBy, depth, code, firstRow, lastRow } of placeLines(rules, text).toReversed()) {
     if (addedBy === change) rows.splice(firstRow - 1, lastRow - firstRow + 1);
     if (removedBy !== change) continue;
 

@@ -2,9 +2,10 @@ import { expect, it } from 'vitest';
 import { getListing } from '#code/listing.ts';
 import { compileProgram } from '#code/program.ts';
 import { removeLine, restoreChange } from '#features/debugger/model/text-edits.ts';
+import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { editCode, RAFT_CODE, withCode } from '../../../code/programs.ts';
+import { compileOrThrow, editCode, RAFT_CODE, withCode } from '../../../code/programs.ts';
 
 const raft = scenarioToSpec({ ...defaultScenario, raft: {} });
 
@@ -35,4 +36,14 @@ it('keeps the comments and the indentation of a file', () => {
   const asFile = (text: string) => `# mine\n${text.replaceAll('  ', '\t')}`;
   const saved = asFile(editCode({ 'append.delete': 'pass' })).replaceAll('\n', '\r\n');
   expect(restoreFirstChange(saved)).toBe(asFile(RAFT_CODE));
+});
+
+it('removes and restores a statement that follows its colon', () => {
+  const original = 'if voteGranted:\n    votes = votes + [voter]';
+  const code = compileOrThrow(RAFT_CODE.replace(original, 'if voteGranted: votes = [voter]'));
+  const rules = { raft: DEFAULT_SWITCHES, broken: [], code };
+  const changes = code.listing.lines.flatMap(({ addedBy }) => addedBy ?? []);
+
+  expect(removeLine(rules, 'count.add')).toBe(RAFT_CODE.replace(original, 'if voteGranted:'));
+  expect(changes.map((change) => restoreChange(rules, change))).toEqual([RAFT_CODE]);
 });

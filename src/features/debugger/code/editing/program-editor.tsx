@@ -22,7 +22,7 @@ const TYPING_PAUSE_MS = 500;
 
 type PlacedDiagnostic = Diagnostic & Position;
 
-/** Runs the editor's text if it is valid, and returns its errors or else its warnings. */
+/** Runs the editor's text if it is valid, and returns its errors and then its warnings. */
 function checkAndRun({ state: { doc } }: EditorView, texts: ListingTexts): PlacedDiagnostic[] {
   const text = doc.toString();
   const { spec } = currentTimeline(appStore.getState());
@@ -34,10 +34,11 @@ function checkAndRun({ state: { doc } }: EditorView, texts: ListingTexts): Place
   if (isRunning) cancelPendingRun();
   else if (compiled.ok) void runCode(text, { isTyped: true });
 
-  return (compiled.ok ? compiled.value.warnings : compiled.error).map((problem) => ({
+  const errors = compiled.ok ? [] : compiled.error;
+  return [...errors, ...compiled.warnings].map((problem) => ({
     ...problem,
     ...findRange(doc, problem),
-    severity: compiled.ok ? 'warning' : 'error',
+    severity: errors.includes(problem) ? 'error' : 'warning',
     message: describeCodeProblem(problem, texts),
   }));
 }

@@ -1,0 +1,118 @@
+import { expect, it } from 'vitest';
+import { compileProgram } from '#code/program.ts';
+import { compileOrThrow, editCode, RAFT_CODE } from './programs.ts';
+
+function listErrors(text: string) {
+  const compiled = compileProgram(text, {});
+  return compiled.ok ? [] : compiled.error;
+}
+
+it.each([
+  ['role = "leader"', 'no strings'],
+  ['commitIndex = log[-1].index', 'log.at(index)'],
+  ['del log[2:]', 'log.deleteFrom(index)'],
+  ['commitIndex = len(rf.log)', 'Write log without “rf.”'],
+  ['commitIndex = self.log.at(1).term', 'Write log without “self.”'],
+  ['self.role = leader', 'Write role without “self.”'],
+  ['self.persist()', 'Write persist without “self.”'],
+  ['election_timer.stop()', 'Did you mean electionTimer?'],
+  ['import os', 'no imports'],
+  ['raise ValueError("no")', 'no exceptions'],
+  ['try: commitIndex = 1', 'no exceptions'],
+  ['with lock:', 'need no locks'],
+  ['print(f"I lead {currentTerm}")', 'no “print”'],
+  ['commitIndex = time.time()', 'no clock'],
+  ['electionTimer.start(random.randint(1, 2))', 'randomTimeout()'],
+  ['commitIndex = lastApplied – 1', 'minus sign'],
+  ['commitIndex = 12345678901234567', '15 digits'],
+  ['send(sender, AppendEntriesReply(1, true, 0))', 'write reply(term, success, index)'],
+  ['reply(RequestVoteReply(1, true))', 'write reply(term, voteGranted)'],
+  ['clients.setdefault(1, set()).add(me)', 'if key not in table'],
+  ['clients.get(1).add(me)', 'only a copy'],
+  ['votes.sort(key=lambda v: v)', 'lambda'],
+  ['votes.push(me)', '.append'],
+  ['commitIndex = lastApplied = 0', 'a, b = 0, 0'],
+  ['persist(); persist()', 'semicolon'],
+  ['commitIndex = 1 + \\\n  2', 'backslash'],
+  ['if commitIndex > 1 & lastApplied > 1: pass', '“and”'],
+  ['if true {\n  persist()\n}', 'Write if …:'],
+  ['replicate(server=me)', 'replicate(peer)'],
+  ['"""never closed', 'docstring'],
+])('names the one cause in %s', (code, advice) => {
+  const text = editCode({ 'lead.role': code });
+  const line = RAFT_CODE.split('\n').indexOf('  role = leader') + 1;
+  const errors = listErrors(text);
+
+  expect(errors).toMatchObject([{ line }]);
+  expect(errors[0]?.message).toContain(advice);
+});
+
+it.each([
+  [
+    'lineNumbers',
+    RAFT_CODE.split('\n')
+      .map((row, index) => `${index + 1}  ${row}`)
+      .join('\n'),
+  ],
+  ['diff', RAFT_CODE.replace(/^/gm, ' ').replace('   role = leader', '-  role = leader\n+  role = follower')],
+  ['outsideFence', `Here's my solution:\n\n\`\`\`python\n${RAFT_CODE}\`\`\`\nGood luck!`],
+  ['noClasses', 'class Node:\n  def __init__(self):\n    self.term = 0'],
+])('reports %s once for the whole text', (kind, text) => {
+  expect(listErrors(text)).toMatchObject([{ kind }]);
+});
+
+it('reports all errors at once, with the warnings, and none that only follows from another', () => {
+  const text = [
+    'import time',
+    'declare volatile:',
+    '  mode = follower',
+    '  total = 1 +',
+    'def grow(step=1):',
+    '  square = step ** 2',
+    '  if square > total',
+    '    total = log[1] or "none"',
+    '  else:',
+    '    total = nobody',
+    'on start():',
+    '  grow(2)',
+    '    grow(3)',
+    '    grow(4)',
+  ].join('\n');
+
+  expect(
+    listErrors(text)
+      .map(({ line, kind }) => `${line} ${kind}`)
+      .join(', '),
+  ).toBe(
+    '1 noImports, 4 expectedValue, 5 defaultValue, 6 unsupported, 7 expected, 8 logAsList, 8 string, 10 unknownName, 13 indentation',
+  );
+  expect(compileProgram(text, {}).warnings[0]).toMatchObject({ line: 3, values: { found: 'mode', name: 'role' } });
+});
+
+it.each([
+  ['Rename “state” to “role”', RAFT_CODE.replace(/\brole\b/g, 'state')],
+  ['Rename “voted_for” to “votedFor”', RAFT_CODE.replaceAll('votedFor', 'voted_for')],
+  ['Declare “lastApplied”', RAFT_CODE.replaceAll('lastApplied', 'done')],
+  ['write “on written”', RAFT_CODE.replace('on written', 'def written')],
+  ['write “on ClientRequest”', RAFT_CODE.replace('on ClientRequest', 'def handle_client_request')],
+  ['not a list', editCode({ 'append.delete': 'log += entries' })],
+  ['not a list', editCode({ 'append.delete': 'for i, old in enumerate(log): pass' })],
+  ['Did you mean votedFor', editCode({ 'vote.record': '_, voted_for = 1, candidateId' })],
+  ['never runs', editCode({ 'vote.record': 'return' })],
+  ['never runs', editCode({ 'vote.record': 'if term: return\nelse: return' })],
+  ['reply(term, success, index)', RAFT_CODE.replace('false, prevLogIndex)', 'false)')],
+  ['reply(term, voteGranted)', `${editCode({ 'vote.record': 'deny()' })}def deny(): reply(0, false, 0)`],
+  ['the provided ok', editCode({ 'vote.record': 'if term > 1: ok = true\nif not ok: return' })],
+])('warns: %s', (advice, text) => {
+  expect(compileOrThrow(text).warnings.map(({ message }) => message)).toEqual([expect.stringContaining(advice)]);
+});
+
+it.each([
+  'peers = peers - answered\nvotes = peers',
+  'if term > 1: ok = true\nelse: ok = false\nif not ok: return',
+  'if term > 1: ok = true\nelse: return\nif not ok: return',
+  'for peer in peers: break',
+  '_, votedFor = 1, candidateId',
+])('does not warn of %s', (code) => {
+  expect(compileOrThrow(editCode({ 'vote.record': code })).warnings).toEqual([]);
+});
