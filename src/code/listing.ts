@@ -44,6 +44,8 @@ export interface Program extends ServerProgram {
   /** Its lines. Those of an edit are a diff against Raft's. */
   readonly listing: Listing;
   readonly warnings: readonly CodeProblem[];
+  /** Called for each line that runs, to measure coverage. It must not affect the run. */
+  readonly onLine?: (line: Line) => void;
 }
 
 /** A broken rule that the listing does not show as a diff. */

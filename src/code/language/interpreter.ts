@@ -59,6 +59,7 @@ export interface Environment {
   readonly maxNestedItems: number;
   /** The line that is running. The interpreter sets it. */
   line: Line | null;
+  readonly onLine?: ((line: Line) => void) | undefined;
   write(name: string, value: Value): void;
   /** Reads a name that is no variable. */
   read(name: string): Value | undefined;
@@ -129,6 +130,7 @@ export class Interpreter {
   private takeStep(line: Line): void {
     this.environment.line = line;
     this.environment.budget.spend(1);
+    this.environment.onLine?.(line);
   }
 
   private runBody({ body }: Block, parent: Visit | undefined, details?: readonly Detail[]): Completion {

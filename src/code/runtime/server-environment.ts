@@ -9,6 +9,7 @@ import { LIMITS } from '../language/limits.ts';
 import { orderArguments } from '../language/signatures.ts';
 import type { Call } from '../language/syntax.ts';
 import { createTable, type Detail, toHost, type Value } from '../language/values.ts';
+import type { Program } from '../listing.ts';
 import { adoptValue, readServers } from './bookkeeping.ts';
 import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from './builtins.ts';
 import { readFromDisk } from './disk.ts';
@@ -21,6 +22,8 @@ const DISK_PREFIX = 'disk.';
 
 /** Runs a listing on a server, both to decide a run and to show an event's path. Its methods may throw a `CodeError`. */
 export class ServerEnvironment extends ServerTurn implements Environment {
+  readonly onLine = (this.task.spec.code as Program | undefined)?.onLine;
+
   get maxNestedItems(): number {
     return this.listing.hasPipelining ? this.task.context.config.maxInFlight : LIMITS.nestedItems;
   }

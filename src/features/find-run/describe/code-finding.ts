@@ -18,9 +18,12 @@ export function describeWorstFinding(finding: CodeFinding, isFinal: boolean, tex
 }
 
 /** Says what was tried on code that has done no harm, with the remarks on it. */
-export function describePass({ tests, events }: Judgement, texts: SearchTexts): string {
+export function describePass({ tests, events, observations }: Judgement, texts: SearchTexts): string {
   const words = texts.codeVerdict;
   const sentences = [words.tried(tests.length, events)];
+
+  const [unreached, ...others] = observations.unreachedRows;
+  if (unreached !== undefined) sentences.push(words.neverRan(unreached, others.length));
 
   const slowerCount = tests.filter(({ finding }) => finding?.kind === 'slower').length;
   if (slowerCount > 0) sentences.push(words.slowerIn(slowerCount));

@@ -26,10 +26,10 @@ export function* tryStoredScripts(rules: RuleSources): Work<RuleVerdict | null> 
   return (yield* findViolation(rules)) ?? (yield* findStall(rules));
 }
 
-/** Lists the demonstrations of these symptoms that are scripts, and the scripts for custom rules. */
-export function listStoredScripts(symptoms: readonly Symptom[]): string[] {
+/** Lists the demonstrations of these symptoms that are scripts. */
+export function listDemonstrationScripts(symptoms: readonly Symptom[]): string[] {
   const demonstrations = DEMONSTRATIONS.filter(({ symptom }) => symptoms.includes(symptom));
-  return [...demonstrations.flatMap(({ script }) => script ?? []), ...CUSTOM_RULE_SCRIPTS];
+  return demonstrations.flatMap(({ script }) => script ?? []);
 }
 
 export function sortByLineCount(texts: readonly string[]): string[] {
@@ -38,7 +38,9 @@ export function sortByLineCount(texts: readonly string[]): string[] {
 
 /** Returns the shortest stored script in which the rules break a guarantee. A test shows that Raft breaks none there. */
 function* findViolation(rules: RuleSources): Work<RuleVerdict | null> {
-  const texts = listStoredScripts(UNSAFE_SYMPTOMS).map((source) => withRules(source, rules));
+  const texts = [...listDemonstrationScripts(UNSAFE_SYMPTOMS), ...CUSTOM_RULE_SCRIPTS].map((source) =>
+    withRules(source, rules),
+  );
 
   for (const text of sortByLineCount(texts)) {
     const { script } = yield* compileDraft(text);

@@ -29,7 +29,7 @@ export interface Judgement {
 export type Judging = Work<Judgement, Judgement>;
 
 export function startJudgement(subject: CodeSubject): Judgement {
-  return { subject, phase: 'tests', tests: [], finding: null, observations: createObservations(), events: 0 };
+  return { subject, phase: 'tests', tests: [], finding: null, observations: createObservations(subject), events: 0 };
 }
 
 /** Runs all phases in turn. The page calls the three parts itself, since it searches in a worker. */

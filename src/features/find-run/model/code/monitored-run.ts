@@ -4,11 +4,10 @@ import type { Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { CodeFinding } from './finding.ts';
 import { violationToHarm } from './harm.ts';
-import { type Observations, recordDeviation } from './observations.ts';
+import { type Observations, recordDeviation, toObservedSpec } from './observations.ts';
 
 /** Whether the latest step has crashed a server although no action asked for that. It needs no trace events. */
 export function hasCodeFailed({ record: { action, before, after } }: ClusterRun): boolean {
@@ -27,7 +26,7 @@ export class MonitoredRun {
   private readonly monitor: ReturnType<typeof createInvariantMonitor>;
 
   constructor(scenario: Scenario, observations?: Observations) {
-    const spec = scenarioToSpec(scenario);
+    const spec = toObservedSpec(scenario, observations);
     this.scenario = scenario;
     this.observations = observations;
     this.spec = spec;

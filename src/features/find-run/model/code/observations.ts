@@ -1,5 +1,10 @@
 import type { Deviation } from '#analysis/deviations/kinds.ts';
+import type { Program } from '#code/listing.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { toServerProgram } from '#scenario/code.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { CodeSubject } from './subject.ts';
 
 /** A forbidden step, with a run that has it. */
 export interface ObservedDeviation extends Deviation {
@@ -10,10 +15,31 @@ export interface ObservedDeviation extends Deviation {
 export interface Observations {
   /** The first forbidden step of each kind. */
   readonly deviations: ObservedDeviation[];
+  /** The rows of the lines that an edit has added, and that have not run. No verdict says anything about those. */
+  readonly unreachedRows: Set<number>;
 }
 
-export function createObservations(): Observations {
-  return { deviations: [] };
+export function createObservations(subject: CodeSubject): Observations {
+  const { listing } = toServerProgram(subject).code as Program;
+  const unreachedRows = new Set<number>();
+
+  for (const { addedBy, statement, origin } of listing.lines) {
+    if (addedBy?.kind === 'edit' && statement.kind !== 'declaration' && origin !== undefined)
+      unreachedRows.add(origin.firstRow);
+  }
+  return { deviations: [], unreachedRows };
+}
+
+/** Returns a scenario's spec, whose program crosses each line that it runs off the unreached ones. */
+export function toObservedSpec(scenario: Scenario, observations: Observations | undefined): ClusterSpec {
+  const spec = scenarioToSpec(scenario);
+  if (spec.code === undefined || observations === undefined || observations.unreachedRows.size === 0) return spec;
+
+  const code: Program = {
+    ...(spec.code as Program),
+    onLine: ({ origin }) => observations.unreachedRows.delete(origin?.firstRow ?? 0),
+  };
+  return { ...spec, code };
 }
 
 export function recordDeviation({ deviations }: Observations, deviation: Deviation, scenario: Scenario): void {

@@ -6,7 +6,7 @@ import { compileDraft } from '#script/compile.ts';
 import { compileIfValid } from '#script/transcription/transcribe.ts';
 import { formatRuleLines, listNonDefaultSwitches } from '#script/writing/rule-lines.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
-import { listStoredScripts, sortByLineCount } from '../stored-scripts.ts';
+import { listDemonstrationScripts, sortByLineCount } from '../stored-scripts.ts';
 import { type CodeFinding, pickWorse } from './finding.ts';
 import { findFailure } from './monitored-run.ts';
 import type { Observations } from './observations.ts';
@@ -14,7 +14,7 @@ import type { CodeSubject } from './subject.ts';
 
 /** A refused line is no finding: a correct program need not follow a script that was written for our Raft. */
 export function* tryScripts(subject: CodeSubject, observations: Observations): Work<CodeFinding | null> {
-  const sources = [...listStoredScripts(SYMPTOMS), ...EDITED_CODE_SCRIPTS];
+  const sources = [...listDemonstrationScripts(SYMPTOMS), ...EDITED_CODE_SCRIPTS];
   let worst: CodeFinding | null = null;
 
   for (const text of sortByLineCount(sources.map((source) => adaptScript(source, subject)))) {

@@ -1,12 +1,12 @@
 import { runToCompletion, type Work, withProgress } from '#base/work.ts';
 import { canonicalScenario } from '#scenario/format.ts';
-import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
+import { mergeSpecIntoScenario } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { FoundRun, SearchGoalPredicate } from '../moves.ts';
 import { createVerdictSearch } from '../random.ts';
 import { type CodeFinding, failsAsCluster, isAtLeast, pickWorse } from './finding.ts';
 import { findFailure, hasCodeFailed } from './monitored-run.ts';
-import type { Observations } from './observations.ts';
+import { type Observations, toObservedSpec } from './observations.ts';
 import { drawRandomTest, playIncidents, playRandomTest, shrinkStall } from './random-tests.ts';
 import type { CodeSubject } from './subject.ts';
 
@@ -77,7 +77,11 @@ function* searchEventOrders(
 ): CodeSearch {
   const { observations } = before;
   const base: Scenario = { raftlight: 1, servers: 3, ...subject };
-  const search = createVerdictSearch(scenarioToSpec(base), { seed, wanted, more: { events: 5000, runs: 3 } });
+  const search = createVerdictSearch(toObservedSpec(base, observations), {
+    seed,
+    wanted,
+    more: { events: 5000, runs: 3 },
+  });
   const { chosenEvents } = getSearchBudget(before.finding);
 
   let { finding } = before;

@@ -199,6 +199,33 @@ const BASIC_TESTS = {
     ],
   },
 
+  /** S3 has x=1, but lacks the committed y=2 of the same term. */
+  shorterLog: {
+    actions: [
+      send(60, 'set x 1', 'S1'),
+      crash(180, 'S3'),
+      send(180, 'set y 2', 'S1'),
+      crash(350, 'S1'),
+      restart(380, 'S3'),
+      timeOut(381, 'S3'),
+    ],
+  },
+
+  /** S1's entry of term 1 must replace S3's, although that is of a newer term. */
+  newerConflict: { logs: [[1], [], [2]], actions: [send(100, 'set x 1', 'S1')] },
+
+  /** Each candidate gets half of the votes. */
+  evenSplit: {
+    servers: 4,
+    actions: [partition(5, ['S1', 'S2'], ['S3', 'S4']), timeOut(10, 'S3'), heal(100), send(500, 'set x 1', 'S1')],
+  },
+
+  /** S1's first two AppendEntries reach S2 long after the later ones. */
+  lateRequests: {
+    network: { latencyMs: 2, links: [{ from: 'S1', to: 'S2', scriptMs: [2, 350, 300] }] },
+    actions: [send(40, 'set x 1', 'S1'), send(130, 'set y 2', 'S1')],
+  },
+
   /** S3's first rejection arrives long after its log has been repaired. */
   lateRejection: {
     logs: [[1], [1], []],

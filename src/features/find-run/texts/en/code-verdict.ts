@@ -23,6 +23,8 @@ export const codeVerdict = {
   onlySingleServer: 'Nothing fails with more servers.',
   warning: 'Warning',
   noHarmBut: (deviation: string) => `No harm found, but ${deviation}`,
+  neverRan: (line: number, others: number) =>
+    others === 0 ? `Your line ${line} never ran.` : `Your line ${line} and ${others} more never ran.`,
   slowerIn: (count: number) =>
     fillTemplate('Your code is slower than the original code in {count} {count:test|tests}.', { count }),
   crashes: (line: number, problem: string) => `Line ${line} can fail. ${problem}`,
@@ -76,6 +78,10 @@ export const codeVerdict = {
     slowLeaderDisk: 'Leader with a slow disk',
     olderTermEntry: 'Entry from an older term',
     longOldLog: 'Long log from an older term',
+    shorterLog: 'Candidate with a shorter log',
+    newerConflict: 'Conflict with a newer entry',
+    evenSplit: 'Half of the votes',
+    lateRequests: 'Late requests',
     lateRejection: 'Late rejection',
     singleServer: 'Single server',
     takeSnapshots: 'Taking snapshots',

@@ -20,6 +20,8 @@ export const codeVerdict: typeof english = {
   onlySingleServer: '服务器多于一台时没有失败。',
   warning: '警告',
   noHarmBut: (deviation) => `未发现危害，但 ${deviation}`,
+  neverRan: (line, others) =>
+    others === 0 ? `您的第 ${line} 行从未执行。` : `您的第 ${line} 行和另外 ${others} 行从未执行。`,
   slowerIn: (count) => `您的代码在 ${count} 项测试中比原始代码慢。`,
   crashes: (line, problem) => `第 ${line} 行可能出错。${problem}`,
   stalls: {
@@ -65,6 +67,10 @@ export const codeVerdict: typeof english = {
     slowLeaderDisk: '领导者的磁盘很慢',
     olderTermEntry: '旧任期的条目',
     longOldLog: '旧任期的长日志',
+    shorterLog: '日志较短的候选人',
+    newerConflict: '与更新的条目冲突',
+    evenSplit: '一半的选票',
+    lateRequests: '迟到的请求',
     lateRejection: '迟到的拒绝',
     singleServer: '单台服务器',
     takeSnapshots: '生成快照',
