@@ -122,6 +122,12 @@ export const IDIOMATIC_CODE = `QUORUM = (len(peers) + 1) // 2 + 1\n${editCode({
   ].join('\n'),
 })}`;
 
+/** The leader overstates its commitIndex by one, and the followers subtract that again. */
+export const HARMLESS_DEVIATION = editCode({
+  'send.request': 'send(peer, AppendEntries(currentTerm, me, prevLogIndex, prevLogTerm, entries, commitIndex + 1))',
+  'append.known': 'known = min(leaderCommit - 1, lastNew)',
+});
+
 export const editSnapshotCode = (changes: Record<string, string | null>) => editCode(changes, { snapshots: true });
 
 export const SNAPSHOT_BUGS = {

@@ -42,7 +42,7 @@ function checkVoteRequests({ is, created }: ServerStep, _: RunHistory, report: R
 
 /** A server grants its vote if it has voted for nobody else, and the candidate's log is at least as up to date. */
 function checkVote(step: ServerStep, history: RunHistory, report: Report): void {
-  const { was, is, received, peer } = step;
+  const { run, was, is, received, peer } = step;
   if (received?.type !== 'RequestVoteRequest' || received.term !== is.currentTerm) return;
 
   const { vote, hasLeader } = history.of(is).term;
@@ -51,7 +51,10 @@ function checkVote(step: ServerStep, history: RunHistory, report: Report): void 
 
   if (isAccepted(step)) {
     if (votedFor !== peer) report.forbid('votesTwice', { peer, votedFor });
-    if (!isUpToDate) report.forbid('votesForOlderLog', { peer });
+
+    // A vote may be repeated, even if the log has grown since.
+    const isRepeated = vote?.candidate === peer && vote.step < run.step;
+    if (!isUpToDate && !isRepeated) report.forbid('votesForOlderLog', { peer });
   } else if (vote === null && isUpToDate && !hasLeader) {
     report.note('refusesVote', { peer });
   }

@@ -18,7 +18,6 @@ import { type CodeFinding, failsAsCluster, isAtLeast } from '../model/code/findi
 import { JUDGING_PHASES, type Judgement, type Judging, judgeCode } from '../model/code/judge.ts';
 import { findMissingName } from '../model/code/missing-name.ts';
 import type { ObservedDeviation } from '../model/code/observations.ts';
-import type { CodeTestResult } from '../model/code/run-test.ts';
 import type { CodeSubject } from '../model/code/subject.ts';
 import { listCodeTests } from '../model/code/tests.ts';
 import { englishTexts as en } from '../texts/english.ts';
@@ -96,7 +95,7 @@ function describeUnfinished({ phase, subject, tests }: Judgement): string {
 }
 
 function formatJudgement(judgement: Judgement): string[] {
-  const { phase, tests, finding, observations } = judgement;
+  const { phase, finding, observations } = judgement;
   const label = words.kinds[finding?.kind ?? 'nothingFound'].toUpperCase();
   const lines: string[] = [];
 
@@ -114,7 +113,7 @@ function formatJudgement(judgement: Judgement): string[] {
     for (const deviation of observations.deviations)
       lines.push(`Warning, ${formatDeviation(deviation)}`, ...formatStory(deviation));
   }
-  return [...lines, ...formatTests(tests)];
+  return [...lines, ...formatTests(judgement)];
 }
 
 interface LocatedDeviation extends Pick<ObservedDeviation, 'kind' | 'step' | 'server'> {
@@ -148,11 +147,14 @@ function formatStory({ kind, scenario, step }: CodeFinding | ObservedDeviation):
   return [...describeCodeAtStart(context), ...story].map((line) => `  ${line}`);
 }
 
-function formatTests(tests: readonly CodeTestResult[]): string[] {
+function formatTests({ subject, tests }: Judgement): string[] {
   const passed = tests.filter(({ finding }) => !isAtLeast(finding, 'stuck'));
-  const findings = tests.flatMap(({ finding }) => finding ?? []);
+  const failed = tests.filter((test) => !passed.includes(test));
+
+  // Beside a failure, being slower is not worth a line.
+  const findings = (failed.length > 0 ? failed : tests).flatMap(({ finding }) => finding ?? []);
   return [
-    `${words.passed(passed.length, tests.length)}.`,
+    `${words.passed(passed.length, listCodeTests(subject).length)}.`,
     ...findings.map((finding) => `  ${finding.kind.padEnd(8)}${describeFinding(finding, en)}`),
   ];
 }
