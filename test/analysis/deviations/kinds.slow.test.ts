@@ -70,7 +70,7 @@ const MISTAKES: Record<DeviationKind, string> = {
   cutsLog: change('append.conflict', 'if log.has(new.index):'),
   keepsConflict: without('append.delete'),
   storesOther: change('append.missing', 'if true:'),
-  confirmsTooMuch: change('append.accept', 'reply(currentTerm, true, log.lastIndex)'),
+  confirmsTooMuch: change('append.accept', 'reply(currentTerm, true, lastNew + 1)'),
   confirmsTooLittle: change('append.accept', 'reply(currentTerm, true, prevLogIndex)'),
   neverGoesBack: without('ack.back'),
   termUnsaved: without('adopt.persist'),

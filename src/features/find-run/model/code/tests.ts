@@ -258,6 +258,19 @@ const SNAPSHOT_TESTS = {
     ],
   },
 
+  /** A copy of S1's snapshot reaches S3 after it has applied later entries. */
+  lateSnapshot: {
+    actions: [
+      crash(80, 'S3'),
+      send(100, 'set x 1', 'S1'),
+      takeSnapshot(250, 'S1'),
+      { at: 250, do: 'setLink', from: 'S1', to: 'S3', latencyMs: 450 },
+      { at: 350, do: 'setLink', from: 'S1', to: 'S3', latencyMs: 10 },
+      restart(350, 'S3'),
+      send(450, 'set y 2', 'S1'),
+    ],
+  },
+
   /** S1's uncommitted entries reach beyond S2's snapshot. */
   snapshotOverConflict: {
     actions: [

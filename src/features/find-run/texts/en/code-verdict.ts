@@ -86,6 +86,7 @@ export const codeVerdict = {
     singleServer: 'Single server',
     takeSnapshots: 'Taking snapshots',
     installSnapshot: 'Catching up by snapshot',
+    lateSnapshot: 'Late snapshot',
     snapshotOverConflict: 'Snapshot over a conflicting log',
     electionAfterSnapshot: 'Election after a snapshot',
     restartFromSnapshot: 'Restart from a snapshot',

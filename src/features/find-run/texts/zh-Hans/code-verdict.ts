@@ -75,6 +75,7 @@ export const codeVerdict: typeof english = {
     singleServer: '单台服务器',
     takeSnapshots: '生成快照',
     installSnapshot: '通过快照追赶',
+    lateSnapshot: '迟到的快照',
     snapshotOverConflict: '快照覆盖冲突的日志',
     electionAfterSnapshot: '快照之后的选举',
     restartFromSnapshot: '从快照重启',
