@@ -13,7 +13,7 @@ import {
   updateUserPlaylist,
 } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
-import { exitPresentationMode } from '#page/scene/presenting.ts';
+import { exitPresentationMode, seekToStop } from '#page/scene/presenting.ts';
 import { withUnmodifiedScene } from '#page/scene/quiz.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
@@ -165,8 +165,12 @@ export function addStopAtCursor(asks: boolean): void {
   const sorted = sortStops(currentTimeline(state), stops.toSpliced(index, 1, edited));
   lastSceneEdit().id = null;
   if (edited !== stops[index] && !changeScene({ stops: sorted })) return;
+
+  const openStop = sorted.indexOf(edited);
+  // The line of a script is a stop too, and the new one follows it at the same moment.
+  if (here !== null && !stops.includes(here)) seekToStop(toRunStopIndex(appStore.getState(), openStop));
   const focusRequests = (appStore.getState().sceneEditor?.focusRequests ?? 0) + 1;
-  updateSceneEditor({ openStop: sorted.indexOf(edited), focusRequests });
+  updateSceneEditor({ openStop, focusRequests });
 }
 
 /** The run has the lines of a script as stops too, between the stored ones that are edited. */
@@ -218,12 +222,13 @@ export function changeScene(
 }
 
 /** Lists the fields that the author has left empty. */
-function listGaps({ scenario, language }: AppState): string[] {
+function listGaps(state: AppState): string[] {
+  const { scenario, language } = state;
   const { gaps } = getLectureTexts(language).author;
 
   const found: string[] = [];
   for (const [index, { question, choices = [], answer }] of getStops(scenario).entries()) {
-    const stop = index + 1;
+    const stop = toRunStopIndex(state, index) + 1;
     const hasEmptyChoice = choices.some((choice) => getChoiceText(choice).en.trim() === '');
     const needsAnswer = choices.length > 0 && !choices.some(isClaimChoice);
 
@@ -240,7 +245,13 @@ export function checkScene(): boolean {
   const scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
   const found = validateScene(Timeline.of(scenarioToSpec(scenario)), scenario);
   const texts = getLectureTexts(state.language);
-  const problems = [...listGaps(state), ...found.map((problem) => describeSceneProblem(problem, texts))];
+
+  const problems = listGaps(state);
+  for (const problem of found) {
+    const inRun =
+      'stopIndex' in problem ? { ...problem, stopIndex: toRunStopIndex(state, problem.stopIndex) } : problem;
+    problems.push(describeSceneProblem(inRun, texts));
+  }
   updateSceneEditor({ problems });
   return problems.length === 0;
 }

@@ -9,6 +9,7 @@ import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { downloadScenario } from '#page/sharing/save-file.ts';
 import { useAppState } from '#page/store/hooks.ts';
+import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import { getScenarioTitle, useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
 import { Icon } from '#picture/svg/icons.tsx';
@@ -64,6 +65,7 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
   const localize = useSceneTextLocalizer();
   const formatPosition = usePositionFormatter();
   const openStop = useAppState((state) => state.sceneEditor?.openStop);
+  const runStops = useAppState(getRunStops);
 
   const toggle = (index: number): void => {
     updateSceneEditor({ openStop: openStop === index ? null : index, focusRequests: 0 });
@@ -82,7 +84,7 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
         <li key={`${index} of ${stops.length}`}>
           <div className="author-head">
             <Button aria-expanded={openStop === index} onClick={() => toggle(index)}>
-              <b>{author.stop(index + 1)}</b>{' '}
+              <b>{author.stop(runStops.indexOf(stop) + 1)}</b>{' '}
               <span>
                 {openStop === index ? formatPosition(stop) : localize(stop.question ?? '') || localize(stop.text)}
               </span>

@@ -49,7 +49,7 @@ import { loadScriptStops } from '../script/open.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getComparedBranches } from '../store/branches/comparison.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '../store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
@@ -101,11 +101,6 @@ export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(a
     const hash = getLinkHash?.(view) ?? null;
     if (hash !== null) return hash;
   }
-
-  // The readers of a new scene begin at its start, wherever its author has stopped.
-  const state = appStore.getState();
-  if (isSceneDraft(state) && getComparedBranches(state) === null)
-    return buildBranchHash(state, currentBranch(state), { step: 0, atUs: 0 }, view);
   return buildScenarioLinkHash(view);
 }
 

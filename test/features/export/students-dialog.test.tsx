@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { figures } from '#features/export/texts/en/figures.ts';
 import { labels } from '#features/export/texts/en/labels.ts';
+import { addStopAtCursor } from '#features/lecture/editing.ts';
 import { loadScriptStops } from '#page/script/open.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
@@ -15,7 +16,6 @@ async function getStudentsHash(): Promise<string> {
   await renderDialog({ kind: 'share' }, en.dialogs.share.title);
   await userEvent.click(screen.getByRole('button', { name: labels.students }));
   const field = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: figures.course.link });
-  await waitFor(() => expect(screen.getByRole('button', { name: figures.handout.print.handout })).toBeEnabled());
   await waitFor(() => expect(field.value).toContain('#'));
   return new URL(field.value).hash;
 }
@@ -26,6 +26,7 @@ it('gives students a script’s handout, and a link with its questions and witho
   await loadScriptStops(app().scenario);
   const hash = await getStudentsHash();
 
+  await waitFor(() => expect(screen.getByRole('button', { name: figures.handout.print.handout })).toBeEnabled());
   await userEvent.click(screen.getByRole('button', { name: figures.handout.print.handout }));
   expect(document.querySelector('.handout h1')).toHaveTextContent('Week 4');
   expect(document.querySelectorAll('.printed-part[data-own-page="false"]')).toHaveLength(2);
@@ -47,4 +48,14 @@ it('offers nothing for students in free play', async () => {
   openDefaultRun();
   await renderDialog({ kind: 'share' }, en.dialogs.share.title);
   expect(screen.queryByRole('button', { name: labels.students })).toBeNull();
+});
+
+it('gives students the start of a scene that is being written', async () => {
+  openDefaultRun({}, 300);
+  addStopAtCursor(false);
+  const hash = await getStudentsHash();
+
+  cleanup();
+  await act(() => openUrlHash(hash));
+  expect(app()).toMatchObject({ cursor: { step: 0 }, scenario: { beats: [{ at: 300 }] } });
 });

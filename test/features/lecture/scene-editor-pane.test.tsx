@@ -15,11 +15,13 @@ import {
 } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { computeCorrectAnswer, getDisplayedQuestion } from '#page/scene/quiz.ts';
-import { startScriptFromLogs } from '#page/script/open.ts';
+import { loadScriptStops, startScriptFromLogs } from '#page/script/open.ts';
 import { buildLinkHash, buildScenarioFile, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
+import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { closeScriptEditor } from '#page/store/script/script.ts';
+import { getDraft } from '#page/store/script/script-drafts.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { usePins } from '#page/timeline/pin-list.ts';
@@ -27,7 +29,7 @@ import { NAMED_PLAYLISTS, type SceneRef } from '#scenario/library/playlist.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs } from '../../page/page.tsx';
+import { app, applyActions, goToNextStop, openDefaultRun, replaceFieldText, seekToMs } from '../../page/page.tsx';
 import { ANY, patternOf, startingWith } from '../../text-patterns.ts';
 
 beforeEach(() => {
@@ -212,14 +214,30 @@ it('moves a stop past another one, and plays the scene from its start', async ()
   expect(app()).toMatchObject({ playing: true, cursor: { step: 0 } });
 });
 
-it('makes a scene of the current run, keeps its pins, and links to its start', async () => {
+it('makes a scene of the current run, keeps its pins, and links to the stop that is shown', async () => {
   applyActions({ do: 'crash', server: 1 });
   startOwnRun();
   addStopAtCursor(false);
   expect(renderHook(() => usePins(Infinity)).result.current).toHaveLength(1);
 
+  const { cursor, scenario } = app();
   await act(async () => openUrlHash(await buildLinkHash()));
-  expect(app()).toMatchObject({ cursor: { step: 0 }, scenario: { beats: [{}], actions: [{ do: 'crash' }] } });
+  expect(app()).toMatchObject({ cursor, scenario: { beats: [{}], actions: [{ do: 'crash' }] } });
+  expect(getStopAtCursor(app())).toEqual(scenario.beats?.[0]);
+});
+
+it('goes to a stop that is added to a script, and numbers it after the lines before it', async () => {
+  const { scenario } = getDraft('S1 wins\nS1 appends k=1\nS1 crashes');
+  await loadScriptStops(scenario);
+  app().openScenario(scenario, { kind: 'link' });
+  goToNextStop(2);
+  render(<SceneEditorPane />);
+
+  await click(lectureTexts.author.askHere);
+  expect(getStopAtCursor(app())).toBe(app().scenario.beats?.[0]);
+  expect(screen.getByText(lectureTexts.author.stop(3))).toBeInTheDocument();
+  await click(lectureTexts.author.check);
+  expect(app().sceneEditor?.problems).toContain(lectureTexts.author.gaps.question(3));
 });
 
 it('keeps a half-written question in the session that a reload restores', async () => {

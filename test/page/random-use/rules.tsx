@@ -11,7 +11,7 @@ import { getSharedDebug, toLinkDebug } from '#page/sharing/link-debug.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { createCommandContext } from '#page/store/command.ts';
-import { getCurrentRun, hasStops, isSceneDraft } from '#page/store/current-run.ts';
+import { getCurrentRun, hasStops } from '#page/store/current-run.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { getDraft } from '#page/store/script/script-drafts.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
@@ -118,9 +118,8 @@ function readLinkedScreen() {
   return isUnchangedScene ? { route, ...position, ...getPlaylistLinkView(app()) } : { route, ...position };
 }
 
-/** Rule 4. The link of a scene that is being written opens its start, for its readers. */
+/** Rule 4. */
 export async function expectLinksOpenScreen(tab: Tab): Promise<void> {
-  if (app().route === null && isSceneDraft(app())) return;
   const shown = readLinkedScreen();
   const address = location.hash;
   const [{ url: shared }] = await Promise.all([buildShareUrl(''), tab.settle()]);
