@@ -15,7 +15,7 @@ interface Props {
   readonly scene: ListedScene;
   readonly similar: readonly ListedScene[];
   readonly isForLecturer: boolean;
-  /** A search result shows its variants, since the search may have been for one of them. */
+  /** A search result shows its variants and figures, since the search may have been for one of them. */
   readonly isUnfolded: boolean;
 }
 
@@ -26,6 +26,9 @@ export function SceneCard({ scene, similar, isForLecturer, isUnfolded }: Props) 
   const { id, title, goal, minutes, slide, variants } = scene;
   const relatedCount = similar.reduce((sum, other) => sum + 1 + other.variants.length, variants.length);
 
+  const sources = isUnfolded ? listFigureNumbers(scene).map(learn.figure) : [];
+  if (isForLecturer && slide !== undefined) sources.push(localize(slide));
+
   return (
     <li className="place-tile">
       <Button className="scene-title" onClick={() => void openSceneByRef({ id, variant: null })}>
@@ -33,7 +36,7 @@ export function SceneCard({ scene, similar, isForLecturer, isUnfolded }: Props) 
         {localize(title)}
       </Button>
       <p>{localize(goal)}</p>
-      <small>{learn.sceneDetails(minutes, isForLecturer && slide !== undefined ? localize(slide) : null)}</small>
+      <small>{learn.sceneDetails(minutes, sources)}</small>
       {relatedCount > 0 && (
         <details open={isUnfolded}>
           <summary>{learn.related(relatedCount)}</summary>
@@ -55,6 +58,14 @@ export function SceneCard({ scene, similar, isForLecturer, isUnfolded }: Props) 
       {isForLecturer && <LecturerLinks {...scene} />}
     </li>
   );
+}
+
+/** Lists the figures of the paper and the dissertation that a scene is about, unless its title names them. */
+function listFigureNumbers({ title, words = [], aliases = [] }: ListedScene): string[] {
+  const numbers = [...words, ...aliases].flatMap(
+    (name) => /^figure[ -](\d.*)/i.exec(name)?.[1]?.replace('-', '.') ?? [],
+  );
+  return [...new Set(numbers)].filter((number) => !title.includes(`Figure ${number}`));
 }
 
 function VariantLinks({ id, variants }: ListedScene) {

@@ -39,6 +39,12 @@ it('opens the cause of a lab’s error message from the palette', async () => {
   expect(app().route).toEqual({ place: 'experiment', part: 'bug-keepVoteInNewTerm' });
 });
 
+it.each(['8', '11', '4.7'])('names Figure %s on the card that a search for it finds', async (number) => {
+  await renderRoute('learn', 'scenes');
+  await searchFor(`figure ${number}`);
+  expect(document.querySelector('.learn-scenes .place-tile')).toHaveTextContent(words.figure(number));
+});
+
 it('shows the variants of a search result', async () => {
   await renderRoute('learn', 'scenes');
   await searchFor('votedFor disk');

@@ -11,7 +11,8 @@ export const learn = {
   aboutOthers: 'Clocks, peer-to-peer networks, simpler elections and Paxos',
   myths: 'True or false?',
   aboutMyths: 'These are common claims. Each one opens a scene that puts it to the test.',
-  sceneDetails: (minutes: number, slide: string | null) => `${minutes} min${slide === null ? '' : ` · ${slide}`}`,
+  sceneDetails: (minutes: number, sources: readonly string[]) => [`${minutes} min`, ...sources].join(' · '),
+  figure: (number: string) => `Figure ${number}`,
   recap: 'The rules of Raft',
   aboutRecap: {
     course: 'These rules follow Figure 2 of the Raft paper. Each one links to a moment that shows why it is needed.',

@@ -12,7 +12,8 @@ export const learn: typeof english = {
   aboutOthers: '时钟、对等网络、更简单的选举和 Paxos',
   myths: '对还是错？',
   aboutMyths: '人们常这样说。每句话都会打开检验它的场景。',
-  sceneDetails: (minutes, slide) => `${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
+  sceneDetails: (minutes, sources) => [`${minutes} 分钟`, ...sources].join(' · '),
+  figure: (number) => `图 ${number}`,
   recap: 'Raft 的规则',
   aboutRecap: {
     course: '这些规则依照 Raft 论文的图 2。每条规则都会打开需要它的那个时刻。',
