@@ -34,6 +34,7 @@ export type ProblemKey =
   | 'howToTitle'
   | 'howToAsk'
   | 'howToNarrate'
+  | 'noGoals'
   | 'membersTwice'
   | 'howToDeliverCopy'
   | 'learnerInSetup'

@@ -31,6 +31,7 @@ type RemarkKey =
   | 'steppedDown'
   | 'alreadyCommitted'
   | 'committed'
+  | 'commitIsUnknown'
   | 'safeAnyway'
   | 'votesFrom'
   | 'canWinInSilence'

@@ -14,7 +14,13 @@ import { useElementSize } from '#page/hooks/use-size.ts';
 import { useWork } from '#page/hooks/use-work.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { insertAtCurrentLine } from '#page/script/inserting.ts';
-import { getRunScript, hasUnreadLogs, isLogAnswerHidden, revealAnswers } from '#page/script/log-answer-state.ts';
+import {
+  getRunScript,
+  hasUnreadLogs,
+  isLogAnswerHidden,
+  isVerdictPartHidden,
+  revealAnswers,
+} from '#page/script/log-answer-state.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
@@ -64,6 +70,12 @@ function hasVerdict(table: LogTable | null, wanted: EntryVerdict): boolean {
   return table?.rows.some(({ cells }) => cells.some(({ verdict }) => verdict === wanted)) === true;
 }
 
+function useHiddenParts() {
+  const winners = useAppState((state) => isVerdictPartHidden(state, 'winners'));
+  const entries = useAppState((state) => isVerdictPartHidden(state, 'entries'));
+  return { winners, entries };
+}
+
 function reveal(): void {
   const state = appStore.getState();
   const script = getRunScript(state);
@@ -94,6 +106,7 @@ function Table({ note }: LogAnswerProps) {
   const timeline = useCurrentTimeline();
   const step = useAppState(({ cursor }) => cursor.step);
   const isHidden = useAppState(isLogAnswerHidden);
+  const hides = useHiddenParts();
   const isQuestionTheHeadline = useAppState(hasStops) && hasHeadline;
   const asked = useAppState(findAskedEntry);
   const [clicked, setClicked] = useState<{ readonly id: string; readonly instead: string | null } | null>(null);
@@ -105,7 +118,7 @@ function Table({ note }: LogAnswerProps) {
 
   const selected = isHidden ? null : findOpenEntry(table, clicked?.instead === asked ? clicked.id : asked);
   const maxScale = isEnlarged ? MAX_SCALE.enlarged : MAX_SCALE.usual;
-  const figure = table && buildVerdictTable(table, { timeline, step, name, texts, room, isHidden, selected, maxScale });
+  const figure = table && buildVerdictTable(table, { timeline, step, name, texts, room, hides, selected, maxScale });
 
   const select = (event: MouseEvent | KeyboardEvent): void => {
     const id = (event.target as Element).closest('[data-open-entry]')?.getAttribute('data-open-entry');
@@ -117,7 +130,7 @@ function Table({ note }: LogAnswerProps) {
 
   return (
     <section className="log-answer" aria-label={texts.scriptTexts.logs.title} aria-busy={table === null}>
-      {!isQuestionTheHeadline && <Summary table={isHidden ? null : table} />}
+      {!isQuestionTheHeadline && <Summary table={hides.winners || hides.entries ? null : table} />}
       {note}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll long logs */}
       <div ref={box} className="log-answer-table" tabIndex={0}>
@@ -137,7 +150,7 @@ function Table({ note }: LogAnswerProps) {
           </SvgCanvas>
         )}
       </div>
-      {table !== null && <SpokenTable table={table} isHidden={isHidden} />}
+      {table !== null && <SpokenTable table={table} />}
       <BelowTable table={table} selected={selected} wasClicked={clicked !== null && clicked.instead === asked} />
     </section>
   );
@@ -153,6 +166,7 @@ function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
   const texts = useFeatureTexts(getEditorTexts);
   const { isEnlarged } = useLayout();
   const isHidden = useAppState(isLogAnswerHidden);
+  const hides = useHiddenParts();
   const isScene = useAppState(hasStops);
   // The answer to a line's question has both endings.
   const isInHeadline = isEnlarged && !wasClicked;
@@ -164,7 +178,7 @@ function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
           {texts.scriptEditor.logs.reveal}
         </Button>
       )}
-      {!isHidden && selected === null && !isEnlarged && <Hint table={table} />}
+      {!hides.entries && selected === null && !isEnlarged && <Hint table={table} />}
       {selected !== null && !isInHeadline && (
         <Endings index={selected.index} term={selected.term} scrolls={wasClicked} />
       )}
@@ -204,14 +218,15 @@ function Hint({ table }: { readonly table: LogTable | null }) {
   return hasVerdict(table, 'open') && <p>{chooseEntry}</p>;
 }
 
-function SpokenTable({ table, isHidden }: { readonly table: LogTable; readonly isHidden: boolean }) {
+function SpokenTable({ table }: { readonly table: LogTable }) {
+  const hides = useHiddenParts();
   const texts = useFeatureTexts(getEditorTexts);
   const name = useHostNamer();
   const { logs } = texts.scriptTexts;
 
   const describeCell = (cell: LogTable['rows'][number]['cells'][number]): string => {
     const entry = fillTemplate(logs.cell, { index: cell.index, term: cell.term });
-    return isHidden ? entry : `${entry}: ${logs.cellVerdicts[cell.verdict]}`;
+    return hides.entries ? entry : `${entry}: ${logs.cellVerdicts[cell.verdict]}`;
   };
 
   return (
@@ -221,8 +236,10 @@ function SpokenTable({ table, isHidden }: { readonly table: LogTable; readonly i
           {table.rows.map((row) => (
             <tr key={row.server}>
               <th scope="row">{name(row.server)}</th>
-              {!isHidden && <td>{`${getOutlookHeading(table, { texts })} ${describeOutlook(row, { texts })}`}</td>}
-              {!isHidden && <td>{`${logs.votesFrom} ${listCounted(row.tally).map(name).join(texts.betweenNames)}`}</td>}
+              {!hides.winners && <td>{`${getOutlookHeading(table, { texts })} ${describeOutlook(row, { texts })}`}</td>}
+              {!hides.winners && (
+                <td>{`${logs.votesFrom} ${listCounted(row.tally).map(name).join(texts.betweenNames)}`}</td>
+              )}
               {row.cells.map((cell) => (
                 <td key={cell.index}>{describeCell(cell)}</td>
               ))}

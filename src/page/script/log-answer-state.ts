@@ -2,7 +2,7 @@ import { pageState } from '#scheduler/page-lifetime.ts';
 import type { CompiledScript } from '#script/compile.ts';
 import { parseSetupLine } from '#script/setup/lines.ts';
 import { splitLines } from '#script/source-lines.ts';
-import { isAnsweredByVerdicts } from '#script/verdict-questions.ts';
+import { answersLaterQuestion, isAnsweredByVerdicts, type VerdictPart } from '#script/verdict-questions.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { hasStops } from '../store/current-run.ts';
 import { getScriptLine, getStepAfterLine } from '../store/script/script.ts';
@@ -56,4 +56,12 @@ export function revealAnswers(script: CompiledScript): void {
 export function isLogAnswerHidden(state: AppState): boolean {
   // In a scene, every answer is hidden until it is revealed.
   return hasStops(state) ? isAwaitingAnswer(state) : hidesAnswers(getRunScript(state));
+}
+
+/** A scene also hides the part of the table that a later question asks for. */
+export function isVerdictPartHidden(state: AppState, part: VerdictPart): boolean {
+  if (isLogAnswerHidden(state)) return true;
+
+  const script = getRunScript(state);
+  return script !== null && hasStops(state) && answersLaterQuestion(script, getScriptLine(state) ?? 0, part);
 }

@@ -3,6 +3,7 @@ import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { listCounted } from '#analysis/tallies/tally.ts';
 import { clamp } from '#base/clamp.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
+import type { VerdictPart } from '#script/verdict-questions.ts';
 import { describeOutlook, getOutlookHeading } from '#texts/describe/script/log-table.ts';
 import { fillTemplate } from '#texts/template.ts';
 import type { Texts } from '#texts/texts.ts';
@@ -22,8 +23,8 @@ import { drawSnapshotCard } from './log-row.ts';
 export interface VerdictTableOptions extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts'> {
   /** The figure is larger than this only if its cells would become too small. */
   readonly room: Size;
-  /** Shows only the logs, in the places that they have with the answer. */
-  readonly isHidden?: boolean;
+  /** The answers to leave out. The logs keep their places. */
+  readonly hides: Readonly<Record<VerdictPart, boolean>>;
   readonly selected?: EntryId | null;
   /** How much the figure may be enlarged to fill the room. */
   readonly maxScale?: number;
@@ -137,7 +138,7 @@ function getCellX({ left, firstIndex, cellWidth }: Grid, index: number): number 
 }
 
 export function buildVerdictTable(table: LogTable, options: VerdictTableOptions): Figure {
-  const { texts, room, isHidden = false, maxScale = 1 } = options;
+  const { texts, room, hides, maxScale = 1 } = options;
   const { logs } = texts.scriptTexts;
   const rows = labelRows(table, options);
   const grid = layOut(table, rows, options);
@@ -153,11 +154,9 @@ export function buildVerdictTable(table: LogTable, options: VerdictTableOptions)
   for (const [position, row] of rows.entries())
     marks.push(groupAt({ x: 0, y: HEADER_HEIGHT + position * grid.rowHeight }, drawRow(row, grid, options, shown)));
 
-  if (!isHidden) {
-    marks.push(
-      captionAt(grid.outlookX, HEADER_HEIGHT / 2, getOutlookHeading(table, { texts })),
-      ...drawBrackets(table, grid, texts),
-    );
+  if (!hides.entries) marks.push(...drawBrackets(table, grid, texts));
+  if (!hides.winners) {
+    marks.push(captionAt(grid.outlookX, HEADER_HEIGHT / 2, getOutlookHeading(table, { texts })));
     if (grid.votersX !== null) marks.push(captionAt(grid.votersX, HEADER_HEIGHT / 2, logs.votesFrom));
   }
 
@@ -180,7 +179,7 @@ const VERDICT_MARKS = {
 
 /** `shown` collects the open entries, so that only the first copy of each is a button. */
 function drawRow(row: Row, grid: Grid, options: VerdictTableOptions, shown: Set<string>): FigureMark[] {
-  const { name, texts, isHidden = false } = options;
+  const { name, texts, hides } = options;
   const { logs } = texts.scriptTexts;
   const size = { width: grid.cellWidth - CELL_GAP, height: grid.rowHeight - CELL_GAP };
   const middle = size.height / 2;
@@ -196,9 +195,9 @@ function drawRow(row: Row, grid: Grid, options: VerdictTableOptions, shown: Set<
 
   for (const cell of row.cells) {
     const position = { x: getCellX(grid, cell.index), y: 0 };
-    const kind = isHidden ? 'neutralEntry' : VERDICT_MARKS[cell.verdict];
+    const kind = hides.entries ? 'neutralEntry' : VERDICT_MARKS[cell.verdict];
     const meaning: Meaning = { kind, server: row.server, index: cell.index, term: cell.term };
-    if (isHidden || cell.verdict !== 'open') {
+    if (hides.entries || cell.verdict !== 'open') {
       marks.push(groupAt(position, drawCell(cell, size, grid, options), { meaning }));
       continue;
     }
@@ -213,7 +212,7 @@ function drawRow(row: Row, grid: Grid, options: VerdictTableOptions, shown: Set<
     shown.add(id);
     marks.push(groupAt(position, drawCell(cell, size, grid, options), { attributes, meaning }));
   }
-  if (isHidden) return marks;
+  if (hides.winners) return marks;
 
   marks.push(
     captionAt(grid.outlookX, middle, describeOutlook(row, { texts }), row.canWin ? strong : { size: FontSize.body }),
@@ -232,10 +231,10 @@ function drawCell(
   { index, term, command, verdict }: Cell,
   size: Size,
   { letters }: Grid,
-  { isHidden, selected }: VerdictTableOptions,
+  { hides, selected }: VerdictTableOptions,
 ): FigureMark[] {
   const cell = { ...size, term, command, letters };
-  if (isHidden === true || verdict === 'safe') return drawEntryCell({ ...cell, look: 'neutral' });
+  if (hides.entries || verdict === 'safe') return drawEntryCell({ ...cell, look: 'neutral' });
   if (verdict === 'doomed' || verdict === 'lost') return drawEntryCell({ ...cell, look: 'removed' });
   if (verdict === 'unknown') return [...drawEntryCell({ ...cell, look: 'neutral' }), drawUnknownMark(size)];
 

@@ -147,6 +147,7 @@ export function requireServerLine(line: SetupLine, logs: readonly SetupLine[], o
 const GUESSED_LABELS: readonly (readonly [label: RegExp, key: ProblemKey])[] = [
   [/^(?:title|name|description)$/i, 'howToTitle'],
   [/^(?:ask|question|quiz)$/i, 'howToAsk'],
+  [/^(?:goal|task|aim|objective)s?$/i, 'noGoals'],
   [/^learners?$/i, 'learnerInSetup'],
   [/^(?:say|says|notes?|text|narration|comments?)$/i, 'howToNarrate'],
 ];

@@ -9,12 +9,23 @@ export function hasNotes({ beats = [], script }: Scenario): boolean {
 
 /** Returns a copy without the speaker's notes and comments. A script keeps its line numbers, by which its run refers to it. */
 export function withoutNotes(scenario: Scenario): Scenario {
-  const { beats, script } = scenario;
+  const { beats, script, code } = scenario;
   const copy = { ...scenario };
   if (beats !== undefined) copy.beats = beats.map(({ notes: _, ...stop }): StopJson => stop);
+  if (code !== undefined) copy.code = withoutCodeComments(code);
   if (script === undefined) return copy;
 
   return { ...copy, script: { ...script, text: keepPublicLines(script.text, script.lines[0]?.line ?? Infinity) } };
+}
+
+const DOCSTRING = /^[ \t]*(?<quotes>"{3}|'{3}|"|')[\s\S]*?\k<quotes>/;
+/** A # in a string begins no comment. */
+const STRING = /"[^"\n]*"|'[^'\n]*'/;
+const COMMENT_OR_STRING = new RegExp(String.raw`(${DOCSTRING.source}|[ \t]*#.*)|${STRING.source}`, 'gm');
+
+/** A program keeps its line numbers too. */
+function withoutCodeComments(code: string): string {
+  return code.replace(COMMENT_OR_STRING, (found, comment?: string) => comment?.replace(/.+/g, '') ?? found);
 }
 
 /** Keeps what the class sees: the title, the lines that are played, and `say:`. */

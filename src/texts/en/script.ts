@@ -53,6 +53,7 @@ export const scriptTexts = {
     steppedDown: '{server} steps down.',
     alreadyCommitted: '{server} has already committed {value}.',
     committed: '{value} is committed.',
+    commitIsUnknown: 'No server knows this yet: no commitIndex has reached the entry.',
     safeAnyway:
       'It is safe all the same: the winner of any new term will have it, and will commit it along with a new entry.',
     votesFrom: '{others} would vote for it.',
@@ -332,6 +333,8 @@ export const scriptTexts = {
       'The copy of a duplicated message is delayed. To deliver it, write “the delayed message arrives at {A}”.',
     membersTwice:
       'Line {expected} already names the members. List only the first members there, and add others with a step such as “{A} adds {D}”.',
+    noGoals:
+      'Scripts have no goals. Write the steps, and check the result with a line such as “{A} is leader”. To set a task, write “say:” and a sentence.',
     howToNarrate:
       'Write “say:” and a sentence for the class, or “note:” and a sentence for the speaker. A comment begins with #.',
     howToAsk:

@@ -35,9 +35,9 @@ const fate = {
   copies: 'At present, {holders}.',
   safeProspect: 'It is safe, so the next leader will commit it along with its own first entry.',
   doomedProspect: 'It can never be committed, because no server that has it can win a new term.',
-  eitherWay: 'It survives after “{kept}”, and is lost after “{lost}”.',
+  eitherWay: 'It survives after “{kept}”, and is doomed after “{lost}”.',
   onlyKept: 'It survives after “{kept}”.',
-  onlyLost: 'It is lost after “{lost}”.',
+  onlyLost: 'It is doomed after “{lost}”.',
   noLoss: 'No ending that loses it was found, but only a few were tried.',
   noRescue: 'No ending that commits it was found, but only a few were tried.',
   noEnding: 'A few endings were tried, and none of them worked.',
@@ -48,8 +48,8 @@ const fate = {
   },
   /** As a name inside a sentence. */
   unnamedInside: 'entry {index} from term {term}',
-  titles: { kept: 'It survives if', lost: 'It is lost if' },
-  outcomes: { kept: 'It survives', lost: 'It is lost' },
+  titles: { kept: 'It survives if', lost: 'It is doomed if' },
+  outcomes: { kept: 'It survives', lost: 'It is doomed' },
   show: 'Show this ending',
   trying: 'Trying both endings…',
 } as const;

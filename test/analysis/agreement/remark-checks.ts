@@ -391,6 +391,8 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
     return commitIndex < index && log.termAt(index) === currentTerm && log.termAt(index - 1) !== currentTerm;
   },
   onlyKnownCommits: (run) => run.line.spec.broken.some((rule) => getBrokenRule(rule).falls !== undefined),
+  commitIsUnknown: (run, { value }) =>
+    run.line.trace.every(({ fact }) => fact.type !== 'Applied' || fact.index !== value),
   unnoticedCommit: (run, { value }) =>
     run.line.trace.every(({ fact }) => fact.type !== 'Applied' || formatCommandLabel(fact.command) !== value),
 

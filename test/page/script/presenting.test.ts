@@ -6,7 +6,7 @@ import { getLayout } from '#page/layout/use-layout.ts';
 import { isAtSceneEnd } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
 import { openText } from '#page/script/editing.ts';
-import { showsLogAnswer } from '#page/script/log-answer-state.ts';
+import { isVerdictPartHidden, showsLogAnswer } from '#page/script/log-answer-state.ts';
 import { scriptRuntime, toggleScriptEditor } from '#page/script/open.ts';
 import { goToLine } from '#page/script/stepping.ts';
 import { buildQuizItems } from '#page/sharing/quiz-items.ts';
@@ -139,6 +139,32 @@ it('gives students the same run without the notes', () => {
   const copy = withoutNotes({ ...scenario, beats: [{ at: 0, text: { en: 'Hi' }, notes: { en: 'Most of them' } }] });
   expect(JSON.stringify(copy)).not.toMatch(/Most|break/);
   expect(getDraft(copy.script?.text ?? '').scenario.script?.lines).toEqual(scenario.script?.lines);
+});
+
+it('gives students edited code without its comments, on the same lines', () => {
+  const code = `# Kim's "bug"\non start():\n  """Hint #1:\n  the timer"""\n  pass  # it's missing here\n`;
+  expect(withoutNotes({ raftlight: 1, servers: 3, code }).code).toBe('\non start():\n\n\n  pass\n');
+});
+
+it.each([
+  ['who can win?\ncan k=1 be lost?', ['entries']],
+  ['can k=1 be lost?\nwho can win?', ['winners']],
+  ['can k=1 be lost?\ncan k=2 be lost?', ['entries']],
+  ['can k=1 be lost?\nS1 replicates to S2\ncan k=1 be lost?', []],
+  ['which entries are safe?\ncan k=2 be lost?', []],
+  ['who can win?', []],
+])('hides from the first answer of %j the parts %j', (questions, expected) => {
+  present(`S1 wins\nS1 appends k=1\nS1 appends k=2\n${questions}`);
+  goToLine(4);
+  expect(press(1)).toMatch(/^answer/);
+
+  const parts = ['winners', 'entries'] as const;
+  expect(parts.filter((part) => isVerdictPartHidden(getState(), part))).toEqual(expected);
+});
+
+it('shows the task that is said before a failing check, above the reason', () => {
+  present('S1 wins\nS1 appends k=1\nsay: Get it committed.\nk=1 is committed');
+  expect(pressToEnd().at(-1)).toMatch(/^stop \| Get it committed\. \| .*“k=1 is committed”.*not committed/);
 });
 
 it('shows the answers of the lines after a violation', () => {

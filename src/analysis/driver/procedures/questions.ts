@@ -117,7 +117,11 @@ function findCommitment(
 }
 
 function* explainCommitment(driver: ScriptDriver, entry: KnownEntry, answer: Commitment): Work<Remark[]> {
-  if (answer === 'yes') return explainCommittedRival(driver, entry);
+  if (answer === 'yes') {
+    const aboutRival = explainCommittedRival(driver, entry);
+    if (aboutRival.length > 0) return aboutRival;
+    return isCommitUnnoticed(driver, entry) ? [{ key: 'commitIsUnknown', value: entry.index }] : [];
+  }
 
   const survey = yield* driver.survey();
   if (answer === 'unknown') return explainMembershipAssumption(survey, entry);
@@ -133,6 +137,11 @@ function explainMembershipAssumption(survey: LogSurvey, entry: KnownEntry): Rema
   return findMembershipAssumption(survey, entry) === null ? [] : [{ key: 'assumesFixedMembers' }];
 }
 
+/** Whether no server has known that a committed entry is committed. Starting logs do not say what was known before. */
+function isCommitUnnoticed(driver: ScriptDriver, entry: KnownEntry): boolean {
+  return !entry.isInitial && !driver.hasKnownCommit(entry);
+}
+
 function explainCommittedRival(driver: ScriptDriver, entry: KnownEntry): Remark[] {
   const atIndex = driver.entries.list({ by: 'index', index: entry.index, term: null });
   const differs = (other: KnownEntry): boolean =>
@@ -141,7 +150,7 @@ function explainCommittedRival(driver: ScriptDriver, entry: KnownEntry): Remark[
   if (rival === undefined) return [];
 
   const remarks: Remark[] = [{ key: 'committedTwice', value: entry.index }];
-  const unnoticed = [entry, rival].find((each) => !each.isInitial && !driver.hasKnownCommit(each));
+  const unnoticed = [entry, rival].find((each) => isCommitUnnoticed(driver, each));
   if (unnoticed !== undefined) remarks.push({ key: 'unnoticedCommit', value: formatEntry(unnoticed) });
   return remarks;
 }

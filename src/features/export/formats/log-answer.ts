@@ -42,7 +42,7 @@ export function buildLogAnswerFigure({
     step,
     name,
     texts,
-    isHidden,
+    hides: { winners: isHidden, entries: isHidden },
     room: { width: room ?? DEFAULT_WIDTH, height: Infinity },
   });
 

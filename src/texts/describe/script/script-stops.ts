@@ -39,7 +39,7 @@ export function listScriptStops(script: DescribedScript, texts: Texts): RunStop[
     // What is committed does not tell who wins, but the table of verdicts does.
     const hidesNothing = played.question === 'canWin' && !isAnsweredByVerdicts(script.compiled, played.line);
     const createStop = (said: string | null): RunStop => ({
-      ...createLineStop(played, splitLine(played, said, names), names, texts),
+      ...createLineStop(played, splitLine(played, said, names), script, texts),
       ...(hidesNothing && { focus: { hides: 'nothing' } }),
       ...(hidesNothing && isRaft && focusOnElection(played)),
     });
@@ -165,9 +165,17 @@ function capitalize(line: string, names: readonly string[]): string {
   return isOrdinary ? line.charAt(0).toUpperCase() + line.slice(1) : line;
 }
 
-function createLineStop(played: DescribedLine, parts: LineParts, names: readonly string[], texts: Texts): RunStop {
+function createLineStop(played: DescribedLine, parts: LineParts, script: DescribedScript, texts: Texts): RunStop {
+  const { names } = script.compiled;
   const { line, lastStep: afterStep, status, verdict } = played;
   if (status === 'answered') return createQuestionStop(played, parts, texts);
+
+  // A check that fails can be a task, which its `say:` sets. Under edited code, that text is about another run.
+  const isTask = status === 'refused' && parts.action === '' && parts.said !== '' && script.scenario.code === undefined;
+  if (isTask) {
+    const outcome = describeRefusedLine(played, names, texts) + texts.fullStop + texts.betweenSentences + verdict;
+    return { afterStep, line, text: toText(parts.said), outcome, parts };
+  }
 
   const outcome = status === 'tried' ? describeFailedAttempt(played, names, texts) : verdict;
   const headline = status === 'refused' ? describeRefusedLine(played, names, texts) : parts.said || played.text;
