@@ -9,6 +9,7 @@ import type { MomentView } from '#story/moment/moment-view.ts';
 import { getAnswerFocus, getSubjectIndex, isRefusedForLeader } from '#story/moment/subject.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
 import type { TextContext } from '#texts/types.ts';
+import { findScriptLine } from '#timeline/source-map.ts';
 import type { RingLayer } from './cluster/cluster.ts';
 import { addSubjectMarks } from './cluster/ring-subject.ts';
 import { createRingTrail } from './cluster/ring-trail.ts';
@@ -149,8 +150,19 @@ export function createTableLayers(view: MomentView, options: TableLayerOptions):
     drawRangeNote: createRangeNote(view, options),
     isEvidence: createEvidencePredicate(view, comparison),
     subjectIndex: subject === null ? undefined : getSubjectIndex(subject),
+    violatedIndex: findViolatedIndex(view),
     broken: timeline.violations.filter((violation) => violation.step === step),
   };
+}
+
+/** A violation is the headline at its own step, and until the end of its line in a script. */
+function findViolatedIndex({ timeline: { violations, spec }, step, subject }: MomentView): number | undefined {
+  const violation = violations.findLast((other) => other.step === subject?.step);
+  if (violation === undefined) return undefined;
+
+  const line = findScriptLine(spec, violation.step);
+  const isHeadline = violation.step === step || (line !== null && line === findScriptLine(spec, step));
+  return isHeadline ? violation.index : undefined;
 }
 
 /** Returns the candidate and voter that a scene compares. For one server that would lose, the default is its first running refuser. */

@@ -124,7 +124,19 @@ export function sliceStory(story: Story, start: number, end?: number): Story {
     .flatMap((row) => row.steps);
   const last = steps.at(-1);
   if (last === undefined) return { ...story, items };
-  const hosts = last.hosts.map((host) => steps.findLast((step) => step.host === host.address)?.after ?? host);
+
+  // Rows overlap in time, and leave out routine steps such as a follower's commit.
+  const nextStep = story.items
+    .slice(start)
+    .flatMap(listStepNumbers)
+    .reduce((a, b) => Math.min(a, b), Infinity);
+  const startsWithRow = nextStep < Infinity && story.items[start]?.kind !== 'quiet';
+  const before = story.timeline.worldAt(startsWithRow ? nextStep - 1 : Math.min(last.step, nextStep - 1));
+  const hosts = last.hosts.map((host) => {
+    const later = steps.findLast((step) => step.host === host.address && step.step > before.step);
+    return later?.after ?? before.hosts.find(({ address }) => address === host.address) ?? host;
+  });
+
   const firstStep = items.flatMap(listStepNumbers)[0] ?? last.step + 1;
   return { ...story, firstStep, start: { hosts, links: last.links }, initialViolations: [], items };
 }

@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest';
+import { getRaftState } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { Log } from '#raft/log.ts';
 import { BLOCK_STEPS, listStoryRows } from '#story/rows.ts';
-import { buildStory, listStepNumbers, type Story, type StoryOptions, splitAtFirstDifference } from '#story/story.ts';
+import {
+  buildStory,
+  listStepNumbers,
+  type Story,
+  type StoryOptions,
+  sliceStory,
+  splitAtFirstDifference,
+} from '#story/story.ts';
 import { startsElection } from '#story/story-step.ts';
 import { nameEntries } from '#texts/describe/story/context.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
@@ -174,4 +182,13 @@ it('does not fold an election as lost while a rival’s pre-vote interrupts it',
   const { items } = tell(scenario, 900);
   const folded = items.flatMap((item) => (item.kind === 'fold' && item.reason === 'elections' ? item.rows : []));
   expect(folded.flatMap(({ steps }) => steps.filter(startsElection).map(({ step }) => step))).toEqual([]);
+});
+
+it('begins a part of a story with the commits that followers have learnt between its rows', () => {
+  const story = tell({ ...THREE, actions: [submit(100, 'set k 1'), { at: 400, do: 'crash', server: 'S3' }] }, 401);
+  const { start } = sliceStory(
+    story,
+    story.items.findIndex(({ kind }) => kind === 'fault'),
+  );
+  expect(start.hosts.flatMap((host) => getRaftState(host)?.commitIndex ?? [])).toEqual([1, 1, 1]);
 });

@@ -355,10 +355,17 @@ function describeUserChanges(state: AppState, { texts, name }: PageTextContext):
     const facts = 'message' in action ? timeline.eventsOf(step).map(({ fact }) => fact) : [];
     return describeUserAction(action, name, texts, facts.find((fact) => 'envelope' in fact)?.envelope.message);
   });
+
+  // One change can consist of several actions that read alike.
+  const earlier = own.slice(0, -MAX_NAMED_CHANGES).map(({ action }) => describeUserAction(action, name, texts));
+  const unnamed = new Set(earlier.filter((change) => !named.includes(change)));
+  const changes = [...new Set(named)];
+  if (unnamed.size > 0) changes.push(texts.scenePlayback.moreChanges(unnamed.size));
+
   return {
     kind: 'whatIf',
     tag: texts.scenePlayback.whatIf,
-    above: own.length === 0 ? '' : texts.scenePlayback.changes([...new Set(named)]),
+    above: own.length === 0 ? '' : texts.scenePlayback.changes(changes),
   };
 }
 

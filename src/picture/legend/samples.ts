@@ -185,6 +185,7 @@ export const SAMPLES_BY_SECTION = {
     possibleTally: TALLY,
     countedSeat: seat('counted'),
     uncountedSeat: seat('uncounted'),
+    uncountedCopy: seat('uncounted'),
     openSeat: seat('open'),
     missingCopy: seat('open'),
     refusedSeat: seat('refused'),

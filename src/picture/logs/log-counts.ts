@@ -1,6 +1,8 @@
 import { findCommitTally, listDiskHolders } from '#analysis/tallies/commit-tally.ts';
 import { isMajority, type Tally, tallyCopies } from '#analysis/tallies/tally.ts';
 import type { World } from '#engine/cluster/types.ts';
+import { entriesEqual } from '#engine/safety/facts/entries.ts';
+import type { Log } from '#raft/log.ts';
 import { formatTallyHalf } from '#texts/describe/tally.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { TextContext } from '#texts/types.ts';
@@ -13,14 +15,7 @@ import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type ColourToken, type FigureMark, type GroupMark, groupAt } from '../marks/mark.ts';
 import { inGeneral, type Meaning } from '../marks/meaning.ts';
 import { type CommittedPrefix, findCommittedTerm, findNewestLeaderRow, listLogRows } from './log-facts.ts';
-import {
-  CAPTION_LINE_HEIGHT,
-  COUNT_LINE_HEIGHT,
-  getColumnEndX,
-  getLogRangeBox,
-  type LogGrid,
-  MONO_LETTER_WIDTH,
-} from './log-grid.ts';
+import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getColumnEndX, getLogRangeBox, type LogGrid } from './log-grid.ts';
 import { alignWith } from './table-part.ts';
 
 const LABEL_GAP = 2;
@@ -68,7 +63,16 @@ export function countStoredEntries(
     if (term === null) return [];
 
     const isLocked = term === committedTerm;
-    const holders = listDiskHolders(world, index, term, isLocked);
+    // Under a broken rule, two entries with one index and term can have different commands.
+    const entry = (isLocked ? committed?.log : log)?.entryAt(index);
+    const hasOtherEntry = (other: Log): boolean => {
+      const found = other.entryAt(index);
+      if (found === undefined) return false;
+      return entry === undefined ? found.term !== term : !entriesEqual(found, entry);
+    };
+    const rivals = rows.filter(({ disk }) => hasOtherEntry(disk)).map(({ address }) => address);
+    const holders = listDiskHolders(world, index, term, isLocked).filter((holder) => !rivals.includes(holder));
+
     const tally = tallyCopies(view, source, index, holders);
     const omitsHolder = ({ halves }: Tally): boolean =>
       holders.some((holder) => halves.every(({ voters }) => !voters.includes(holder)));
@@ -79,7 +83,7 @@ export function countStoredEntries(
       tally,
       scope,
       isLocked,
-      hasRival: rows.some(({ member }) => (member.raft.log.entryAt(index)?.term ?? term) !== term),
+      hasRival: rows.some(({ member }) => hasOtherEntry(member.raft.log)),
       isOlderTerm: !isLocked && term < newestTerm && isMajority(tally) && timeline.spec.code === undefined,
     };
     if (!isLocked || isMajority(tally) || timeline.spec.raft.membership === 'off') return count;
@@ -105,18 +109,17 @@ export function drawLock(x: number, y: number, ink: ColourToken = 'text'): Group
 
 const LOCK_TAB_HEIGHT = 15;
 
-/** Returns a count's lock, centred on (0, 0). Below rival entries, it stands on the tab of the one that is committed. */
+/**
+ * Returns a count's lock, centred on (0, 0). Below rival entries, it stands on the colour of the committed one. The
+ * term's number would read as a count here.
+ */
 function buildLockSign({ term, hasRival }: StoredCount): { readonly width: number; readonly mark: GroupMark } {
   if (!hasRival) return { width: 2 * LOCK_HALF_WIDTH, mark: drawLock(0, 0, 'text-2') };
 
-  const width = LOCK_WIDTH + String(term).length * MONO_LETTER_WIDTH + 2 * LABEL_GAP;
+  const width = 2 * (LOCK_HALF_WIDTH + LABEL_GAP);
   const box = boxAround(ORIGIN, { width: width / 2, height: LOCK_TAB_HEIGHT / 2 });
   const ink = `on-term-${term}` as const;
-  const marks: FigureMark[] = [
-    { kind: 'rect', ...box, radius: 3, fill: `term-${term}` },
-    captionAt(box.x + LABEL_GAP + 1, 0, String(term), { ink, isStrong: true }),
-    drawLock(width / 2 - LABEL_GAP - LOCK_HALF_WIDTH, 0, ink),
-  ];
+  const marks: FigureMark[] = [{ kind: 'rect', ...box, radius: 3, fill: `term-${term}` }, drawLock(0, 0, ink)];
   return { width, mark: groupAt(ORIGIN, marks, { className: 'lock-tab' }) };
 }
 

@@ -93,6 +93,8 @@ export interface TableLayers {
   readonly isEvidence?: ((server: Server, index: number) => boolean) | undefined;
   /** The entry that the headline is about. */
   readonly subjectIndex?: number | undefined;
+  /** The entry that the headline's violation is about. A tally may count another one. */
+  readonly violatedIndex?: number | undefined;
   readonly broken?: readonly Violation[];
 }
 
@@ -522,12 +524,12 @@ function drawFlowStates({ grid, rows, leader, timeline, name, texts, width }: Ta
   });
 }
 
-/** Draws a band behind each index that the stop, or else a tally or the headline, is about, unless an outline singles it out. */
-function drawFocusBands({ grid, focus, tallyDrawing, subjectIndex, ranges = [] }: Table): FigureMark[] {
+/** Draws a band behind each index that the stop, or else a violation, a tally or the headline, is about, unless an outline singles it out. */
+function drawFocusBands({ grid, focus, tallyDrawing, subjectIndex, violatedIndex, ranges = [] }: Table): FigureMark[] {
   const { first, last, top, bottom } = grid;
   const y = Math.max(0, top - 19);
   const focused = focus?.entries.map(({ index }) => index) ?? [];
-  return (focused.length > 0 ? focused : [tallyDrawing?.index ?? subjectIndex ?? 0])
+  return (focused.length > 0 ? focused : [violatedIndex ?? tallyDrawing?.index ?? subjectIndex ?? 0])
     .filter((index) => index >= first && index <= last)
     .filter((index) => !ranges.some((range) => range.first === index && range.last === index))
     .map((index) => {

@@ -166,6 +166,12 @@ function listSeated({ voters, counted }: Column, { hidden }: Context): readonly 
   return hidden.outcomes ? voters : [...new Set([...voters, ...counted])];
 }
 
+function getSeatKind(state: SeatState, { of }: ShownTally): 'missingCopy' | 'uncountedCopy' | `${SeatState}Seat` {
+  if (of === 'copies' && state === 'open') return 'missingCopy';
+  if (of === 'copies' && state === 'uncounted') return 'uncountedCopy';
+  return `${state}Seat`;
+}
+
 function getTallyMeaning({ of, status, server, term, subject }: ShownTally): Meaning {
   if (status === 'possible') return { kind: 'possibleTally', server };
   if (of === 'copies') return { kind: 'copiesTally', index: subject?.index ?? 0, term };
@@ -193,9 +199,8 @@ function drawSeats(column: Column, position: number, context: Context): FigureMa
       marks.push(circleMark(radius + RING_GAP, { stroke: 'text', thickness: 1.5, className: 'seat-deciding' }));
     }
 
-    const lacksCopy = state === 'open' && tally.of === 'copies';
     return groupAt({ x, y: getSeatY(grid, id) }, marks, {
-      meaning: { kind: lacksCopy ? 'missingCopy' : `${state}Seat`, also, server: id, value: heading },
+      meaning: { kind: getSeatKind(state, tally), also, server: id, value: heading },
       key: `${column.side} ${id} ${state}`,
       className: `seat seat-${state}`,
     });

@@ -71,6 +71,11 @@ export interface StoryDrawing {
   readonly bottom: number;
 }
 
+interface DrawnRow extends Block, Handled {
+  /** The area of each new leader's pill, and the step at which it wins. */
+  readonly wins: readonly (Box & { readonly step: number })[];
+}
+
 const FONT_SIZE = FontSize.body;
 const SMALL_FONT_SIZE = 12.5;
 const ROW_GAP = 8;
@@ -248,7 +253,7 @@ export class StoryPainter {
     const wordsTop = top + (isRow && !layout.isStacked ? 4 : 0);
     const words = this.drawWords(item, text, wordsTop);
     const lanesTop = layout.isStacked ? top + words.height + 3 : top;
-    const lanes = isRow ? this.drawRow(item, lanesTop) : { ...this.drawFold(item, lanesTop), handles: [] };
+    const lanes = isRow ? this.drawRow(item, lanesTop) : { ...this.drawFold(item, lanesTop), handles: [], wins: [] };
     const gap = item.kind === 'quiet' && this.options.isCompact === true ? COMPACT_QUIET_GAP : ROW_GAP;
     this.y = Math.max(top + words.height + 4, lanesTop + lanes.height) + gap;
     this.recordEnd(item);
@@ -261,7 +266,8 @@ export class StoryPainter {
       const senders = listArrows(item).map(({ from }) => getLaneX(layout, from));
       const isSender = ({ kind, x, width }: StoryHandle): boolean =>
         kind === 'sign' && senders.some((lane) => lane >= x && lane <= x + width);
-      const veils = lanes.handles.filter((handle) => handle.step > step && !isSender(handle)).map(drawVeil);
+      const areas = [...lanes.handles.filter((handle) => !isSender(handle)), ...lanes.wins];
+      const veils = areas.filter((area) => area.step > step).map(drawVeil);
       const told = this.drawWordsUntil(item, step, wordsTop) ?? words;
       if (told.height <= maxHeight) return [...told.marks, ...lanes.marks, ...veils];
       return [
@@ -324,7 +330,7 @@ export class StoryPainter {
   }
 
   /** From the top: tags, arrows and their signs, new leaders, and logs. */
-  private drawRow(row: StoryRow, top: number): Block & Handled {
+  private drawRow(row: StoryRow, top: number): DrawnRow {
     const { layout, context, lanes } = this;
     const tags = listTags(row, context);
     const arrows = listArrows(row);
@@ -349,6 +355,10 @@ export class StoryPainter {
       row.steps.filter(winsElection).flatMap(({ after }) => after ?? []),
       bottom,
     );
+    const wins = row.steps.filter(winsElection).map(({ step, host }) => {
+      const box = getPillBox(context.texts.story.leader, { x: getLaneX(layout, host ?? 0), y: bottom }, layout);
+      return { ...box, step };
+    });
     const shown = this.listLogs(steps);
     const logsTop = bottom + leaders.height;
     const logs = this.drawStates(row.steps, logsTop, shown);
@@ -366,6 +376,7 @@ export class StoryPainter {
     return {
       marks: [...fan, ...signs.marks, ...drawnTags.marks, ...leaders.marks, ...logs.marks],
       handles: [...logHandles, ...drawnTags.handles, ...signs.handles],
+      wins,
       height: Math.max(logsTop + logs.height, tagY) - top,
     };
   }
@@ -431,12 +442,17 @@ function drawVeil({ x, y, width, height }: Box): FigureMark {
 }
 
 /** `at` is the middle of the pill's top edge. */
-function drawLeaderPill(label: string, term: number, at: Point, layout: StoryLayout): FigureMark[] {
+function getPillBox(label: string, at: Point, layout: StoryLayout): Box {
   const width = estimateTextWidth(label, FontSize.caption) + PILL_PADDING;
   const x = clamp(at.x, width / 2, layout.width - width / 2);
-  const box = { x: x - width / 2, y: at.y, width, height: PILL_HEIGHT, radius: PILL_HEIGHT / 2 };
+  return { x: x - width / 2, y: at.y, width, height: PILL_HEIGHT };
+}
+
+function drawLeaderPill(label: string, term: number, at: Point, layout: StoryLayout): FigureMark[] {
+  const box = getPillBox(label, at, layout);
+  const x = box.x + box.width / 2;
   return [
-    { kind: 'rect', ...box, fill: `term-${term}` },
+    { kind: 'rect', ...box, radius: PILL_HEIGHT / 2, fill: `term-${term}` },
     labelAt({ x, y: at.y + PILL_HEIGHT / 2 }, label, FontSize.caption, { ink: `on-term-${term}` }),
   ];
 }

@@ -57,10 +57,11 @@ const whys = {
 
   startOfLog: 'No entry comes before index 1, so entries that start there always pass the consistency check.',
   previousEntryMatches:
-    'Just before the new entries, at index {prevLogIndex}, the leader has an entry from term {prevLogTerm}, and so does {who}. This means that all earlier entries match too.',
-  logIsTooShort: '{who}’s log ends before index {prevLogIndex}, so the new entries would leave a gap.',
+    'At index {prevLogIndex} the leader has an entry from term {prevLogTerm}, and so does {who}. This means that all earlier entries match too.',
+  logIsTooShort:
+    '{who}’s log ends before index {prevLogIndex}, so it lacks the entry that the leader asks it to check.',
   previousEntryDiffers:
-    'At index {prevLogIndex} the leader has an entry from term {prevLogTerm}, but {who} has one from term {termAtPrevLogIndex}. The logs differ there, so {who} cannot append the new entries.',
+    'At index {prevLogIndex} the leader has an entry from term {prevLogTerm}, but {who} has one from term {termAtPrevLogIndex}. The logs differ there, so {who} rejects the request.',
   conflict:
     'The leader has an entry from term {newTerm} at this index, and {who} has one from term {existingTerm}. These are different entries, so {who} removes its own entry and all later ones.',
   followerCommits:

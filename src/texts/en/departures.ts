@@ -21,7 +21,7 @@ const uncertain = {
   candidateDisturbs:
     'As far as {who} knows, there was a leader [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]]. {who} ignores both the candidate and its term.',
   previousEntryMatches:
-    'Just before the new entries, at index {prevLogIndex}, the leader has an entry from term {prevLogTerm}. {who} assumes that its own entry there matches.',
+    'At index {prevLogIndex} the leader has an entry from term {prevLogTerm}. {who} assumes that its own entry there matches.',
   followerCommits:
     'The leader has committed up to index {leaderCommit}, and {who} assumes that its own log matches up to index {lastNewIndex}. {who} commits up to the smaller of the two.',
   matchGrows:

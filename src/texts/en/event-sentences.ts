@@ -66,6 +66,9 @@ export const eventSentences = {
   asksForPreVotesAgain: 'No majority replied in time. {who} asks again and stays in term {term}.',
   timesOut: '{who} has not heard from a leader in time, so it starts an election for term {term}.',
   timesOutAgain: 'No server won the last election in time. {who} starts another one, for term {term}.',
+  timesOutByHand: '{who}’s election timer [[was fired by hand||runs out]], so it starts an election for term {term}.',
+  asksForPreVotesByHand:
+    '{who}’s election timer [[was fired by hand||runs out]]. It stays in term {term} and asks the others whether they would vote for it.',
   winsPreVotes:
     'A majority would vote for {who}, so it starts an election for term {term}. Pre-votes do not count as votes.',
   toldToStand: 'The leader told {who} to take over, so {who} immediately starts an election for term {term}.',

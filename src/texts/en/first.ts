@@ -174,7 +174,7 @@ export const firstSteps = {
     placed: 'You bet on {who}.',
     won: 'You won your bet on {who}. It was luck: each server waits for a random time.',
     lost: 'You bet on {who}. It was bad luck: each server waits for a random time.',
-    again: 'New bet',
+    again: 'Place a bet',
   },
   toCourse: 'Continue: learn why this works',
   next: {

@@ -290,8 +290,12 @@ export const markKinds = {
   uncountedSeat: {
     name: 'Yes, but not counted',
     title: '{server} is not counted ({value})',
-    sentence:
-      'Pale: {server} has said yes or has the entry, but is not counted, for example because its reply is late or lost.',
+    sentence: 'Pale: {server} has said yes, but is not counted, for example because its reply is late or lost.',
+  },
+  uncountedCopy: {
+    name: 'Stored, but not counted',
+    title: '{server} is not counted ({value})',
+    sentence: 'Pale: {server} has the entry, but is not counted, for example because its reply is late or lost.',
   },
   openSeat: {
     name: 'Not counted',

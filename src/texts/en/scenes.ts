@@ -121,6 +121,7 @@ export const scenePlayback = {
   skip: 'Skip the question',
   /** Follows the words "What if". */
   changes: (actions: readonly string[]) => `you ${listed(actions)}?`,
+  moreChanges: (count: number) => `make ${count} more ${count === 1 ? 'change' : 'changes'}`,
   stopWatching: 'Pause here',
   send: 'Share this moment',
 };

@@ -95,7 +95,7 @@ export const findings = {
   acknowledgedAfterElection:
     '{first} tells a client that index {index} is done, but {second} had won term {term} without that entry.',
   acknowledgedStays:
-    '{second} is the leader of term {term} but is missing the entry at index {index}, which was already acknowledged to a client.',
+    '{second} is the leader of term {term} but is missing the entry at index {index}, although “done” was already sent to its client.',
   onlyVotersCount: '{first} commits index {index}, which is not on the disks of a majority of its voters.',
   otherConfiguration: '{first} uses a configuration that is not the latest in its log.',
   jointMismatch:

@@ -48,10 +48,10 @@ const whys = {
 
   startOfLog: '索引 1 之前没有条目，所以从那里开始的条目总是吻合。',
   previousEntryMatches:
-    '在新条目之前的索引 {prevLogIndex} 处，领导者有任期 {prevLogTerm} 的条目，{who} 也有。所以之前的一切也都相同。',
-  logIsTooShort: '{who} 的日志在索引 {prevLogIndex} 之前就结束了，新条目会留下空缺。',
+    '在索引 {prevLogIndex} 处，领导者有任期 {prevLogTerm} 的条目，{who} 也有。所以之前的一切也都相同。',
+  logIsTooShort: '{who} 的日志在索引 {prevLogIndex} 之前就结束了，所以没有领导者要它检查的那个条目。',
   previousEntryDiffers:
-    '在索引 {prevLogIndex} 处，领导者有任期 {prevLogTerm} 的条目，{who} 的却属于任期 {termAtPrevLogIndex}。日志在那里不同，所以 {who} 不能追加其后的内容。',
+    '在索引 {prevLogIndex} 处，领导者有任期 {prevLogTerm} 的条目，{who} 的却属于任期 {termAtPrevLogIndex}。日志在那里不同，所以 {who} 拒绝这个请求。',
   conflict:
     '领导者在这个索引处有任期 {newTerm} 的条目，{who} 的属于任期 {existingTerm}。这是不同的条目，所以 {who} 移除自己的条目及其后的一切。',
   followerCommits:

@@ -14,7 +14,7 @@ const uncertain = {
   candidateDisturbs:
     '据 {who} 所知，[[{sinceContactUs} ||不到一个选举超时]]之前还有领导者。[[这短于选举超时 ({electionTimeoutUs})。]]{who} 不理会这个候选人，也不理会它的任期。',
   previousEntryMatches:
-    '在新条目之前的索引 {prevLogIndex} 处，领导者有任期 {prevLogTerm} 的条目。{who} 认为自己在那里的条目与它相同。',
+    '在索引 {prevLogIndex} 处，领导者有任期 {prevLogTerm} 的条目。{who} 认为自己在那里的条目与它相同。',
   followerCommits:
     '领导者已提交到索引 {leaderCommit}，而 {who} 认为自己的日志到索引 {lastNewIndex} 为止一致。{who} 提交到两者中较小的一个。',
   matchGrows:

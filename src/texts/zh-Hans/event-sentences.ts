@@ -59,6 +59,8 @@ export const eventSentences = {
   asksForPreVotesAgain: '没有及时得到多数派的应答。{who} 再问一次，仍在任期 {term}。',
   timesOut: '{who} 没有及时听到领导者，于是在任期 {term} 参选，成为候选人 (candidate)。',
   timesOutAgain: '上一次选举没有服务器及时胜出。{who} 在任期 {term} 再次参选。',
+  timesOutByHand: '{who} 的选举定时器[[被手动触发||到期]]，于是它在任期 {term} 参选。',
+  asksForPreVotesByHand: '{who} 的选举定时器[[被手动触发||到期]]。它留在任期 {term}，询问其他服务器是否愿意投票给它。',
   winsPreVotes: '多数派愿意投票给 {who}，于是它在任期 {term} 参选。预投票不计入其中。',
   toldToStand: '领导者让 {who} 接任，于是 {who} 不再等待，立即在任期 {term} 参选。',
   wins: '{who} 得到多数派的选票，成为任期 {term} 的领导者 (leader)。',

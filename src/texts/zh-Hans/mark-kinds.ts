@@ -212,7 +212,12 @@ export const markKinds = {
   uncountedSeat: {
     name: '已同意，但未计入',
     title: '{server} 未计入（{value}）',
-    sentence: '浅色：{server} 已同意或已有该条目，但未被计入，例如因为应答迟到或丢失。',
+    sentence: '浅色：{server} 已同意，但未被计入，例如因为应答迟到或丢失。',
+  },
+  uncountedCopy: {
+    name: '已存储，但未计入',
+    title: '{server} 未计入（{value}）',
+    sentence: '浅色：{server} 已有该条目，但未被计入，例如因为应答迟到或丢失。',
   },
   openSeat: {
     name: '未计入',

@@ -101,6 +101,7 @@ export const scenePlayback: Texts['scenePlayback'] = {
   ahead: '本场景',
   skip: '跳过问题',
   changes: (actions) => `${actions.join('，')}，会怎样？`,
+  moreChanges: (count) => `另加 ${count} 处改动`,
   stopWatching: '在这里暂停',
   send: '分享这一时刻',
 };

@@ -85,7 +85,7 @@ export const findings = {
   durableBeforeReply: '{first} 在磁盘存好应答内容之前就应答了 {second}。',
   acknowledgedAfterElection:
     '{first} 向客户端确认了索引 {index}，但 {second} 此前已在没有该条目的情况下赢得任期 {term}。',
-  acknowledgedStays: '{second} 领导任期 {term}，却没有索引 {index}，而它已向客户端确认。',
+  acknowledgedStays: '{second} 领导任期 {term}，却没有索引 {index}，而“已完成”的应答已经发往客户端。',
   onlyVotersCount: '{first} 提交了索引 {index}，而它还不在投票者的多数派的磁盘上。',
   otherConfiguration: '{first} 使用的配置不是其日志中最新的配置。',
   jointMismatch: '{first} 在索引 {index} 的配置没有按联合共识的要求承接前一个配置。',

@@ -93,7 +93,7 @@ it('shows that a leader which refuses a vote starts its timer by stepping down',
 
   expect(called('stepDown.timer')).toHaveAttribute('data-mark');
   expect(row('vote.timer')).not.toHaveAttribute('data-mark');
-  expect(find('.code-event')).toHaveTextContent(/stops being a leader.*does not vote for B/);
+  expect(find('.code-event')).toHaveTextContent(/stops being a leader.*refuses to vote for B/);
 });
 
 it('shows each round of a loop, and that the messages wait for a slow disk', async () => {

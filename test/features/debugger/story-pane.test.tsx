@@ -65,6 +65,32 @@ it('ends with its last row, not with the heartbeats that a crashed server is goi
   expect(pauses.map(([, ms]) => ms)).toEqual(['316']);
 });
 
+it('veils a leader’s pill until it has won', () => {
+  openDefaultRun(RUN, 290);
+  show();
+  const pill = screen.getByText(en.story.leader).previousElementSibling;
+  const findVeil = () => document.querySelector(`.story-ahead[y="${pill?.getAttribute('y')}"]`);
+
+  seekStep(3);
+  expect(getRaftState(1)?.role).toBe('candidate');
+  expect(findVeil()).not.toBeNull();
+  seekStep(4);
+  expect(getRaftState(1)?.role).toBe('leader');
+  expect(findVeil()).toBeNull();
+});
+
+it('finds refused votes by the story’s word for them', async () => {
+  const actions = ['S1', 'S2'].map((server) => ({ at: 1, do: 'fireTimer', server, timer: 'election' }) as const);
+  openDefaultRun({ servers: 2, actions }, 40);
+  show();
+  expect(rows().join()).toContain('refuse');
+
+  await userEvent.click(screen.getByRole('combobox', { name: events.search }));
+  await userEvent.paste('refuses');
+  const refusal = fillTemplate(en.eventTitles.voteRefused, { who: 'S2', candidate: 'S1' });
+  await expect.poll(() => document.querySelector('.story-lines')?.textContent).toContain(refusal);
+});
+
 it('draws the rows of the future paler', () => {
   openDefaultRun(RUN);
   seekToMs(460);

@@ -255,3 +255,16 @@ it('reports when nothing is pending', async () => {
   await screen.findByRole('complementary');
   expect(app().notice?.text).toBe(en.whyNot.nothingOpen);
 });
+
+it('counts the conditions that it lists, with the nested ones', async () => {
+  applyActions({ do: 'crash', server: 1 }, { do: 'crash', server: 2 }, { do: 'crash', server: 3 });
+  seekToMs(1200);
+  askAbout({ kind: 'server', id: 5 }, en.whyNot.questions.lead);
+  const region = await answer();
+
+  const count = (selector: string) => region.querySelectorAll(selector).length;
+  expect(count('.whynot-condition .whynot-missing')).toBeGreaterThan(2);
+  expect(region).toHaveTextContent(
+    en.whyNot.count(count('.whynot-condition:not(.whynot-holds)'), count('.whynot-condition')),
+  );
+});

@@ -179,7 +179,33 @@ it('lets what a winner sends recede, unless the stop names it', async () => {
   await expect.poll(countProminent).toBe(4);
 });
 
-it('says on a lock which of two rival entries is committed', () => {
+it('shows by a lock’s colour which of two rival entries is committed', () => {
   open('servers: A B C', 'A wins', 'A commits k=1', 'A is isolated', 'A appends k=2', 'B wins', 'B commits k=3');
-  expect(read('.lock-tab')).toEqual(['2']);
+  expect(read('.lock-tab')).toEqual(['']);
+  expect(document.querySelector('.lock-tab rect')?.getAttribute('fill')).toContain('term-2');
+});
+
+it('does not count two commands of one index and term as one entry', () => {
+  open(
+    'servers: A B C',
+    'break: voteTwice',
+    'A times out',
+    'C times out',
+    'B votes for A',
+    'B votes for C',
+    'A appends k=1',
+    'C appends k=2',
+  );
+  expect(document.querySelector('.stored-count')).toHaveAccessibleName(
+    en.table.stored(1, 1, en.table.counts.all(1, 3), false),
+  );
+});
+
+it('marks the index that the headline of a violation names', async () => {
+  await act(() => openSceneAt('rival-changes'));
+  act(() => seekToStop(8));
+  await expect.poll(() => read('.headline-main').join()).toContain('index 2');
+
+  const getLeft = (selector: string) => Number(document.querySelector(selector)?.getAttribute('x'));
+  expect(getLeft('.focused-index')).toBeCloseTo(getLeft('.stored-count[data-index="2"] rect'), -1);
 });

@@ -50,6 +50,13 @@ it('names a dropped message by its kind', async () => {
   );
 });
 
+it('counts the changes that it has no room to name', async () => {
+  await openAt('first-election', 1);
+  for (const to of [2, 3]) applyActions({ do: 'drop', message: { from: 1, to, ordinal: 1, copy: 0 } });
+  for (const server of [1, 2, 3]) applyActions({ do: 'crash', server });
+  expect(headline()).toHaveTextContent(en.scenePlayback.moreChanges(2));
+});
+
 it('names a sent command in a whole question', async () => {
   await openAt('two-leaders', 1);
   applyActions(...buildSendActions(timeline().worldAt(0), 1, [{ kind: 'set', key: 'x', value: 1 }]));

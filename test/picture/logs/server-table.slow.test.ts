@@ -51,10 +51,7 @@ function readCounts({ marks, grid }: LogsDrawing) {
       const hasLock = flatten(mark.marks).some(({ className }) => className === 'lock');
       const count = {
         term: Number(fill?.slice('edge-'.length)),
-        label: listTexts(mark.marks.filter(({ className }) => className !== 'lock-tab'))
-          .join(', ')
-          .replace(SCOPE, '')
-          .replace('/', ' of '),
+        label: listTexts(mark.marks).join(', ').replace(SCOPE, '').replace('/', ' of '),
         hasLock,
       };
       const isAbove = (cell: { x: number }): boolean => cell.x >= x && cell.x < x + width;

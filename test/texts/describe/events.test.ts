@@ -10,6 +10,7 @@ import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { fillTemplate } from '#texts/template.ts';
 import type { EventText } from '#texts/types.ts';
 import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
+import { runTimeline } from '../../run-timeline.ts';
 import { ALL_SCENES } from '../../scenes/answer-keys.ts';
 import { loadScene, SimulatedScene } from '../../scenes/support.ts';
 import { patternOf } from '../../text-patterns.ts';
@@ -162,4 +163,20 @@ describe('other decisions', () => {
       }),
     );
   });
+});
+
+it.each([
+  [false, en.eventSentences.timesOutByHand],
+  [true, en.eventSentences.asksForPreVotesByHand],
+])('does not blame a silent leader for a timer that is fired by hand (preVote: %s)', (preVote, expected) => {
+  const actions = [{ at: 1, do: 'fireTimer', server: 'S2', timer: 'election' }];
+  const fired = runTimeline({ raftlight: 1, servers: 3, raft: { preVote }, actions }, { steps: 1 }).eventsOf(1);
+  const sentences = fired.map((each) => describeEvent(each, formatAddress, en, null, fired).sentence);
+  expect(sentences).toContain(fillTemplate(expected, { who: 'S2', term: preVote ? 0 : 1 }));
+});
+
+it('explains the consistency check without new entries, which a heartbeat lacks', () => {
+  const checks = events.filter(({ fact }) => fact.type === 'ConsistencyChecked');
+  expect(checks).not.toEqual([]);
+  expect(checks.filter((check) => text(check).ruling?.why.includes('new entries'))).toEqual([]);
 });

@@ -9,7 +9,7 @@ interface Props {
   readonly action: { readonly label: string; readonly run: (ending: Ending, outcome: string) => void } | null;
 }
 
-/** Shows the lines after which an entry survives, and those after which it is lost. */
+/** Shows the lines after which an entry survives, and those after which it is doomed. */
 export function EndingCards({ endings, action }: Props) {
   const { titles, outcomes } = useTexts().whyAnswers.fate;
   const name = useHostNamer();

@@ -49,7 +49,8 @@ export function ConditionList({ answer, outlook, timeline, step }: ConditionList
   const isScripted = useHostNamer().script !== undefined;
   const since = useSinceSteps(timeline, step, answer);
   const { conditions } = answer;
-  const holding = conditions.filter(({ holds }) => holds).length;
+  const listed = conditions.flatMap(listWithSubconditions);
+  const unmet = listed.filter(({ holds }) => !holds);
 
   // Actions that are already offered as repairs are not repeated under the conditions.
   const offered = (outlook?.experiment?.sets ?? [])
@@ -66,7 +67,7 @@ export function ConditionList({ answer, outlook, timeline, step }: ConditionList
   };
 
   return (
-    <InspectorSection title={whyNot.conditions} end={whyNot.count(holding, conditions.length)}>
+    <InspectorSection title={whyNot.conditions} end={whyNot.count(unmet.length, listed.length)}>
       <ol className="whynot-list">
         {sortMissingFirst(conditions).map((condition, index) => (
           <ConditionItem
@@ -81,6 +82,10 @@ export function ConditionList({ answer, outlook, timeline, step }: ConditionList
       </ol>
     </InspectorSection>
   );
+}
+
+function listWithSubconditions(condition: WhyNotCondition): WhyNotCondition[] {
+  return [condition, ...getVisibleSubconditions(condition).flatMap(listWithSubconditions)];
 }
 
 /** Searches backwards from `step`, in time slices, for when each condition last changed. */

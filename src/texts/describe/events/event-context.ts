@@ -11,6 +11,8 @@ export interface EventTextContext extends TextContext {
   readonly self: Address | null;
   /** The message that the event's step handles. */
   readonly received?: WireMessage | undefined;
+  /** Whether the event's step fires a timer before it is due. */
+  readonly isFiredByHand?: boolean;
 }
 
 type Title = keyof Texts['eventTitles'];

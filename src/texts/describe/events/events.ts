@@ -44,6 +44,7 @@ const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof Texts['eventS
 /** These rely on what Raft does in other steps, such as resetting a timer or holding messages. */
 const SENTENCES_ASSUMING_LISTING: ReadonlySet<string> = new Set<keyof Texts['eventSentences']>([
   ...(['timesOut', 'timesOutAgain', 'asksForPreVotes', 'asksForPreVotesAgain', 'winsPreVotes'] as const),
+  ...(['timesOutByHand', 'asksForPreVotesByHand'] as const),
   ...(['startsAsFollower', 'Restarted', 'diskHangs', 'WriteStarted', 'EntriesDurable', 'BatchSent'] as const),
   ...(['notCommitted', 'logsDiffer', 'LeaderHeard', 'operationFailed'] as const),
 ]);
@@ -57,7 +58,7 @@ function isInDoubt(sentence: string, doubts: RaftGuaranteeCaveats | null): boole
 
 /**
  * Describes what happened in an event and, if a rule decided it, why. `doubts` is set if the run is not correct Raft.
- * The sentence about an accepted AppendEntries also needs `stepEvents`, the trace events of the same step.
+ * The sentences about timeouts and accepted AppendEntries also need `stepEvents`, the trace events of the same step.
  */
 export function describeEvent(
   event: Pick<TraceEvent, 'server' | 'fact'>,
@@ -69,7 +70,9 @@ export function describeEvent(
   const { server, fact } = event;
   const arrival = stepEvents.map((each) => each.fact).find((each) => each.type === 'MessageReceived');
   const received = arrival?.envelope.message;
-  const context: EventTextContext = { self: server, who: server === null ? '' : name(server), name, texts, received };
+  const isFiredByHand = stepEvents.some((each) => each.fact.type === 'TimerFired' && each.fact.byHand);
+  const who = server === null ? '' : name(server);
+  const context: EventTextContext = { self: server, who, name, texts, received, isFiredByHand };
 
   const [title, sentence] =
     fact.type === 'Did'

@@ -14,9 +14,15 @@ function formatVoteCount({ votes, voters, oldVotes = 0, oldVoters }: VoteCount, 
 
 /** Describers for the events of elections and log replication. */
 export const raftEventDescribers = {
-  RoleChanged: ({ from, to, term, edge }, { texts }) => {
-    if (to !== 'pre-candidate') return chooseEventText(edge, { term, role: texts.roleNames[from] });
-    return chooseEventText(edge === 'timesOut' ? 'asksForPreVotes' : 'asksForPreVotesAgain', { term });
+  RoleChanged: ({ from, to, term, edge }, { texts, isFiredByHand = false }) => {
+    const values = { term, role: texts.roleNames[from] };
+    if (to === 'pre-candidate') {
+      const title = edge === 'timesOut' ? 'asksForPreVotes' : 'asksForPreVotesAgain';
+      return chooseEventText(title, values, isFiredByHand ? 'asksForPreVotesByHand' : title);
+    }
+
+    const isTimeout = edge === 'timesOut' || edge === 'timesOutAgain';
+    return isTimeout && isFiredByHand ? chooseEventText(edge, values, 'timesOutByHand') : chooseEventText(edge, values);
   },
   VoteDecided: (fact, { name }) =>
     chooseEventText(fact.granted ? 'voteGranted' : 'voteRefused', toTemplateValues(fact, name)),

@@ -205,7 +205,7 @@ const workbench = {
   openFold: 'Show these rows',
   earlier: 'Earlier',
   later: 'Later',
-  whatIf: (name: string) => `What-if: ${name}`,
+  whatIf: (name: string) => `This run: ${name}`,
   about: (step: number) => `What led to event ${step}`,
   wholeStory: 'Show all rows',
   actHere: (server: string) => `Act on ${server} here`,

@@ -10,7 +10,7 @@ const whyNot = {
   missing: 'missing:',
   notYet: 'not yet:',
   conditions: 'What has to be true',
-  count: (holding: number, all: number) => `${holding} of ${all} hold`,
+  count: (unmet: number, all: number) => (unmet === 0 ? 'all met' : `${unmet} of ${all} not met`),
   nothingMissing: 'You do not have to do anything: it will happen once the pending messages and writes complete.',
   since: 'since',
   start: 'the start of the run',

@@ -12,7 +12,7 @@ const whyNot: (typeof english)['whyNot'] = {
   missing: '缺少：',
   notYet: '尚未：',
   conditions: '所需条件',
-  count: (holding, all) => `${all} 项中 ${holding} 项成立`,
+  count: (unmet, all) => (unmet === 0 ? '全部成立' : `${all} 项中 ${unmet} 项不成立`),
   nothingMissing: '没有什么可做的：正在进行的事会使它发生。',
   since: '自',
   start: '运行开始',
