@@ -389,6 +389,7 @@ export const listing = {
   allLines: 'All lines',
   decidingLines: 'Deciding lines',
 
+  showMoreCalls: (count: number) => `Show more calls (${count} left)`,
   showCall: (name: string) => `Show this call of ${name}`,
   crashesHere: 'crashes here',
   editing: {

@@ -366,6 +366,7 @@ const listing: typeof english = {
   allLines: '全部代码',
   decidingLines: '关键的行',
 
+  showMoreCalls: (count) => `显示更多调用（还有 ${count} 个）`,
   showCall: (name) => `展开这次 ${name} 调用`,
   crashesHere: '在此崩溃',
   editing: {

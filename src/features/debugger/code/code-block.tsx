@@ -84,16 +84,15 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
         </p>
       ))}
       {openRow === row && <LineCard line={block} decision={decision} />}
-      {[...calls.entries()].map(([position, call]) => (
-        <Call
-          key={position}
-          call={call}
+      {calls.length > 0 && (
+        <Calls
+          calls={calls}
           values={values}
-          row={position === 0 ? row : `${row}/${position}`}
+          row={row}
           depth={depth}
           within={block.statement.kind === 'if' ? decision : undefined}
         />
-      ))}
+      )}
       {block.body.map((inner) => (
         <CodeBlock
           key={getRowKey(inner)}
@@ -134,6 +133,32 @@ interface CallProps extends Pick<Props, 'values' | 'within'> {
   /** The row and depth of the calling line. */
   readonly row: string;
   readonly depth: number;
+}
+
+/** Enough for a call for each server. */
+const CALLS_PER_PAGE = 10;
+
+/** The functions that one line called. A comprehension can call thousands, so they open a few at a time. */
+function Calls({ calls, row, ...props }: Omit<CallProps, 'call'> & Pick<Visit, 'calls'>) {
+  const { listing: labels } = useFeatureTexts(getListingTexts);
+  const [limit, setLimit] = useState(CALLS_PER_PAGE);
+  const keyStack = props.values?.keyStack ?? [];
+  const shown = [...calls.entries()].filter(([position, call]) => position < limit || keyStack.includes(call));
+
+  return (
+    <>
+      {shown.map(([position, call]) => (
+        <Call key={position} call={call} row={position === 0 ? row : `${row}/${position}`} {...props} />
+      ))}
+      {shown.length < calls.length && (
+        <div className="code-line code-folded">
+          <Button className="code-round" onClick={() => setLimit(limit + CALLS_PER_PAGE)}>
+            {labels.showMoreCalls(calls.length - shown.length)}
+          </Button>
+        </div>
+      )}
+    </>
+  );
 }
 
 /** A function below the line that called it. A recursion or a very long call opens level by level. */
