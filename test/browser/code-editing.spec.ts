@@ -53,7 +53,7 @@ test('typed code runs, and an invalid draft survives a reload', async ({ page })
   await expect(page.locator('.topbar-not-raft')).toContainText(en.edits.code);
   expect(await findAxeViolations(page)).toEqual([]);
 
-  await page.getByRole('button', { name: editing.discard }).click();
+  await page.getByRole('button', { name: editing.read, exact: true }).click();
   await expect(page.locator('[data-row="-vote.timer"]')).toBeInViewport();
 });
 

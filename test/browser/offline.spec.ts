@@ -152,6 +152,26 @@ test('a hosted page updates itself for a link that it does not understand, and l
   host.close();
 });
 
+test('a tab keeps its breakpoints when a link makes it update itself', async ({ browser }) => {
+  const host = await serveAsWebHost();
+  const page = await browser.newPage({ serviceWorkers: 'allow' });
+  await openScene(page, `${host.url}#/scene/first-election`, 'The first election');
+  await expectControlled(page);
+  await page.keyboard.press('s');
+  await page.locator('.code-margin').first().click();
+
+  publishNextVersion(host.changed);
+  const reloading = page.waitForEvent('domcontentloaded');
+  await page.goto(`${host.url}#/future/kind-of-link`);
+  await reloading;
+  await expect(page.getByText(en.links.problems.foreign)).toBeVisible();
+
+  await page.keyboard.press('s');
+  await expect(page.locator('.code-margin').first()).toHaveAttribute('aria-pressed', 'true');
+  await page.close();
+  host.close();
+});
+
 test('a hosted page updates itself for a subpage that it does not know', async ({ browser }) => {
   const host = await serveAsWebHost();
   const page = await browser.newPage({ serviceWorkers: 'allow' });

@@ -40,7 +40,14 @@ export const debuggerFeature: Feature = {
     'list-whatIfs': lazyComponent(() => import('./what-ifs/what-ifs-pane.tsx')),
   },
   slots: { cause: lazyComponent(() => import('./code/mistake-diff.tsx'), 'rest'), ownBug: OwnBugButton },
-  commands: ({ kind }, { item }) => (kind === 'cluster' ? [item('editCode', () => tryOwnBug())] : []),
+  commands: ({ kind }, { item, texts }) => {
+    if (kind !== 'cluster') return [];
+    return [
+      item('editCode', () => tryOwnBug(), { mainMenu: ['tools', 1], description: texts.menus.descriptions.editCode }),
+    ];
+  },
+  openWork: { programs: (text) => void editActions.load().then((loaded) => loaded.openProgram(text)) },
+  leaveExample: () => void editActions.load().then((loaded) => loaded.leaveExample()),
   dialogs: {
     edit: lazyComponent(() => import('./inspector/edit-form.tsx'), 'dialog'),
     branches: lazyComponent(() => import('./what-ifs/branches-dialog.tsx'), 'dialog'),

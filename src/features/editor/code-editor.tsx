@@ -19,7 +19,7 @@ import { useElementSize } from '#page/hooks/use-size.ts';
 import { endTypedEdit } from '#page/script/editing.ts';
 import { getMoment } from '#page/script/inserting.ts';
 import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '#page/script/typing.ts';
-import { findChange, saveScript } from '#page/store/script/saved-scripts.ts';
+import { findChange, saveScript } from '#page/store/saved-work.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';

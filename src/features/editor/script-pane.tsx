@@ -2,6 +2,7 @@ import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { hidesAnswers } from '#page/script/log-answer-state.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { FIRST_SLICE_MS, getDraft, prepareDraft, tryGetDraft } from '#page/store/script/script-drafts.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
 import { writeStartingLogs } from '#script/writing/from-run.ts';
 import '#page/styles/side-pane.css';
 import './script.css';
@@ -14,7 +15,6 @@ import { editScript, getExample, moveToLine, openText } from '#page/script/editi
 import { findInsertion, getMoment, insertAtCurrentLine } from '#page/script/inserting.ts';
 import { waitForPaint } from '#page/script/typing.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { savedScripts } from '#page/store/script/saved-scripts.ts';
 import { closeScriptEditor, getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -140,9 +140,8 @@ function CompiledPane({ text }: { readonly text: string }) {
 }
 
 function Examples({ onChosen }: { readonly onChosen: () => void }) {
-  const { actionBar, scriptEditor: labels } = useFeatureTexts(getEditorTexts);
+  const { actionBar, menus, scriptEditor: labels } = useFeatureTexts(getEditorTexts);
   const logs = writeStartingLogs(getWorldAtCursor(appStore.getState()));
-  const saved = savedScripts.get();
 
   const renderChoice = (label: string, text: string) => {
     const choose = async (): Promise<void> => {
@@ -164,8 +163,15 @@ function Examples({ onChosen }: { readonly onChosen: () => void }) {
       {(Object.keys(EXAMPLE_SCRIPTS) as ExampleName[]).map((name) =>
         renderChoice(labels.titles[name], getExample(name)),
       )}
-      {saved.length > 0 && <h3>{labels.saved}</h3>}
-      {saved.map((text) => renderChoice(text.trim().replace(/\n(?:.*\n)*/, ' … '), text))}
+      <Button
+        className="quiet"
+        onClick={() => {
+          onChosen();
+          openDialog({ kind: 'work' });
+        }}
+      >
+        {menus.work}
+      </Button>
     </div>
   );
 }

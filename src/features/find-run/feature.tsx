@@ -1,12 +1,12 @@
 import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '#page/store/command.ts';
+import { getExampleRun } from '#page/store/current-run.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { withTranslations } from '#texts/index.ts';
-import { getExampleRun } from './state/example-store.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 import { ScriptSearchSlot } from './view/script-search-slot.tsx';
@@ -30,10 +30,10 @@ function FoundEventSlot(props: FeatureSlotProps['event']) {
 }
 
 /** Takes the panel's height while that loads, so that the code above it scrolls to its line only once. */
-const CodeVerdictPlaceholder = () => <div style={{ flex: '0 0 calc(2 * var(--target) + var(--space-3))' }} />;
+const CodeVerdictPlaceholder = () => <div style={{ flex: '0 0 40px' }} />;
 const CodeVerdictPanel = lazyComponent(() => import('./view/code-verdict.tsx'), 'component', CodeVerdictPlaceholder);
 
-/** Reading Raft's own code loads nothing. An example keeps its way back after its code is restored. */
+/** Reading Raft's own code loads nothing. An example says so when its code is restored. */
 function CodeVerdictSlot(props: FeatureSlotProps['codeVerdict']) {
   const isNeeded = useAppState((state) => state.scenario.code !== undefined || getExampleRun(state) !== undefined);
   return isNeeded ? <CodeVerdictPanel {...props} /> : null;

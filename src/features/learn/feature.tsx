@@ -1,5 +1,5 @@
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
-import { startTypingLogs } from '#page/script/open.ts';
+import { startTypingLogs, startWritingExercise } from '#page/script/open.ts';
 import { createCommand, createRouteCommand } from '#page/store/command.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -35,6 +35,7 @@ export const learnFeature: Feature = {
         mainMenu: ['tools', 2.5],
         description: labels.aboutSymptoms,
       }),
+      createCommand('writeExercise', labels.writeExercise, startWritingExercise),
       createCommand('typeLogs', labels.typeLogs, startTypingLogs, {
         mainMenu: ['tools', 0],
         description: labels.aboutTypeLogs,

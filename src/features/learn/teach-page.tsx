@@ -1,7 +1,7 @@
 import { Button } from '#page/controls/button.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { startScriptFromLogs } from '#page/script/open.ts';
+import { startScriptFromLogs, startWritingExercise } from '#page/script/open.ts';
 import { RouteCard } from '#page/shell/route-card.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
@@ -11,6 +11,7 @@ import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { Library } from './library.tsx';
 import { PlaylistCards } from './playlist-cards.tsx';
 import { getLearnTexts } from './texts/index.ts';
+import { getLearnLabels } from './texts/labels.ts';
 
 /** What a lecturer needs: the lectures, their own playlist, the class, and material for a course. */
 export default function TeachPage({ part }: FeatureSlotProps['teach']) {
@@ -37,9 +38,14 @@ export default function TeachPage({ part }: FeatureSlotProps['teach']) {
                 <FeatureSlot at="scenes" name={teach.courses[playlist]} list={NAMED_PLAYLISTS[playlist]} />
               </span>
             ))}
+            <WriteExerciseButton />
           </PopoverMenu>
         </RouteCard>
       </ul>
     </>
   );
+}
+
+function WriteExerciseButton() {
+  return <Button onClick={startWritingExercise}>{useFeatureTexts(getLearnLabels).writeExercise}</Button>;
 }

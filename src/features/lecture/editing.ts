@@ -18,6 +18,7 @@ import { withUnmodifiedScene } from '#page/scene/quiz.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { getCurrentRun, isStandaloneRun } from '#page/store/current-run.ts';
+import { beginNavigation } from '#page/store/navigation.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
@@ -101,6 +102,24 @@ export async function editPlaylistScene(list: Playlist, index: number): Promise<
 
   if (savedText === null) editTimedScene(unsavedScenario, offerDiscard);
   else editSavedScript(savedText, unsaved, offerDiscard);
+}
+
+/** Opens a scene of "Your work" in the editor. */
+export async function editSavedScene(text: string): Promise<void> {
+  const { openScenario, setNotice } = appStore.getState();
+  const parsed = parseScenarioText(text);
+  if (!parsed.ok) {
+    setNotice({ kind: 'problem', text: parsed.error.map(formatScenarioProblem).join(' ') });
+    return;
+  }
+
+  const navigation = beginNavigation();
+  await loadProtocol(parsed.value.scenario);
+  if (navigation.isSuperseded()) return;
+
+  openScenario(parsed.value.scenario, { kind: 'custom', isDraft: true });
+  closeSceneEditor();
+  openSceneEditor();
 }
 
 function editSavedScript(savedText: string, unsaved: string | null, onRestored: () => void): void {

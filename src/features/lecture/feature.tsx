@@ -43,6 +43,7 @@ export const lectureFeature: Feature = {
     scriptEnd: AddScriptButton,
     counterexample: AddCounterexampleButton,
   },
+  openWork: { scenes: (text) => withEditor((editing) => void editing.editSavedScene(text)) },
   commands: ({ kind }, { item, store, texts, why }) => {
     if (kind !== 'cluster') return [];
     const reasonIfNot = replayBlockedReason({ store, why });

@@ -1,12 +1,15 @@
 import { getSourceSceneRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { isSceneDraft } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { persistedValue } from '#page/store/persisted.ts';
+import { savedScenes, savePiece } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { formatSceneRef, type SceneRef } from '#scenario/library/playlist.ts';
+import { getStops } from '#scenario/types.ts';
 
-/** Keeps the changes to the scenes of the user's playlist until they are saved or discarded. */
+/** Keeps the changes to the scenes of the user's playlist until they are saved or discarded, and each draft in "Your work". */
 
 /** By scene, the text of its script, or else its scenario as JSON. */
 const unsavedEdits = persistedValue<ReadonlyMap<string, string>>(
@@ -57,4 +60,20 @@ function recordEdit(state: AppState, before: AppState): void {
     setUnsavedEdit(scene, JSON.stringify(toScenarioWithActions(scenario, currentTimeline(state))));
 }
 
+/** Empty unless the user is writing a scene. */
+function formatDraft(state: AppState): string {
+  return isSceneDraft(state) ? JSON.stringify(toScenarioWithActions(state.scenario, currentTimeline(state))) : '';
+}
+
+function saveDraft(state: AppState, before: AppState): void {
+  const { scenario } = state;
+  const isChanged = scenario !== before.scenario || currentTimeline(state).spec !== currentTimeline(before).spec;
+  if (!isChanged || !isSceneDraft(state)) return;
+
+  const [first] = getStops(scenario);
+  const title = [scenario.title, (first?.question ?? first?.text)?.en].filter(Boolean).join(': ');
+  savePiece(savedScenes, { text: formatDraft(state), title }, formatDraft(before));
+}
+
 watchStore(appStore, recordEdit);
+watchStore(appStore, saveDraft);

@@ -55,7 +55,7 @@ export const rulesFeature: Feature = {
     const labels = getRuleLabels(store.language);
     if (kind !== 'cluster') return [];
     return [
-      createCommand('writeRule', labels.write, writeRule, { mainMenu: ['tools', 1], description: labels.aboutWrite }),
+      createCommand('writeRule', labels.write, writeRule, { description: labels.aboutWrite }),
       ...(store.scenario.lesson === undefined ? CUSTOM_RULE_NAMES : []).map((name) =>
         createCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name), {
           palette: 'broken',

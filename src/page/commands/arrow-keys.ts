@@ -2,7 +2,7 @@ import { lazyModule } from '../loading/lazy-module.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findStopAtOrBeforeCursor, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';
-import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
+import { canLeaveExample, getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { getSteppedLine } from '../store/script/script.ts';
 import { appStore, isFollowing, seekToCursor } from '../store/store.ts';
@@ -69,7 +69,8 @@ export function returnToOriginal(): void {
   const state = appStore.getState();
   const { kind, original } = getCurrentRun(state);
 
-  if (original !== null) state.switchBranch(original.id);
+  if (canLeaveExample(state)) for (const { leaveExample } of getFeatures()) leaveExample?.();
+  else if (original !== null) state.switchBranch(original.id);
   else if (hasStops(state)) seekToCursor(findStopAtOrBeforeCursor() ?? { step: 0, atUs: 0 });
   else if (kind === 'whatIf') withScriptRuntime(({ returnToScript }) => returnToScript());
 }

@@ -159,13 +159,17 @@ function historyCommands(context: CommandContext): readonly UiCommand[] {
   ]);
 }
 
-function appCommands({ item }: CommandContext): readonly UiCommand[] {
+function appCommands({ item, store }: CommandContext): readonly UiCommand[] {
+  // All that one can write is about Raft, and a small protocol's menu is long enough.
+  const listsWork = store.scenario.lesson === undefined || store.route !== null;
+
   return [
     item('present', () => openDialog({ kind: 'present' }), { mainMenu: ['run', 1] }),
     item('togglePresentation', togglePresentationMode, { keys: ['F'], palette: 'hidden' }),
     item('blank', toggleBlank, { keys: ['B', '.'], palette: 'hidden' }),
     ...withOptions({ keepsRoute: true }, [
       item('share', () => openDialog({ kind: 'share' }), { mainMenu: ['run', 3] }),
+      item('work', () => openDialog({ kind: 'work' }), listsWork ? { mainMenu: ['app', 0] } : {}),
       item('palette', () => openDialog({ kind: 'palette' }), { keys: ['Ctrl K'], mainMenu: ['app', 1] }),
       item('theme', toggleTheme, { mainMenu: ['app', 2] }),
       item('help', () => openDialog({ kind: 'help' }), { keys: ['?'], mainMenu: ['app', 4] }),

@@ -8,6 +8,8 @@ const MARGIN = 8;
 interface Props {
   readonly label: string;
   readonly button: ComponentProps<'button'>;
+  /** A fixed width in px, for a menu whose items wrap. */
+  readonly width?: number;
   readonly children: ReactNode;
 }
 
@@ -17,7 +19,7 @@ function closeAfterAction({ target, currentTarget }: MouseEvent<HTMLElement>): v
 }
 
 /** A button that opens a list of ordinary controls. Menus of commands use `openMenu`. */
-export function PopoverMenu({ label, button, children }: Props) {
+export function PopoverMenu({ label, button, width, children }: Props) {
   const id = useId();
   const opener = useRef<HTMLButtonElement>(null);
 
@@ -26,7 +28,9 @@ export function PopoverMenu({ label, button, children }: Props) {
     if (box === undefined) return;
     // Below the button, the menu leaves in view what it is about.
     const isAbove = innerHeight - box.bottom < Math.min(MENU_SIZE.height, box.top);
-    style.right = `${Math.max(MARGIN, innerWidth - Math.max(box.right, MENU_SIZE.width))}px`;
+    const minRight = width === undefined ? MENU_SIZE.width : width + MARGIN;
+    if (width !== undefined) style.width = `${Math.min(width, innerWidth - 2 * MARGIN)}px`;
+    style.right = `${Math.max(MARGIN, innerWidth - Math.max(box.right, minRight))}px`;
     style.top = isAbove ? 'auto' : `${box.bottom}px`;
     style.bottom = isAbove ? `${innerHeight - box.top}px` : 'auto';
     style.maxHeight = `${(isAbove ? box.top : innerHeight - box.bottom) - MARGIN}px`;

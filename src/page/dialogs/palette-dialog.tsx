@@ -9,7 +9,7 @@ import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { describeMenuTarget, listCommands } from '../commands/commands.ts';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
-import { openSceneByRef } from '../scene/playlist.ts';
+import { openSceneAside } from '../scene/interrupt-lecture.ts';
 import { toSceneEntry } from '../search/scene-entries.ts';
 import { SearchIndex } from '../search/search-index.ts';
 import { useLibrarySearch } from '../search/use-search.ts';
@@ -195,7 +195,7 @@ function sceneItems(store: AppStore): PaletteItem[] {
   return LIBRARY.flatMap((listed) => {
     const { id, title, variants } = listed;
     const scene = (variant: string | null, label: string): PaletteItem => {
-      const open = (): void => void openSceneByRef({ id, variant });
+      const open = (): void => void openSceneAside({ id, variant });
       return createCommand(`scene.${id}.${variant ?? ''}`, label, open, { palette: 'scene', keepsRoute: true });
     };
     const { titles, topics, summary, boost } = toSceneEntry(listed, store.language);

@@ -3,15 +3,22 @@ import { pickPrincipalEvent } from '#texts/principal.ts';
 import { returnToOriginal } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
-import { askWhyNot, openPane } from '../layout/panes.ts';
+import { askWhyNot, isPaneInView, openPane } from '../layout/panes.ts';
 import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
+import { lazyModule } from '../loading/lazy-module.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { compareWith, getBesideBranch } from '../store/branches/comparison.ts';
-import { findOriginalSceneBranch, getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
+import {
+  canLeaveExample,
+  findOriginalSceneBranch,
+  getCurrentRun,
+  getRunRules,
+  hasStops,
+} from '../store/current-run.ts';
 import { findLatestViolation, getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { sceneHasQuestions } from '../store/scene/scene-stops.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
@@ -22,6 +29,7 @@ const ReturnHint = lazyComponent(
   'rest',
   () => null,
 );
+const interruption = lazyModule(() => import('../scene/interrupt-lecture.ts'));
 const NextButton = preload(lazyComponent(() => import('./next-button.tsx')));
 
 /** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
@@ -82,7 +90,7 @@ function getStallCauseKey(state: AppStore): string | null {
   return cause === null ? null : JSON.stringify([state.branchId, spec.actions.length, cause]);
 }
 
-/** The way back from a what-if. One of a scene or a recording also suggests repairs. */
+/** The way back from a what-if or an example. One of a scene or a recording also suggests repairs. */
 export function WhatIfActions() {
   const { scenePlayback, branches, quiz } = useTexts();
   const { kind, base, original } = useAppStateShallow(getCurrentRun);
@@ -90,7 +98,34 @@ export function WhatIfActions() {
   const stallKey = useAppState(getStallCauseKey);
   const canCompile = useAppState((state) => state.scriptDraft !== null);
   const returnsByArrow = useAppState((state) => getRunRules(state).arrows === 'whatIfRows');
+  const interruptsLecture = useAppState(
+    (state) => isPresentationMode(state) && state.source.interruptedLecture !== undefined,
+  );
+  const isExample = useAppState(canLeaveExample);
+  // These panes offer the comparison themselves.
+  const hasOtherCompareButton = useAppState(
+    (state) => !isPresentationMode(state) && (isPaneInView(state, 'story') || isPaneInView(state, 'list-whatIfs')),
+  );
   const { play, pause } = appStore.getState();
+
+  if (isExample)
+    return (
+      <div className="live-buttons original-run">
+        <Button className="quiet" aria-keyshortcuts="R" onClick={returnToOriginal}>
+          {scenePlayback.toOwnRun}
+        </Button>
+      </div>
+    );
+
+  if (kind !== 'whatIf' && interruptsLecture)
+    return (
+      <div className="live-buttons original-run">
+        <Button className="quiet" onClick={() => void interruption.load().then(({ resumeLecture }) => resumeLecture())}>
+          {scenePlayback.toLecture}
+        </Button>
+      </div>
+    );
+
   if (kind !== 'whatIf' || (original === null && !canCompile)) return null;
 
   if (base !== 'scene' && base !== 'recording')
@@ -99,7 +134,7 @@ export function WhatIfActions() {
         <Button className="quiet" aria-keyshortcuts="R" onClick={returnToOriginal}>
           {base === 'script' ? scenePlayback.toScript : scenePlayback.toOriginal}
         </Button>
-        {original !== null && (
+        {original !== null && !hasOtherCompareButton && (
           <Button className="quiet" onClick={() => compareWith(original.id)}>
             {branches.compare}
           </Button>

@@ -1,6 +1,7 @@
-import { useId, useState } from 'react';
+import { type ToggleEvent, useId, useRef, useState } from 'react';
 import { INVARIANTS, type InvariantName, listCountedInvariants, type Violation } from '#engine/safety/invariants.ts';
 import { Button } from '../controls/button.tsx';
+import { isWorkingOnCode } from '../layout/use-layout.ts';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
@@ -19,6 +20,9 @@ function listStaleReads(state: AppState): readonly Violation[] {
 
 /** Small protocols have no invariants, and a tick beside the finding about an unsafe recording would contradict it. */
 function hasVerdict(state: AppState, violationCount: number): boolean {
+  // A tick for this one run would seem to contradict the verdict on its code.
+  if (violationCount === 0 && isWorkingOnCode(state)) return false;
+
   const { recorded } = currentTimeline(state).spec;
   if (recorded === undefined) return state.scenario.lesson === undefined;
   return recorded.isWhole && (violationCount > 0 || !recorded.isUnsafe);
@@ -32,6 +36,7 @@ export function InvariantStatus() {
   const rules = useAppState((state) => listCountedInvariants(currentTimeline(state).spec));
   const hasEditedCode = useAppState((state) => currentTimeline(state).spec.code !== undefined);
   const list = useId();
+  const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
 
   const count = Object.keys(broken).length;
@@ -65,23 +70,27 @@ export function InvariantStatus() {
     );
   };
 
+  const onToggle = ({ newState, currentTarget }: ToggleEvent<HTMLElement>): void => {
+    currentTarget.style.setProperty('--button-left', `${button.current?.getBoundingClientRect().left ?? 0}px`);
+    setOpen(newState === 'open');
+  };
+
   if (isHidden) return null;
 
   // Client guarantees are the invariants that are checked when a client receives a response.
   const guarantees = rules.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (
     <>
-      <Button className={className} aria-label={label} popoverTarget={list} data-short={narration.holdsShort}>
+      <Button
+        ref={button}
+        className={className}
+        aria-label={label}
+        popoverTarget={list}
+        data-short={narration.holdsShort}
+      >
         <span>{label}</span>
       </Button>
-      <div
-        id={list}
-        popover="auto"
-        role="dialog"
-        aria-label={label}
-        className="safety-list"
-        onBeforeToggle={({ newState }) => setOpen(newState === 'open')}
-      >
+      <div id={list} popover="auto" role="dialog" aria-label={label} className="safety-list" onBeforeToggle={onToggle}>
         {hasEditedCode && <p>{narration.fewerRules}</p>}
         <h2>{narration.guarantees}</h2>
         <ul>{guarantees.map(item)}</ul>

@@ -117,6 +117,11 @@ export function useLayout(screen?: ScreenSize): Layout {
   return useAppState((state) => getLayout(state, screen));
 }
 
+/** Whether the debugger's column shows the editor, or code with its verdict. The footer then gives way to the code. */
+export function isWorkingOnCode(state: AppState): boolean {
+  return getLayout(state).tabs?.active === 'code' && (state.isCodeEditorOpen || state.scenario.code !== undefined);
+}
+
 const matches = (query: string): boolean => matchMedia(query).matches;
 
 function measureScreen(): ScreenSize {

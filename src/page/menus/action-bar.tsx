@@ -22,7 +22,7 @@ import { listLeaders, parseTypedOperation, suggestOperation } from '../commands/
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { usePointerRest } from '../input/use-pointer-rest.ts';
-import { useLayout } from '../layout/use-layout.ts';
+import { isWorkingOnCode, useLayout } from '../layout/use-layout.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '../store/command.ts';
 import { hasStops } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -38,7 +38,8 @@ import type { ActionMenuName } from '../store/view/view-types.ts';
  */
 export function ActionBar() {
   const { hasCompactActionBar: isCompact, isEnlarged, hasImproviseButton, foldsActions } = useLayout();
-  const isFolded = useAppState(hasStops) && foldsActions;
+  const givesWayToCode = useAppState((state) => isWorkingOnCode(state) && !state.areActionsUnfolded);
+  const isFolded = (useAppState(hasStops) && foldsActions) || givesWayToCode;
   const { actionBar: text, menus } = useTexts();
   const context = useCommandContext();
   const isResting = usePointerRest(isEnlarged);

@@ -12,7 +12,7 @@ import { getSourceSceneRef } from '../scene/playlist.ts';
 import { withCurrentBranch } from '../store/branches/branching.ts';
 import { getCurrentRun, listLineage } from '../store/current-run.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { saveScript } from '../store/script/saved-scripts.ts';
+import { saveScript } from '../store/saved-work.ts';
 import { showScriptDraft } from '../store/script/script.ts';
 import { getDraft } from '../store/script/script-drafts.ts';
 import { appStore, createInitialSnapshot, currentTimeline } from '../store/store.ts';

@@ -1,7 +1,8 @@
+import { ok } from '#base/result.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import type { ExampleName } from '#script/writing/examples.ts';
-import { loadTexts } from '#texts/index.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { lateBindings } from '../store/late-bindings.ts';
 import { beginNavigation } from '../store/navigation.ts';
@@ -93,4 +94,19 @@ export function startScriptFromLogs(): void {
 /** Opens the editor with example logs, for the user to replace with those of an exam or a slide. */
 export function startTypingLogs(): void {
   void open('openEditor', 'logs');
+}
+
+/** Opens the editor with an example of an exercise, for a lecturer to change. */
+export function startWritingExercise(): void {
+  void open('openEditor', 'exercise').then(() => {
+    const { language, setNotice } = appStore.getState();
+    setNotice({ kind: 'info', text: getTexts(language).scriptEditor.handOut });
+  });
+}
+
+export async function openSavedScript(text: string): Promise<void> {
+  const navigation = beginNavigation();
+  const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntime.load));
+  await runtime.prepareDraft(text);
+  if (!navigation.isSuperseded()) runtime.openEditor(ok({ text, origin: 'elsewhere' }));
 }

@@ -7,7 +7,7 @@ import { describeRunDifferences } from '#texts/describe/script/written-run.ts';
 import { getTexts } from '#texts/index.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
-import { savedScripts } from '../store/script/saved-scripts.ts';
+import { savedScripts } from '../store/saved-work.ts';
 import { showScriptDraft } from '../store/script/script.ts';
 import { prepareDraft } from '../store/script/script-drafts.ts';
 import { appStore, currentTimeline } from '../store/store.ts';

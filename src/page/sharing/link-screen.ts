@@ -9,7 +9,7 @@ import { appStore, chooseTiedStop, currentTimeline, isPresentationMode, MAX_SYNC
 import type { AppState } from '../store/types.ts';
 import { SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
 import type { ViewFieldIn, ViewState } from '../store/view/view.ts';
-import { reorderTabs, showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
+import { chooseColumns, reorderTabs, showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
 
 /** Converts between the page's state and what a link says about the screen. */
 
@@ -37,13 +37,14 @@ export function getSharedScreen(state: AppState, view: LinkViewOptions): LinkScr
 }
 
 /** In a link, a pane is open if it is among the tabs. A frame names its panes in `view` instead. */
-function toLinkScreen({ view, panes, tabs, selection, whyNot }: LinkedView): LinkScreen {
+function toLinkScreen({ view, panes, tabs, selection, whyNot, columns }: LinkedView): LinkScreen {
   const isOpen = panes?.isDebuggerOpen === true;
   const hasPanes = view.mode !== 'embed' && (isOpen || tabs.length > 0);
   return {
     ...(hasPanes && { panes: { isOpen, tabs: [...tabs], maximised: null } }),
     ...(selection !== null && { selection }),
     ...(whyNot !== null && { whyNot }),
+    ...(Object.keys(columns).length > 0 && { columns }),
   };
 }
 
@@ -97,7 +98,7 @@ export function putEventBeforeLists(): void {
 }
 
 /** Shows the panes, the selection and the question. Returns false if one of them names something that the run lacks. */
-export function showScreen({ panes, selection, whyNot, scriptLine, tie }: LinkScreen): boolean {
+export function showScreen({ panes, selection, whyNot, scriptLine, tie, columns }: LinkScreen): boolean {
   const isValid = (selection === undefined || existsInRun(selection)) && (whyNot === undefined || existsInRun(whyNot));
   if (isValid && selection !== undefined) appStore.getState().select(selection);
   if (isValid && whyNot !== undefined) {
@@ -105,6 +106,7 @@ export function showScreen({ panes, selection, whyNot, scriptLine, tie }: LinkSc
     showPanes({ isOpen: false, tabs: ['details'], maximised: null });
   }
   if (panes !== undefined) showPanes(panes);
+  if (columns !== undefined) chooseColumns(columns);
   if (scriptLine !== undefined) showScript(scriptLine);
   if (tie !== undefined) chooseTiedStop(tie);
   return isValid;

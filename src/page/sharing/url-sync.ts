@@ -453,7 +453,12 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/', navigation);
   if (outcome.kind === 'superseded') return;
   // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
-  if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
+  if (mayNeedNewerVersion(outcome) && !wasPresenting) {
+    // The link's history entry is still empty, so the reload would lose the tab's breakpoints and watches.
+    const questions = serializeDebugQueries(appStore.getState());
+    if (questions !== undefined) writeHistoryEntry(false, { questions }, location.href);
+    if (await reloadIfOutdated()) return new Promise(() => undefined);
+  }
 
   const isOpen = isRunOpen(outcome);
   if (!isOpen) startFresh();

@@ -80,6 +80,12 @@ export function getExampleRun({ source }: Pick<RunState, 'source'>): ExampleRun 
   return source.kind === 'custom' ? source.example : undefined;
 }
 
+/** Whether the way back leads from an example to the user's own run. A presentation never replaces its run. */
+export function canLeaveExample(state: Pick<AppState, 'source' | 'view'>): boolean {
+  const isPresented = state.view.mode === 'presentation' || state.view.mode === 'speaker';
+  return !isPresented && (getExampleRun(state)?.ownRun ?? null) !== null;
+}
+
 /** Returns the open example if `timeline` is its run as it was opened. */
 export function findUnchangedExample(state: RunState, { spec }: Timeline): ExampleRun | undefined {
   const example = getExampleRun(state);

@@ -61,6 +61,10 @@ export interface Feature {
   readonly getCourseSteps?: () => CourseStepProvider | null;
   /** Loads what the feature adds to the library's search, with texts in English and in `language`. */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
+  /** Opens a piece of "Your work" in its editor. */
+  readonly openWork?: { readonly [Kind in 'programs' | 'scenes']?: (text: string) => void };
+  /** Returns from a test or a counterexample to the user's own run. */
+  readonly leaveExample?: () => void;
   /** Opens a page of the manual, by a path such as `scenario-format/#when`. */
   readonly openManual?: (path: string) => void;
   /** Called when the user answers a question of the current scene. */
@@ -156,8 +160,8 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
     readonly asksForOutcome: boolean;
     readonly edit: (edit: { readonly text: string; readonly line: number; readonly playFrom?: number }) => void;
   };
-  /** Below edited code. `onShow` is called before another run opens, and `children` are further buttons. */
-  codeVerdict: { readonly runCode: (text: string) => void; readonly onShow: () => void; readonly children?: ReactNode };
+  /** Below edited code. `children` are further remarks for the list of tests. */
+  codeVerdict: { readonly children?: ReactNode };
   /** Where somebody's bug may not be on offer, for a button that opens the code editor, at the line of `rule`. */
   ownBug: { readonly className: string; readonly rule?: RuleName; readonly onOpen?: () => void };
   /** At the top of the help dialog. */

@@ -8,6 +8,8 @@ export interface Persisted<T> {
   readonly get: () => T;
   /** Re-reads the stored value before applying `edit`, since another tab may have changed it. */
   readonly update: (edit: (current: T) => T) => void;
+  /** False while the latest update is only in memory. */
+  readonly isStored: () => boolean;
   /** Also notifies of changes made in other tabs. */
   readonly subscribe: (listener: () => void) => () => void;
 }
@@ -15,7 +17,7 @@ export interface Persisted<T> {
 interface CachedValue<T> {
   text: string | null;
   value: T;
-  /** True once a write has failed. */
+  /** True if the latest write has failed. */
   isUnavailable: boolean;
 }
 
@@ -50,11 +52,13 @@ export function persistedValue<T>(
       cache.text = write(cache.value);
       try {
         localStorage.setItem(getStorageKey(name), cache.text);
+        cache.isUnavailable = false;
       } catch {
         cache.isUnavailable = true;
       }
       for (const listener of listeners) listener();
     },
+    isStored: () => !getCache().isUnavailable,
     subscribe: (listener) => {
       listeners.add(listener);
       addEventListener('storage', listener);

@@ -82,6 +82,8 @@ export type ScenarioOrigin = {
 }[keyof ScenarioOriginParams] & {
   /** Whether the run belongs to an exercise that asks for one of Raft's rules, so that no diff may show the answer. */
   readonly asksForRule?: boolean;
+  /** The serialized session of the lecture that this scene has interrupted. */
+  readonly interruptedLecture?: object;
 };
 
 /** What a breakpoint waits for: a condition, or a line of the code. */

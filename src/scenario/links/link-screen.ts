@@ -43,6 +43,8 @@ export const linkScreenSchema = objectSchema({
       maximised: v.nullable(textSchema(32)),
     }),
   ),
+  /** The columns of the server table that are switched on or off. Unknown names have no effect. */
+  columns: v.exactOptional(v.record(textSchema(32), booleanSchema)),
   /** The script editor is open at this line. */
   scriptLine: v.exactOptional(count),
   /** The number of stops that share the link's moment and come before its own. */

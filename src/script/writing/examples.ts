@@ -22,6 +22,11 @@ A commits x=1`,
 S2: 1 1 2
 S3: 1 1 3
 who can win?`,
+  exercise: `servers: A B C
+A becomes leader
+A commits x=1 with B
+A crashes
+who can win?`,
   partition: `servers: A B C D E
 A becomes leader
 partition A B | C D E

@@ -189,6 +189,17 @@ export const dialogs = {
     noneBefore: 'No breakpoint was hit before this point.',
   },
 
+  work: {
+    about: 'The programs, scripts and scenes that you write are kept here, in this browser only.',
+    notSaved: 'Your work could not be saved: the browser’s storage is full or blocked. Save it as a file.',
+    programs: 'Programs',
+    scripts: 'Scripts',
+    scenes: 'Scenes',
+    untitled: 'Untitled',
+    download: 'Save file',
+    delete: 'Delete',
+    confirmDelete: 'Really delete?',
+  },
   share: {
     title: 'Share this moment',
     link: 'Link',

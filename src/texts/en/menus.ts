@@ -69,7 +69,8 @@ export const menus = {
   startAgain: 'Start over',
   settings: 'Cluster settings…',
   code: 'Show Raft’s code',
-  editCode: 'Try your own bug in Raft’s code',
+  editCode: 'Change Raft’s code',
+  work: 'Your work',
   share: 'Share or save…',
   picture: 'Save a picture or recording…',
   branches: 'All what-ifs…',
@@ -169,6 +170,7 @@ export const menus = {
   descriptions: {
     improvise: 'Cluster settings, snapshots, servers',
     settings: 'Timeouts, extensions, broken rules',
+    editCode: 'Try your own bug, and get a verdict',
     author: 'Add stops and questions to this run',
     experiment: 'Find a good election timeout in thousands of runs',
     diagnose: 'Read the logs of etcd, Consul or your own code',

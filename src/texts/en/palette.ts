@@ -30,7 +30,7 @@ export const palette = {
   also: {
     settings:
       'add remove server number of servers prevote pre-vote checkquorum switches latency timeout seed broken rules loss preset',
-    typeLogs: 'type enter homework exercise slide who can win safe committed',
+    typeLogs: 'type enter exercise slide who can win safe committed',
     branches: 'branches compare diff difference side by side',
     whyLead: 'why no leader',
     whyLeader: 'why no leader',
@@ -67,7 +67,8 @@ export const palette = {
     drawnLogs: 'possible reach state history',
     code: 'pseudocode, figure 2, what to persist, listing, algorithm, Raft on one page, rules overview cheat sheet',
     manual: 'documentation docs guide reference',
-    editCode: 'edit change remove delete a line, test my mistake, verdict',
+    work: 'recent saved draft programs scripts, lost text',
+    editCode: 'try your own bug, my own bug, edit change remove delete a line, test my mistake, verdict',
     'place.learn': 'course chapters',
     'place.teach': 'playlist lecture class material',
     'place.practise': 'practise practice quiz tasks',

@@ -115,6 +115,8 @@ export const scenePlayback = {
   arrowToScript: 'The next → returns to the script.',
   attempt: 'Attempt',
   scriptEnded: 'That was the last line of the script.',
+  toOwnRun: 'Back to your run',
+  toLecture: 'Back to the lecture',
   toOriginal: 'Back to the original',
   goOn: 'Continue',
   ahead: 'In this scene',

@@ -5,8 +5,10 @@ export const scriptEditor = {
   completions: 'Completions',
   selectionDeleted: 'Selection deleted',
   controlCharacter: 'Control character',
+  handOut: 'Change this script. To hand it out, click Share, and then For students.',
   backToRun: 'Back to your run',
   titles: {
+    exercise: 'Homework 1',
     takeover: 'Can a server without the entry take over?',
     figure8: 'Is an entry safe once a majority has it?',
     logs: 'Who can win with these logs?',

@@ -86,7 +86,8 @@ export const menus: Texts['menus'] = {
   takeNext: '让它成为下一个事件',
   choose: '选择下一个事件…',
   code: '显示 Raft 的代码',
-  editCode: '在 Raft 的代码中试试自己的错误',
+  editCode: '修改 Raft 的代码',
+  work: '您的作品',
   lightCones: '照亮此事件的前因后果',
   stepOver: '跨过其他服务器的事件',
   stepOut: '跳出，到此事件的回音传来之处',
@@ -170,6 +171,7 @@ export const menus: Texts['menus'] = {
   descriptions: {
     improvise: '集群设置、快照、增减服务器',
     settings: '超时、扩展、违反的规则',
+    editCode: '试试自己的错误，并得到判定',
     author: '为这次运行添加讲解和问题',
     experiment: '通过数千次运行找到合适的选举超时',
     diagnose: '读取 etcd、Consul 或您自己代码的日志',

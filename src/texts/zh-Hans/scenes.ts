@@ -96,6 +96,8 @@ export const scenePlayback: Texts['scenePlayback'] = {
   arrowToScript: '再按 → 就回到脚本。',
   attempt: '尝试',
   scriptEnded: '这是脚本的最后一行。',
+  toOwnRun: '回到您的运行',
+  toLecture: '回到讲课',
   toOriginal: '回到原来的运行',
   goOn: '继续',
   ahead: '本场景',

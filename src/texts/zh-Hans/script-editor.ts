@@ -5,8 +5,10 @@ export const scriptEditor = {
   completions: '补全建议',
   selectionDeleted: '已删除所选内容',
   controlCharacter: '控制字符',
+  handOut: '请修改这个脚本。写好后点击“分享”，即可得到给学生的链接。',
   backToRun: '返回您的运行',
   titles: {
+    exercise: '作业 1',
     takeover: '没有该条目的服务器能接任吗？',
     figure8: '存于多数派的条目安全吗？',
     logs: '日志如此时，谁能当选？',

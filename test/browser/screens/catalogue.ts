@@ -567,7 +567,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: ['smallPhone', 'laptop'],
   },
   'wrong-line': { open: stepThroughMistake, shows: '.code-view', sizes: ['smallPhone', 'laptop'] },
-  'edited-code': { open: removeCodeLine, shows: '.code-verdict [data-verdict]', sizes: ['smallPhone', 'laptop'] },
+  'edited-code': { open: removeCodeLine, shows: '.code-verdict [data-tone="failed"]', sizes: ['smallPhone', 'laptop'] },
   'demonstration-timed': {
     open: visit('#/experiment/bug-countUnwritten'),
     shows: '.code-diff',

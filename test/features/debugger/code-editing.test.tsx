@@ -6,7 +6,7 @@ import { expect, it, vi } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { createProblem } from '#code/language/problems.ts';
 import CodePane from '#features/debugger/code/code-pane.tsx';
-import { finishEditing, openCodeEditor, removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
+import { closeCodeEditor, openCodeEditor, removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
 import { editStore } from '#features/debugger/code/editing/edit-store.ts';
 import { completeName } from '#features/debugger/code/editing/program-extensions.ts';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
@@ -60,7 +60,7 @@ it('keeps all edits in one what-if, which ends when the last is restored', async
   show(PLAIN);
   render(<NotRaftWarning />);
   await remove('append.delete');
-  expect(find('.code-status')).toHaveTextContent(editing.noDifference(editStore.getState().lastEdit?.step ?? 0));
+  await screen.findByText(editing.noDifference(editStore.getState().lastEdit?.step ?? 0));
   expect(find('.topbar-not-raft')).toHaveTextContent(en.edits.code);
 
   await remove('vote.timer');
@@ -79,7 +79,7 @@ it('keeps the actions of the what-if on the way back to Raft', async () => {
   show(PLAIN);
   await remove('append.delete');
   act(() => performActions({ do: 'crash', server: 2 }));
-  await edit(screen.getByText(editing.backToRaft));
+  await edit(screen.getByText(editing.restoreAll));
   expect(app().scenario.code).toBeUndefined();
   expect(timeline().spec.actions).toHaveLength(1);
 });
@@ -90,7 +90,7 @@ it('plays a script again under the code', async () => {
   expect(getCurrentRun(app()).kind).toBe('script');
   expect(find('.code-path')).toContainElement(row('-append.delete'));
 
-  await edit(screen.getByText(editing.backToRaft));
+  await edit(screen.getByText(editing.restoreAll));
   expect(app().scenario).toEqual(compile(CONFLICT));
 });
 
@@ -158,7 +158,7 @@ it('makes typing one undo step, and drops its what-if if nothing is left of it',
   await runCode(RAFT_CODE, { isTyped: true });
   expect(app().undoStack).toHaveLength(depth + 1);
 
-  finishEditing();
+  closeCodeEditor();
   expect(app().branches).toHaveLength(1);
 });
 

@@ -45,9 +45,10 @@ test('Show me leads from the removed line to the harm, to Raft in the same run, 
   expect(await getHash(recipient)).toBe(await getHash(page));
   await recipient.close();
 
-  await press(page, editing.backToRaft);
+  await page.getByRole('button', { name: editing.restoreAll }).click();
   await expect(getVerdict(page)).toContainText(words.underRaft);
-  await press(page, words.backToRun);
+  await page.keyboard.press('Control+z');
+  await page.getByRole('button', { name: en.scenePlayback.toOwnRun }).click();
   await expect.poll(() => getHash(page)).toBe(ownHash);
 });
 
@@ -62,7 +63,7 @@ test('the next edit ends the search in the worker, which finds what no test does
   await closing;
   await expect(getVerdict(page)).toContainText(words.kinds.unsafe, SEARCH);
 
-  await press(page, /tests passed/);
+  await press(page, words.testList);
   await press(page, words.tests.splitVote);
   await expect(page).toHaveTitle(new RegExp(words.tests.splitVote));
 });
@@ -83,7 +84,7 @@ test('Ctrl K leads to the editor, also by way of Write a rule', async ({ page })
     if (query === 'write a rule') await page.getByRole('button', { name: en.menus.editCode }).click();
 
     await expect(page.getByLabel(editing.editor)).toBeVisible();
-    await page.getByRole('button', { name: editing.done, exact: true }).click();
+    await page.getByRole('button', { name: editing.read, exact: true }).click();
   }
 });
 

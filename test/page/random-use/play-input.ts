@@ -1,10 +1,10 @@
-import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { runToCompletion } from '#base/work.ts';
 import { getListing } from '#code/listing.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
-import { removeCodeLine, returnToRaft } from '#features/debugger/code/editing/edit-actions.ts';
+import { removeCodeLine, restoreAll } from '#features/debugger/code/editing/edit-actions.ts';
 import { allowsEditing } from '#features/debugger/code/editing/edit-store.ts';
 import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';
+import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { getCodeSubject } from '#features/find-run/model/code/subject.ts';
 import { showTest } from '#features/find-run/state/example-run.ts';
 import { addStopAtCursor } from '#features/lecture/editing.ts';
@@ -151,7 +151,7 @@ function editCode(input: Input): void {
   } else if (subject !== null) {
     // A test opens in the same way as a counterexample, and needs no search.
     if (input.kind === 'showTest') showTest(runToCompletion(runCodeTest('firstElection', subject)));
-    else returnToRaft();
+    else restoreAll();
   }
 }
 

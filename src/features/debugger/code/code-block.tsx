@@ -5,6 +5,7 @@ import { getFunctionName, type Listing } from '#code/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
+import type { ShownVisit } from '../model/code-path.ts';
 import { countShownLines, isDecisive, pickRound } from '../model/code-path.ts';
 import { useCodeView } from './code-context.ts';
 import { CodeLine } from './code-line.tsx';
@@ -78,6 +79,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
           <RestoreButton line={block} />
         </CodeLine>
       )}
+      <DeviationSentence visit={visit} values={values} />
       {bugs.map(({ name }) => (
         <p key={name} className="code-bug">
           {labels.brokenRule(brokenRules[name])}
@@ -107,6 +109,12 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
     </>
   );
 });
+
+function DeviationSentence({ visit, values }: Pick<Props, 'visit' | 'values'>) {
+  const deviation = values?.deviation;
+  if (visit === undefined || deviation?.visit !== visit) return null;
+  return <p className="code-bug code-deviation">{deviation.sentence}</p>;
+}
 
 /** Below its call, the first line of a function without parameters would only repeat the call. */
 function repeatsCall(visit: Visit | undefined): boolean {
@@ -236,6 +244,13 @@ function SwitchName({ line, listing: { lines } }: { readonly line: Line; readonl
   return isFirst && <span className="code-switch">{switches[addedBy.name]}</span>;
 }
 
+/** A condition that crashed has no outcome. */
+export function hasOutcome({ visit, round }: ShownVisit, { crashStack }: ValueContext): boolean {
+  const { kind } = visit.block.statement;
+  const isUnfinished = round === undefined && crashStack.includes(visit);
+  return (kind === 'if' || kind === 'while') && !isUnfinished;
+}
+
 export function Values(props: {
   readonly visit: Visit;
   readonly round: Pass | undefined;
@@ -243,11 +258,8 @@ export function Values(props: {
 }) {
   const { visit, round, values } = props;
   const { listing: labels, common } = values.texts;
-  const { statement } = visit.block;
   const text = formatVisit(visit, round, values);
-  // A condition that crashed has no outcome.
-  const isUnfinished = round === undefined && values.crashStack.includes(visit);
-  const isCondition = (statement.kind === 'if' || statement.kind === 'while') && !isUnfinished;
+  const isCondition = hasOutcome(props, values);
   const [outcome, opposite] = round === undefined ? [common.no, common.yes] : [common.yes, common.no];
   if (text === '' && !isCondition) return null;
 

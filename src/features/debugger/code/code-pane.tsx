@@ -1,10 +1,10 @@
 import './code.css';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { listGaps } from '#code/coverage.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
@@ -13,20 +13,20 @@ import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
 import { EventDetails, EventHeader, EventPanel, EventSentence } from '../event/event-panel.tsx';
-import { getProgramText } from '../model/text-edits.ts';
 import FollowBar from '../story/follow-bar.tsx';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { CodeContext, useCodeView } from './code-context.ts';
 import { copySelectedLines } from './copy-lines.ts';
-import { openCodeEditor, returnToRaft } from './editing/edit-actions.ts';
+import { openCodeEditor } from './editing/edit-actions.ts';
 import { EditStatus } from './editing/edit-status.tsx';
-import { allowsEditing, editStore } from './editing/edit-store.ts';
-import { VerdictSlot } from './editing/verdict-slot.tsx';
+import { allowsEditing, editStore, isDraftOf } from './editing/edit-store.ts';
+import { ProgramTools } from './editing/program-tools.tsx';
 import { listBreakpointLineIds } from './line-breakpoints.ts';
 import { ListingView } from './listing-view.tsx';
-import { findLineInSight, moveFocusByArrowKey } from './navigation.ts';
+import { findLineInSight, moveFocusByArrowKey, pinHandlerName } from './navigation.ts';
 import { SearchResults } from './search-results.tsx';
 import { ShowEditButton } from './show-edit-button.tsx';
+import { useDeviation } from './use-deviation.ts';
 import { useReadingPosition } from './use-reading-position.ts';
 import { useTracedEvent } from './use-traced-event.ts';
 
@@ -48,24 +48,31 @@ export default function CodePane() {
 }
 
 function useIsEditing(): boolean {
-  const running = useStore(editStore, ({ draft }) => draft?.running);
+  const running = useStore(editStore, ({ draft }) => (draft?.isOpen === true ? draft.running : undefined));
   const spec = useAppState((state) => currentTimeline(state).spec);
-  const isDraftOfRun = useMemo(
-    () => running !== undefined && running === getProgramText(spec) && listGaps(spec).length === 0,
-    [running, spec],
-  );
+  const isDraftOfRun = useMemo(() => running !== undefined && isDraftOf({ running }, spec), [running, spec]);
   return useAppState(allowsEditing) && isDraftOfRun;
 }
 
+function Verdict() {
+  return (
+    <FeatureSlot at="codeVerdict">
+      <EditStatus />
+    </FeatureSlot>
+  );
+}
+
 function EditedCode() {
+  const { column, isDebugging } = useLayout();
   const isPlaying = useAppState((state) => state.playing);
   return (
     <div className="inspector code-pane code-listing">
+      {isDebugging && column === null && <FollowBar />}
       <div className="code-event code-edited-event">
         {!isPlaying && <EventSentence />}
         <StartFault />
       </div>
-      <ProgramEditor />
+      <ProgramEditor verdict={<Verdict />} />
     </div>
   );
 }
@@ -84,8 +91,9 @@ function RaftCode() {
   const { listing: labels } = useFeatureTexts(getListingTexts);
   const { column, isDebugging } = useLayout();
   const { timeline, step, isPlaying, concealment, listing, paths, noPathReason, faults } = useTracedEvent();
+  const deviation = useDeviation({ timeline, step });
   // A wrong step can violate several safety rules at once. Above the code, that would leave no room for its line.
-  const [firstFault, ...otherFaults] = faults;
+  const [firstFault, ...otherFaults] = deviation?.standsAboveCode === true ? [deviation.sentence, ...faults] : faults;
   const lineIds = useAppStateShallow(listBreakpointLineIds);
   const moment = useMemo(
     () => (isPlaying ? null : { timeline, step, concealment }),
@@ -135,6 +143,7 @@ function RaftCode() {
         className="code-view"
         aria-label={labels.name}
         onKeyDown={moveFocusByArrowKey}
+        onScroll={({ currentTarget }) => pinHandlerName(currentTarget)}
         onCopy={copySelectedLines}
         // With a path, Tab leads to its first row, where a screen reader then starts.
         tabIndex={paths.length > 0 && !isSearching ? -1 : 0}
@@ -155,9 +164,7 @@ function RaftCode() {
       <p className="visually-hidden" aria-live="polite">
         {announcement}
       </p>
-      {canEdit && (
-        <VerdictSlot>{hasCode && <Button onClick={returnToRaft}>{labels.editing.backToRaft}</Button>}</VerdictSlot>
-      )}
+      {canEdit && <Verdict />}
       <div className="text-buttons code-tools">
         <input
           type="search"
@@ -172,6 +179,7 @@ function RaftCode() {
             {labels.editing.edit}
           </Button>
         )}
+        {canEdit && hasCode && <ProgramTools />}
         <CodeContext value={context}>
           <Pointers />
         </CodeContext>
@@ -183,16 +191,15 @@ function RaftCode() {
 /** Leads to the user's edits and breakpoints or, without any, says how to begin. */
 function Pointers() {
   const { listing: labels } = useFeatureTexts(getListingTexts);
-  const { breakpointIds, canEdit } = useCodeView();
+  const { breakpointIds } = useCodeView();
   const spec = useAppState((state) => currentTimeline(state).spec);
-  const isJustEdited = useStore(editStore, ({ lastEdit }) => lastEdit?.spec === spec);
   if (breakpointIds === null) return null;
 
   const hasBreakpoints = breakpointIds.size > 0;
-  const isUntouched = !hasBreakpoints && spec.code === undefined && !isJustEdited;
+  const isUntouched = !hasBreakpoints && spec.code === undefined;
   return (
     <>
-      {canEdit && isJustEdited ? <EditStatus /> : <ShowEditButton />}
+      <ShowEditButton />
       {isUntouched && <span className="insp-note">{labels.hint}</span>}
       {hasBreakpoints && (
         <>

@@ -7,7 +7,7 @@ import { formatCode, getLineComment } from '#texts/describe/code-lines.ts';
 import { getListingTexts } from '#texts/listing.ts';
 
 /** The group makes `split` keep the keywords, at the odd positions. */
-const KEYWORD =
+export const KEYWORD =
   /\b(declare|on|def|if|elif|else|for|while|in|and|or|not|return|break|continue|pass|^(?:assert|del|global)(?= [\w(]))\b/;
 
 /** Returns the `data-change` of a line's row, which the style sheet marks. */

@@ -15,8 +15,10 @@ export interface ValueContext {
   readonly areMessagesHeld: boolean;
   /** The visits from the handler down to the line that crashed the server. Empty if none did. */
   readonly crashStack: readonly Visit[];
-  /** The visits down to the line that must be in sight: that one, or the one that a jump was about. */
+  /** The visits down to the line that must be in sight: that one, the subject of a jump, or a deviation. */
   readonly keyStack: readonly Visit[];
+  /** What the event does against the paper, and the visit at which that is said. */
+  readonly deviation: { readonly sentence: string; readonly visit: Visit | undefined } | null;
   /** The messages of all handlers of the event. */
   readonly sends: readonly SentDetail[];
 }

@@ -38,11 +38,18 @@ export function scrollToEvent(view: HTMLElement): void {
   const keyTop = keyRow === undefined ? 0 : getOffset(view, keyRow);
   const neededTop = keyTop + (keyRow?.clientHeight ?? 0) + spaceBelow - view.clientHeight;
   view.scrollTop = Math.max(getOffset(view, path), Math.min(neededTop, keyTop - HANDLER_NAME_PX));
+  pinHandlerName(view);
 
   if (document.activeElement === view) {
     const row = path.querySelector('[data-key]') ?? path;
     row.querySelector<HTMLElement>('.code-text')?.focus({ preventScroll: true });
   }
+}
+
+/** Shows the handler's name as soon as its first line begins to scroll away, however many rows that line has. */
+export function pinHandlerName(view: HTMLElement): void {
+  const path = view.querySelector('.code-path');
+  path?.querySelector('.code-path-name')?.toggleAttribute('data-pinned', getOffset(view, path) < view.scrollTop - 1);
 }
 
 /** Scrolls a row and its card into sight, unless they are there already. */

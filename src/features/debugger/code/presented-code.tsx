@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { describeOutcome, flipDecision } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { isEventRequested } from '#page/scene/narration.ts';
 import { NotRaftWarning } from '#page/shell/not-raft.tsx';
 import { hasStops } from '#page/store/current-run.ts';
@@ -20,9 +21,8 @@ import { CodeContext } from './code-context.ts';
 import { DECIDING_ROW_PREFIX, DecidingLines } from './deciding-lines.tsx';
 import { EditStatus } from './editing/edit-status.tsx';
 import { allowsEditing, editStore } from './editing/edit-store.ts';
-import { VerdictSlot } from './editing/verdict-slot.tsx';
 import { ListingView } from './listing-view.tsx';
-import { moveFocusByArrowKey } from './navigation.ts';
+import { moveFocusByArrowKey, pinHandlerName } from './navigation.ts';
 import { SearchResults } from './search-results.tsx';
 import { useReadingPosition } from './use-reading-position.ts';
 import { useTracedEvent } from './use-traced-event.ts';
@@ -73,18 +73,17 @@ function LargeCode() {
         className="code-view"
         aria-label={labels.name}
         onKeyDown={moveFocusByArrowKey}
+        onScroll={({ currentTarget }) => pinHandlerName(currentTarget)}
         tabIndex={showsExcerpt ? -1 : 0}
       >
         <CodeContext value={context}>
           {isSearching && <SearchResults query={query} />}
-          {!isSearching && showsAll && !isPlaying && (
-            <ListingView timeline={timeline} step={step} paths={paths} faults={[]} />
-          )}
+          {!isSearching && showsAll && <ListingView timeline={timeline} step={step} paths={paths} faults={[]} />}
           {showsExcerpt && <DecidingLines paths={paths} />}
         </CodeContext>
       </section>
       {paths.length > 0 && canEdit && timeline.spec.code === undefined && <OppositeDecisionButton />}
-      {canEdit && <VerdictSlot />}
+      {canEdit && <FeatureSlot at="codeVerdict" />}
       <div className="text-buttons code-tools">
         <input
           type="search"

@@ -7,6 +7,7 @@ import type { JumpSubject } from '#page/store/view/view-types.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { findCrashStack, findLastVisit, listSends } from '../model/code-path.ts';
 import type { ValueContext } from './format-values.ts';
+import { useDeviation } from './use-deviation.ts';
 
 /** Returns a function that gives each path of an event what its values are shown with. */
 export function usePathValues(
@@ -15,6 +16,7 @@ export function usePathValues(
 ): (path: HandlerPath) => ValueContext {
   const texts = useFeatureTexts(getListingTexts);
   const name = useHostNamer();
+  const note = useDeviation({ timeline, step });
   const subject = useAppState(({ lastJump }) => (lastJump?.step === step ? lastJump.subject : null));
 
   const areMessagesHeld =
@@ -23,9 +25,13 @@ export function usePathValues(
 
   return (path) => {
     const crashStack = findCrashStack(path);
-    const showsSubject = subject !== null && crashStack.length === 0;
-    const keyStack = showsSubject ? findLastVisit(path.visit, (visit) => isAbout(visit, subject)) : crashStack;
-    return { texts, name, handled: path.handled, areMessagesHeld, crashStack, keyStack, sends };
+    const subjectStack = subject === null ? [] : findLastVisit(path.visit, (visit) => isAbout(visit, subject));
+    const deviationStack =
+      note === null || note.standsAboveCode ? [] : findLastVisit(path.visit, ({ block }) => block.id === note.lineId);
+
+    const keyStack = [crashStack, subjectStack, deviationStack].find(({ length }) => length > 0) ?? [];
+    const deviation = note && { sentence: note.sentence, visit: deviationStack.at(-1) };
+    return { texts, name, handled: path.handled, areMessagesHeld, crashStack, keyStack, deviation, sends };
   };
 }
 

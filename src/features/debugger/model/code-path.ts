@@ -66,3 +66,22 @@ export function listSends(visit: Visit): SentDetail[] {
   const own = visit.details.filter((detail) => detail.kind === 'sent');
   return [...own, ...listInnerVisits(visit).flatMap(listSends)].sort((a, b) => a.position - b.position);
 }
+
+export interface ShownVisit {
+  readonly visit: Visit;
+  readonly round: Pass | undefined;
+}
+
+/** Lists a visit and those within it. Of each loop it takes one round: that of `keyStack`, or else the busiest. */
+export function listShownVisits(
+  visit: Visit,
+  keyStack: readonly Visit[],
+  breakpointIds: ReadonlySet<string>,
+): ShownVisit[] {
+  const { passes, calls } = visit;
+  const keyRound = passes.find(({ visits }) => visits.some((inner) => keyStack.includes(inner)));
+  const round = keyRound ?? passes[pickRound(passes, breakpointIds)];
+
+  const inner = [...calls, ...(round?.visits ?? [])];
+  return [{ visit, round }, ...inner.flatMap((each) => listShownVisits(each, keyStack, breakpointIds))];
+}

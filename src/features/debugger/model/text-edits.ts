@@ -20,6 +20,25 @@ export function getRaftText(rules: Rules): string {
   return formatLines(getListing({ ...rules.raft, snapshots: hasSnapshots }).lines);
 }
 
+/** Names a program, valid or not, by the comment at its top, or else by its first difference from the listing. */
+export function getProgramTitle(text: string, raftText: string): string {
+  const comment = /^\s*#+ *(.+)/.exec(text)?.[1];
+  if (comment !== undefined) return comment;
+
+  const listRows = (program: string): string[] =>
+    program
+      .split('\n')
+      .map((row) => row.replace(/#.*/, '').trim())
+      .filter(Boolean);
+  const own = listRows(text);
+  const raft = listRows(raftText);
+  const added = own.find((row) => !raft.includes(row));
+  if (added !== undefined) return added;
+
+  const removed = raft.find((row, position) => row !== own[position]);
+  return removed === undefined ? '' : `− ${removed}`;
+}
+
 /** Ignores empty rows and trailing spaces. */
 export function equalsIgnoringBlankLines(one: string, other: string): boolean {
   const normalize = (text: string): string => text.replace(/\s*\n/g, '\n').trim();
@@ -29,7 +48,7 @@ export function equalsIgnoringBlankLines(one: string, other: string): boolean {
 type PlacedLine = Line & Pick<LineOrigin, 'firstRow' | 'lastRow'>;
 
 /** A removed line has an empty range of rows, right after the line before it. */
-function placeLines(rules: Rules, text = getProgramText(rules)): PlacedLine[] {
+export function placeLines(rules: Rules, text = getProgramText(rules)): PlacedLine[] {
   const written = parseSourceText(text);
   let keptCount = 0;
 
@@ -96,18 +115,39 @@ export function removeLine(rules: Rules, id: string): string {
   return [...rows.slice(0, keptAbove), ...rows.slice(lastRow)].join('\n');
 }
 
-/** Puts Raft's lines in place of one change, indented like the rest of the text. */
+/** Puts Raft's lines in place of one change, indented like the lines around them. */
 export function restoreChange(rules: Rules, change: Change): string {
   const text = splitInlineBodies(rules, ({ addedBy, removedBy }) => addedBy === change || removedBy === change);
   const rows = text.split('\n');
-  const indent = /^([ \t]+)\w/m.exec(text)?.[1] ?? '  ';
+  const lines = placeLines(rules, text);
+  const indents = listIndents(lines, rows, change);
 
-  for (const { addedBy, removedBy, depth, code, firstRow, lastRow } of placeLines(rules, text).toReversed()) {
+  for (const [position, { addedBy, removedBy, depth, code, firstRow, lastRow }] of [...lines.entries()].toReversed()) {
     if (addedBy === change) rows.splice(firstRow - 1, lastRow - firstRow + 1);
     if (removedBy !== change) continue;
 
-    rows.splice(lastRow, 0, indent.repeat(depth) + code);
+    rows.splice(lastRow, 0, at(indents, position) + code);
     if (depth === 0 && lastRow > 0) rows.splice(lastRow, 0, '');
   }
   return rows.join('\n');
+}
+
+/** Returns each line's indentation once a change is restored. Every block can have its own, as in Python. */
+function listIndents(lines: readonly PlacedLine[], rows: readonly string[], change: Change): string[] {
+  const readIndent = ({ firstRow }: PlacedLine): string => at(rows, firstRow - 1).replace(/\S.*/, '');
+  const stays = ({ addedBy, removedBy }: Line): boolean => removedBy === undefined && addedBy !== change;
+  const usualStep = /^([ \t]+)\w/m.exec(rows.join('\n'))?.[1] ?? '  ';
+
+  // The indentation of each block that is open, by depth.
+  const open = [''];
+  return lines.map((line, position) => {
+    if (!stays(line) && line.removedBy !== change) return '';
+
+    const { depth } = line;
+    open.splice(depth + 1);
+    const rest = lines.slice(position).filter((other) => stays(other) || other.removedBy === change);
+    const next = rest.find((other) => other.depth < depth || (other.depth === depth && stays(other)));
+    open[depth] ??= next?.depth === depth ? readIndent(next) : (open.at(-1) ?? '') + (open[1] ?? usualStep);
+    return open[depth];
+  });
 }

@@ -5,6 +5,7 @@ import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cl
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
 import { buildStory } from '#story/story.ts';
+import { enableDeviationNotes } from '#texts/describe/story/deviation-notes.ts';
 import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -143,6 +144,7 @@ function formatStory({ kind, scenario, step }: CodeFinding | ObservedDeviation):
   timeline.extendTo({ steps: lastStep });
 
   const context = { timeline, texts: en, name: (address: number) => getHostLabel(scenario, address) };
+  enableDeviationNotes();
   const story = formatTranscript(buildStory(timeline, { firstStep: 1, lastStep }), context);
   return [...describeCodeAtStart(context), ...story].map((line) => `  ${line}`);
 }

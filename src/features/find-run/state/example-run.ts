@@ -1,8 +1,9 @@
 import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { omit } from '#base/omit.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { withDetour } from '#page/store/branches/branching.ts';
-import { getSnapshotBranch } from '#page/store/current-run.ts';
+import { getNextBranchId, withDetour } from '#page/store/branches/branching.ts';
+import { getExampleRun, getSnapshotBranch } from '#page/store/current-run.ts';
+import { serializeSession } from '#page/store/session.ts';
 import { appStore, createInitialSnapshot, isPresentationMode } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -11,7 +12,13 @@ import type { ObservedDeviation } from '../model/code/observations.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';
 import type { CodeTestName } from '../model/code/tests.ts';
 import { getSearchTexts } from '../texts/index.ts';
-import { getExampleRun, setExampleRun } from './example-store.ts';
+
+declare module '#page/store/types.ts' {
+  interface ExampleRun {
+    /** Null for a test that has passed, and for a forbidden step without harm. */
+    readonly finding: CodeFinding | null;
+  }
+}
 
 /** Opens a finding's run at its cause, or else at the harm. */
 export function showFinding(finding: CodeFinding): void {
@@ -30,36 +37,29 @@ function openExample(
   scenario: Scenario,
   test: CodeTestName | undefined,
   finding: CodeFinding | null,
-  deviation: Deviation | null,
+  cause: Deviation | null,
 ): void {
-  const { language, reviseRun } = appStore.getState();
-  const { codeVerdict, shell } = getSearchTexts(language);
+  const state = appStore.getState();
+  const { codeVerdict, shell } = getSearchTexts(state.language);
   const title = test === undefined ? codeVerdict.counterexample : codeVerdict.testTitle(codeVerdict.tests[test]);
 
-  const source: ScenarioOrigin = { kind: 'custom' };
-  const opened = createInitialSnapshot({ ...omit(scenario, 'beats', 'about'), title }, source, shell);
+  const opened = createInitialSnapshot({ ...omit(scenario, 'beats', 'about'), title }, { kind: 'custom' }, shell);
   const { timeline } = getSnapshotBranch(opened);
-  const step = deviation?.step ?? finding?.step ?? 0;
+  const step = cause?.step ?? finding?.step ?? 0;
   timeline.extendTo({ steps: finding?.step ?? step });
 
-  reviseRun((_, now) => {
-    setExampleRun(source, { finding, timeline, deviation, ownRun: getExampleRun(now)?.ownRun ?? now });
-    const example = { ...opened, cursor: { step, atUs: timeline.index.atUs(step) } };
-    return isPresentationMode(appStore.getState()) ? withDetour(now, example, title) : example;
+  state.reviseRun((_, now) => {
+    const isDetour = isPresentationMode(state);
+    const branchId = isDetour ? getNextBranchId(now) : opened.branchId;
+    const ownRun = isDetour ? null : (getExampleRun(now)?.ownRun ?? serializeSession(state, now.cursor));
+    const source: ScenarioOrigin = {
+      kind: 'custom',
+      example: { finding, cause, branchId, actionCount: timeline.spec.actions.length, ownRun },
+    };
+
+    const example = { ...opened, source, cursor: { step, atUs: timeline.index.atUs(step) } };
+    return isDetour ? withDetour(now, example, title) : example;
   }, false);
-  appStore.getState().seekStep(step);
+  state.seekStep(step);
   openPane('code');
-}
-
-/** Returns to the user's own run. If the user has written other code meanwhile, `runCode` brings it along. */
-export function leaveExample(runCode: (text: string) => void): void {
-  const state = appStore.getState();
-  const ownRun = getExampleRun(state)?.ownRun;
-  if (ownRun === undefined) return;
-
-  state.reviseRun(() => ownRun, false);
-  openPane('code');
-
-  const { code } = state.scenario;
-  if (code !== undefined && code !== ownRun.scenario.code) runCode(code);
 }

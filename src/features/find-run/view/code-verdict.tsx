@@ -1,7 +1,11 @@
 import './code-verdict.css';
-import { useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '#page/controls/button.tsx';
+import { PopoverMenu } from '#page/controls/popover-menu.tsx';
+import { VerdictRow } from '#page/controls/verdict-row.tsx';
+import { findUnchangedExample } from '#page/store/current-run.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
@@ -14,52 +18,31 @@ import type { CodeTestResult } from '../model/code/run-test.ts';
 import { getSearchBudget } from '../model/code/search-code.ts';
 import { listCodeTests } from '../model/code/tests.ts';
 import { codeVerdictStore, isVerdictOn, requestCodeVerdict } from '../state/code-verdict-store.ts';
-import { leaveExample, showDeviation, showFinding, showTest } from '../state/example-run.ts';
-import { getExampleRun } from '../state/example-store.ts';
+import { showDeviation, showFinding, showTest } from '../state/example-run.ts';
+import type { SearchTexts } from '../texts/index.ts';
 import { getSearchTexts } from '../texts/index.ts';
 
-/** The verdict on the current run's code, its tests, and the ways to a counterexample and back. */
-export default function CodeVerdictPanel({ runCode, onShow, children }: FeatureSlotProps['codeVerdict']) {
+/** The verdict on the current run's code in one row, which leads to its tests and to a counterexample. */
+export default function CodeVerdictPanel({ children }: FeatureSlotProps['codeVerdict']) {
   const words = useFeatureTexts(getSearchTexts).codeVerdict;
   const scenario = useAppState((state) => state.scenario);
-  const isExample = useAppState((state) => getExampleRun(state) !== undefined);
   const verdict = useStore(codeVerdictStore, (latest) => (isVerdictOn(latest, scenario) ? latest : null));
-  const [showsTests, setShowsTests] = useState(false);
   const isPresenting = useAppState(isPresentationMode);
-  const hasCode = scenario.code !== undefined;
 
   useEffect(() => {
     if (scenario.code !== undefined) requestCodeVerdict();
   }, [scenario]);
 
-  const openTest = (test: CodeTestResult): void => {
-    onShow();
-    setShowsTests(false);
-    showTest(test);
-  };
-
-  const passed = verdict?.tests.filter(({ finding }) => !isAtLeast(finding, 'stuck')).length ?? 0;
+  const testMenu = !isPresenting && <TestMenu tests={verdict?.tests ?? []}>{children}</TestMenu>;
   return (
     <section className="code-verdict" aria-label={words.name}>
       {verdict !== null && verdict.phase !== 'done' && (
         <progress aria-label={words.progress} value={measureProgress(verdict)} />
       )}
-      {hasCode ? (
-        <Summary verdict={verdict} onShow={onShow} />
+      {scenario.code === undefined ? (
+        <VerdictRow tone="neutral">{words.underRaft}</VerdictRow>
       ) : (
-        <p className="code-verdict-summary">{words.underRaft}</p>
-      )}
-      {showsTests && verdict !== null && <TestList tests={verdict.tests} onOpen={openTest} />}
-      {!isPresenting && (
-        <div className="text-buttons">
-          {hasCode && (
-            <Button aria-expanded={showsTests} onClick={() => setShowsTests(!showsTests)}>
-              {words.passed(passed, verdict?.tests.length ?? 0)}
-            </Button>
-          )}
-          {isExample && <Button onClick={() => leaveExample(runCode)}>{words.backToRun}</Button>}
-          {children}
-        </div>
+        <Summary verdict={verdict} testMenu={testMenu} />
       )}
     </section>
   );
@@ -74,99 +57,72 @@ function measureProgress({ subject, tests, finding, events }: Judgement): number
   return (SHARE_OF_TESTS * tests.length) / listCodeTests(subject).length + (1 - SHARE_OF_TESTS) * searched;
 }
 
-interface SummaryProps {
-  readonly verdict: Judgement | null;
-  readonly onShow: () => void;
+interface SummaryContent {
+  readonly tone: 'failed' | 'neutral';
+  readonly title?: string;
+  readonly sentence: string;
+  /** Opens the run that the sentence is about. */
+  readonly show?: () => void;
 }
 
-/** While the run of a finding is open, the summary is about that one, and a worse one gets a line of its own. */
-function Summary({ verdict, onShow }: SummaryProps) {
+/** While the run of a finding is open, the row is about that one, unless a worse one is known. */
+function Summary({ verdict, testMenu }: { readonly verdict: Judgement | null; readonly testMenu: ReactNode }) {
   const texts = useFeatureTexts(getSearchTexts);
-  const words = texts.codeVerdict;
-  const example = useAppState(getExampleRun);
-  const isUnchanged = useAppState((state) => currentTimeline(state) === example?.timeline);
-  const open = isUnchanged ? (example?.finding ?? null) : null;
+  const open = useAppState((state) => findUnchangedExample(state, currentTimeline(state))?.finding ?? null);
   const worst = verdict?.finding ?? null;
-  const offered = isAtLeast(worst, 'stuck') && pickWorse(open, worst) !== open ? worst : null;
+  const finding = isAtLeast(worst, 'stuck') ? pickWorse(open, worst) : open;
+  const { tone, title, sentence, show } =
+    finding === null ? summarizePass(verdict, texts) : summarizeFinding(finding, verdict, texts);
 
-  const show = (finding: CodeFinding): void => {
-    onShow();
-    showFinding(finding);
-  };
+  const next =
+    open !== null && finding === open ? (
+      <HarmButton causeStep={open.cause?.step ?? open.step} harmStep={open.step} />
+    ) : (
+      show && (
+        <Button className="button primary" onClick={show}>
+          {texts.codeVerdict.showMe}
+        </Button>
+      )
+    );
 
   return (
-    <div role="status">
-      {open !== null && (
-        <div className="code-verdict-summary">
-          <FindingText finding={open} verdict={verdict} />
-          <HarmButton causeStep={open.cause?.step ?? open.step} harmStep={open.step} />
-        </div>
-      )}
-      {offered !== null && (
-        <div className="code-verdict-summary">
-          <FindingText finding={offered} verdict={verdict} />
-          {findMissingName(offered) === undefined && (
-            <Button className="button primary" onClick={() => show(offered)}>
-              {words.showMe}
-            </Button>
-          )}
-        </div>
-      )}
-      {open === null && offered === null && (
-        <div className="code-verdict-summary">
-          {verdict?.phase === 'done' ? (
-            <Pass verdict={verdict} onShow={onShow} />
-          ) : (
-            <p>{(verdict?.events ?? 0) > 0 ? words.searching : words.testing}</p>
-          )}
-        </div>
-      )}
-    </div>
+    <VerdictRow
+      tone={tone}
+      title={title}
+      actions={
+        <>
+          {testMenu}
+          {next}
+        </>
+      }
+    >
+      {sentence}
+    </VerdictRow>
   );
 }
 
-function FindingText({ finding, verdict }: { readonly finding: CodeFinding; readonly verdict: Judgement | null }) {
-  const texts = useFeatureTexts(getSearchTexts);
+function summarizeFinding(finding: CodeFinding, verdict: Judgement | null, texts: SearchTexts): SummaryContent {
   const { kinds, noVerdict } = texts.codeVerdict;
   const isFinal = verdict?.phase === 'done' && verdict.finding === finding;
+  const sentence = describeWorstFinding(finding, isFinal, texts);
+  if (findMissingName(finding) !== undefined) return { tone: 'failed', title: noVerdict, sentence };
 
-  return (
-    <p>
-      <b data-verdict={finding.kind}>{findMissingName(finding) === undefined ? kinds[finding.kind] : noVerdict}</b>{' '}
-      {describeWorstFinding(finding, isFinal, texts)}
-    </p>
-  );
+  const tone = isAtLeast(finding, 'stuck') ? 'failed' : 'neutral';
+  return { tone, title: kinds[finding.kind], sentence, show: () => showFinding(finding) };
 }
 
-/** The verdict on code that has done no harm: a warning of its first forbidden step, or else a pass with its remarks. */
-function Pass({ verdict, onShow }: { readonly verdict: Judgement; readonly onShow: () => void }) {
-  const texts = useFeatureTexts(getSearchTexts);
+/** For code that has done no harm: the progress, a warning of its first forbidden step, or a pass with its remarks. */
+function summarizePass(verdict: Judgement | null, texts: SearchTexts): SummaryContent {
   const words = texts.codeVerdict;
+  if (verdict?.phase !== 'done')
+    return { tone: 'neutral', sentence: (verdict?.events ?? 0) > 0 ? words.searching : words.testing };
+
   const [deviation] = verdict.observations.deviations;
+  if (deviation === undefined)
+    return { tone: 'neutral', title: words.kinds.nothingFound, sentence: describePass(verdict, texts) };
 
-  if (deviation === undefined) {
-    return (
-      <p>
-        <b>{words.kinds.nothingFound}</b> {describePass(verdict, texts)}
-      </p>
-    );
-  }
-
-  const show = (): void => {
-    onShow();
-    showDeviation(deviation);
-  };
-
-  return (
-    <>
-      <p>
-        <b>{words.warning}</b> {words.noHarmBut(describeObservedDeviation(deviation, texts))}
-      </p>
-      <Button className="button primary" onClick={show}>
-        {words.showMe}
-      </Button>
-    </>
-  );
+  const sentence = words.noHarmBut(describeObservedDeviation(deviation, texts));
+  return { tone: 'neutral', title: words.warning, sentence, show: () => showDeviation(deviation) };
 }
 
 /** Moves between the cause and the harm. It takes over the focus that *Show me* has lost. */
@@ -194,25 +150,22 @@ function takeLostFocus(button: HTMLButtonElement | null): void {
     button?.focus({ preventScroll: true });
 }
 
-interface TestListProps {
-  readonly tests: readonly CodeTestResult[];
-  readonly onOpen: (test: CodeTestResult) => void;
-}
-
-function TestList({ tests, onOpen }: TestListProps) {
+function TestMenu({ tests, children }: { readonly tests: readonly CodeTestResult[]; readonly children: ReactNode }) {
   const words = useFeatureTexts(getSearchTexts).codeVerdict;
+  const passed = tests.filter(({ finding }) => !isAtLeast(finding, 'stuck'));
+
   return (
-    <ul className="code-verdict-tests">
+    <PopoverMenu label={words.testList} button={{ className: 'quiet', children: words.testList }} width={380}>
+      <p>{words.passed(passed.length, tests.length)}</p>
+      {children}
       {tests.map((test) => (
-        <li key={test.name}>
-          <Button onClick={() => onOpen(test)}>
-            {words.tests[test.name]}{' '}
-            <small data-verdict={test.finding?.kind}>
-              {test.finding === null ? words.passes : words.kinds[test.finding.kind]}
-            </small>
-          </Button>
-        </li>
+        <Button key={test.name} onClick={() => showTest(test)}>
+          {words.tests[test.name]}{' '}
+          <small data-verdict={test.finding?.kind}>
+            {test.finding === null ? words.passes : words.kinds[test.finding.kind]}
+          </small>
+        </Button>
       ))}
-    </ul>
+    </PopoverMenu>
   );
 }

@@ -6,6 +6,7 @@ import { explainCounterexample } from '#features/find-run/describe/scripted-coun
 import { RULE_SEARCH_EVENTS, type RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
 import { CounterexampleView } from '#features/find-run/view/counterexample-view.tsx';
 import { Button } from '#page/controls/button.tsx';
+import { VerdictRow } from '#page/controls/verdict-row.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useFollowUp } from '#page/scene/follow-up.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -49,16 +50,19 @@ export function TrialResult({ editor, trial, wrong }: Props) {
   return (
     <>
       <div className="rule-result" data-verdict={verdict?.kind}>
-        <p role="status">
+        <VerdictRow
+          tone={verdict !== null && 'step' in verdict ? 'failed' : 'neutral'}
+          title={verdict === null ? undefined : describeVerdict(verdict, texts, trial.script)}
+        >
           {verdict !== null && (
             <>
-              <b>{describeVerdict(verdict, texts, trial.script)}</b> {describeEvidence(verdict, trial, texts)}
+              {describeEvidence(verdict, trial, texts)}
               {wrong !== null && isClauseMissing(editor.name, trial.source, wrong) && ` ${rules.missing}`}
               {servers !== undefined && trial.prediction === null && ` ${rules.clusterSize(servers)}`}
               {editor.source !== trial.source && ` ${rules.edited}`}
             </>
           )}
-        </p>
+        </VerdictRow>
         {(trial.progress === 'running' || trial.progress === 'writing') && <Progress trial={trial} />}
         {verdict !== null && (
           <div className="rule-buttons">

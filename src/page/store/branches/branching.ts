@@ -122,13 +122,17 @@ export function findOtherVersion({ branches, branchId }: Pick<UndoSnapshot, 'bra
   return versions.findLast(({ id }) => id < branchId) ?? versions.at(-1) ?? null;
 }
 
+export function getNextBranchId({ branches }: UndoSnapshot): number {
+  return Math.max(...branches.map(({ id }) => id)) + 1;
+}
+
 /** Adds a child of the current branch and switches to it. It keeps the same stops unless `stops` is given. */
 export function withNewBranch(
   snapshot: UndoSnapshot,
   fresh: Omit<Branch, 'id' | 'parent' | 'stops'>,
   stops?: readonly StopJson[],
 ): UndoSnapshot {
-  const id = Math.max(...snapshot.branches.map((other) => other.id)) + 1;
+  const id = getNextBranchId(snapshot);
   const { setup } = getSnapshotBranch(snapshot);
   const branches = [
     ...saveCurrentBranch(snapshot),

@@ -137,6 +137,12 @@ export function unfoldActions(): void {
   appStore.setState({ areActionsUnfolded: true });
 }
 
+/** Opening the editor folds the action bar again. */
+export function setCodeEditorOpen(isCodeEditorOpen: boolean): void {
+  appStore.setState({ isCodeEditorOpen });
+  if (isCodeEditorOpen) appStore.setState({ areActionsUnfolded: false });
+}
+
 export function setLegendOpen(isLegendOpen: boolean): void {
   appStore.setState({ isLegendOpen });
 }

@@ -50,6 +50,7 @@ export interface DialogParams {
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };
   branches: object;
+  work: object;
   help: object;
   palette: object;
 }

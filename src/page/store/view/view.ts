@@ -58,6 +58,7 @@ export interface ViewState {
   readonly dialog: DialogRequest | null;
   readonly menu: MenuRequest | null;
   readonly isLegendOpen: boolean;
+  readonly isCodeEditorOpen: boolean;
   /** In a scene with questions, the action bar is folded until the user asks for it. */
   readonly areActionsUnfolded: boolean;
   /** Counts the jumps along links in the run. Each gets a history entry, so that Back returns. */
@@ -116,11 +117,12 @@ const VIEW_FIELDS = {
   table: { home: 'nowhere', initial: null, isPerScene: true },
   diagram: { home: 'nowhere', initial: null, isPerScene: true },
   timestamps: { home: 'nowhere', initial: null, isPerScene: true },
-  columns: { home: 'nowhere', initial: {} },
+  columns: { home: 'link', initial: {} },
   viewport: { home: 'nowhere', initial: { screen: 'wide', isTall: true, isVeryTall: true } },
   isOpeningLink: { home: 'nowhere', initial: false },
   dialog: { home: 'nowhere', initial: null },
   menu: { home: 'nowhere', initial: null },
+  isCodeEditorOpen: { home: 'nowhere', initial: false },
   isLegendOpen: { home: 'nowhere', initial: false },
   areActionsUnfolded: { home: 'nowhere', initial: false },
   jumpCount: { home: 'nowhere', initial: 0 },

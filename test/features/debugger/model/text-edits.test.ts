@@ -47,3 +47,14 @@ it('removes and restores a statement that follows its colon', () => {
   expect(removeLine(rules, 'count.add')).toBe(RAFT_CODE.replace(original, 'if voteGranted:'));
   expect(changes.map((change) => restoreChange(rules, change))).toEqual([RAFT_CODE]);
 });
+
+it('restores a line into a handler that is indented unlike the others', () => {
+  const text = RAFT_CODE.replace(/on AppendEntries\(.*?\n\n/s, (handler) => handler.replaceAll('  ', '     '));
+  const toSpec = (code: string) => withCode(scenarioToSpec({ raftlight: 1, servers: 3 }), code);
+
+  for (const id of ['append.adopt', 'append.timer', 'append.each']) {
+    const spec = toSpec(removeLine(toSpec(text), id));
+    const change = getListing(spec.raft, spec).lines.find(({ removedBy }) => removedBy)?.removedBy;
+    expect(change && restoreChange(spec, change)).toBe(text);
+  }
+});

@@ -1,3 +1,5 @@
+import { omit } from '#base/omit.ts';
+import { withAuthorship } from '#code/authorship.ts';
 import { listGaps } from '#code/coverage.ts';
 import type { Change } from '#code/language/lines.ts';
 import { getListing } from '#code/listing.ts';
@@ -6,7 +8,10 @@ import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
+import { getExampleRun } from '#page/store/current-run.ts';
+import { restoreSession } from '#page/store/session.ts';
 import { appStore, createInitialSnapshot, currentTimeline, isPresentationMode } from '#page/store/store.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
@@ -22,7 +27,8 @@ import {
   restoreChange,
 } from '../../model/text-edits.ts';
 import { findLineOfRule } from '../find-lines.ts';
-import { allowsEditing, editStore, setDraft } from './edit-store.ts';
+import type { CodeDraft } from './edit-store.ts';
+import { allowsEditing, editStore, isDraftOf, saveProgram, setDraft, updateDraft } from './edit-store.ts';
 import { findUneditedBranch } from './edited-branch.ts';
 import { cancelPendingRun, runCode } from './run-code.ts';
 
@@ -60,16 +66,43 @@ function openBasicRaft(removedId?: string): void {
   if (line !== undefined) removeCodeLine(line.id);
 }
 
-/** Runs a text or, if it is invalid, opens the editor at its first error. A presentation has no editor. */
-function applyText(text: string, lineId?: string): void {
-  const spec = getSpec();
-  const state = appStore.getState();
-  const compiled = compileProgram(text, spec.raft);
+function findOwnDraft(): CodeDraft | null {
+  const { draft } = editStore.getState();
+  return draft !== null && isDraftOf(draft, getSpec()) ? draft : null;
+}
 
-  if (compiled.ok) void runCode(text, { lineId });
-  else if (isPresentationMode(state))
+/** Returns the text that the user sees: the editor's, or else the run's. */
+export function getShownText(): string {
+  const draft = findOwnDraft();
+  return draft?.isOpen === true ? draft.text : getProgramText(getSpec());
+}
+
+/** Opens the editor with a text. If that displaces a draft that never ran, says where it is. */
+function openDraft(text: string, row: number): void {
+  const { draft } = editStore.getState();
+  const { language, setNotice, pause } = appStore.getState();
+  pause();
+  setDraft({ text, row, running: getProgramText(getSpec()), isOpen: true });
+  if (draft === null || draft.text === text || equalsIgnoringBlankLines(draft.text, draft.running)) return;
+
+  const { listing, menus } = getListingTexts(language);
+  const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
+  setNotice({ kind: 'info', text: listing.editing.draftIsKept, action });
+}
+
+/** Runs a changed text or, if it is invalid, opens the editor at its first error. A presentation has no editor. */
+function applyText(text: string, lineId?: string): void {
+  const state = appStore.getState();
+  const compiled = compileProgram(text, getSpec().raft);
+  if (!compiled.ok && isPresentationMode(state)) {
     state.setNotice({ kind: 'info', text: getListingTexts(state.language).listing.editing.isNeeded });
-  else setDraft({ text, row: compiled.error[0]?.line ?? 1, running: getProgramText(spec) });
+    return;
+  }
+
+  saveProgram(text, getShownText());
+  if (findOwnDraft()?.isOpen === true) updateDraft({ text });
+  if (compiled.ok) void runCode(text, { lineId });
+  else openDraft(text, compiled.error[0]?.line ?? 1);
 }
 
 export function removeCodeLine(lineId: string): void {
@@ -80,52 +113,83 @@ export function restoreCodeChange(change: Change, lineId: string): void {
   if (!reportGaps()) applyText(restoreChange(getSpec(), change), lineId);
 }
 
-export function returnToRaft(): void {
+export function restoreAll(): void {
   applyText(getRaftText(getSpec()));
 }
 
+/** Switches between showing the code as an edit of the listing and as a program of its own. */
+export function chooseAuthorship(isOwn: boolean): void {
+  applyText(withAuthorship(getShownText(), isOwn));
+}
+
+/** Opens the editor at a line, or where the user has left a draft of this run unfinished. */
 export function openCodeEditor(lineId: string): void {
   if (reportGaps()) return;
 
-  appStore.getState().pause();
-  const text = getProgramText(getSpec());
-  setDraft({ text, row: findRow(getSpec(), lineId), running: text });
+  const draft = findOwnDraft();
+  if (draft !== null && !equalsIgnoringBlankLines(draft.text, draft.running)) openDraft(draft.text, draft.row);
+  else openDraft(getProgramText(getSpec()), findRow(getSpec(), lineId));
 }
 
-/** Opens the editor from anywhere, at a rule's line. A run that cannot be edited gives way to basic Raft. */
-export function tryOwnBug(rule: RuleName = 'voteRule'): void {
+/** Shows the code from anywhere. A run that cannot be edited gives way to basic Raft. */
+function showEditableCode(): void {
   if (isPresentationMode(appStore.getState())) exitPresentationMode();
   endFirstVisit();
   closeRoute();
   if (allowsEditing(appStore.getState()) && listGaps(getSpec()).length === 0) openPane('code');
   else openBasicRaft();
+}
 
+/** Opens the editor from anywhere, at a rule's line. */
+export function tryOwnBug(rule: RuleName = 'voteRule'): void {
+  showEditableCode();
   const spec = getSpec();
-  const isEditing = editStore.getState().draft?.running === getProgramText(spec);
-  if (!isEditing) openCodeEditor(findLineOfRule(getListing(spec.raft, spec), rule)?.id ?? 'vote');
+  if (findOwnDraft()?.isOpen !== true) openCodeEditor(findLineOfRule(getListing(spec.raft, spec), rule)?.id ?? 'vote');
 }
 
-/** Closes the editor, and keeps the last valid program. */
-export function discardDraft(): void {
-  cancelPendingRun();
-  setDraft(null);
+/** Opens the editor from anywhere with a program, valid or not. The editor then runs it. */
+export function openProgram(text: string): void {
+  showEditableCode();
+  openDraft(text, 1);
+  saveProgram(text, '');
 }
 
-/** Closes the editor, unless that would lose text that is not running yet. */
-export function closeEditorIfSaved(): void {
-  const { draft } = editStore.getState();
-  if (draft !== null && draft.text === draft.running) discardDraft();
+/** For a draft that has no lines for something that the current run uses. */
+export function moveDraftToBasicRaft(): void {
+  const text = getShownText();
+  openBasicRaft();
+  openDraft(text, 1);
+  applyText(text);
 }
 
-/** Closes the editor, and runs what was typed last. It stays open if that is invalid. */
-export function finishEditing(): void {
-  const { draft } = editStore.getState();
+/** Switches to the reading view, and runs what was typed last. A text that cannot run stays in the draft. */
+export function closeCodeEditor(): void {
+  const draft = findOwnDraft();
   if (draft === null) return;
 
   const { text, running } = draft;
+  cancelPendingRun();
+  updateDraft({ isOpen: false });
+  if (!compileProgram(text, getSpec().raft).ok) return;
+
   const unedited = findUneditedBranch(appStore.getState());
   const isUndone = unedited !== null && equalsIgnoringBlankLines(text, getProgramText(unedited.timeline.spec));
   const isRaftAgain = getSpec().code !== undefined && equalsIgnoringBlankLines(text, getRaftText(getSpec()));
-  discardDraft();
-  if (isUndone || isRaftAgain || !equalsIgnoringBlankLines(text, running)) applyText(text);
+  if (isUndone || isRaftAgain || !equalsIgnoringBlankLines(text, running)) void runCode(text);
+}
+
+/** Returns from a test or a counterexample to the user's own run. The code comes along as it is now. */
+export function leaveExample(): void {
+  const state = appStore.getState();
+  const ownRun = restoreSession(getExampleRun(state)?.ownRun);
+  if (ownRun === null) return;
+
+  const text = getProgramText(getSpec());
+  const hasDraft = findOwnDraft() !== null;
+  state.reviseRun(() => omit(ownRun, 'view', 'firstVisit'), false);
+  openPane('code');
+
+  const running = getProgramText(getSpec());
+  if (hasDraft) updateDraft({ running });
+  if (text !== running) void runCode(text);
 }

@@ -12,10 +12,12 @@ export function EditStatus() {
   const spec = useAppState((state) => currentTimeline(state).spec);
   const edit = useStore(editStore, ({ lastEdit }) => (lastEdit?.spec === spec ? lastEdit : null));
 
+  if (edit === null) return null;
+
   return (
     <p aria-live="polite" className="code-status">
-      {edit?.differs === false && editing.noDifference(edit.step)}
-      {edit?.differs === true && (
+      {!edit.differs && editing.noDifference(edit.step)}
+      {edit.differs && (
         <Button onClick={() => appStore.getState().seekStep(edit.step)}>{editing.firstDifference(edit.step)}</Button>
       )}
     </p>

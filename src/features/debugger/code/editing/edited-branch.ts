@@ -40,7 +40,7 @@ export function withEditedRun(snapshot: UndoSnapshot, { variant, name, cursor, i
 
   const edited = { ...getSnapshotBranch(next), timeline, setup: { scenario, source: next.source } };
   if (isFirstEdit) edited.parent = isVersion ? null : snapshot.branchId;
-  if ((scenario.code === undefined) !== (snapshot.scenario.code === undefined)) edited.name = name;
+  if (timeline.spec.code?.isOwn !== getSnapshotBranch(snapshot).timeline.spec.code?.isOwn) edited.name = name;
 
   const keepsDraft = snapshot.scriptDraft === null || scenario.script?.text === snapshot.scenario.script?.text;
   return {

@@ -1,108 +1,156 @@
 import './program-editor.css';
-import { type Diagnostic, linter } from '@codemirror/lint';
-import { EditorView, type ViewUpdate } from '@codemirror/view';
-import { useLayoutEffect, useRef, useState } from 'react';
-import type { Position } from '#code/language/problems.ts';
-import { compileProgram } from '#code/program.ts';
+import { EditorView } from '@codemirror/view';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
 import { Button } from '#page/controls/button.tsx';
+import { PopoverMenu } from '#page/controls/popover-menu.tsx';
+import { VerdictRow } from '#page/controls/verdict-row.tsx';
+import { useAppState } from '#page/store/hooks.ts';
+import { savedPrograms } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { describeCodeProblem } from '#texts/describe/edits.ts';
-import { getListingTexts, type ListingTexts } from '#texts/listing.ts';
-import { equalsIgnoringBlankLines, getProgramText, getRaftText } from '../../model/text-edits.ts';
-import { discardDraft, finishEditing } from './edit-actions.ts';
-import { EditStatus } from './edit-status.tsx';
-import { editStore, updateDraft } from './edit-store.ts';
-import { createProgramExtensions, findRange } from './program-extensions.ts';
-import { cancelPendingRun, runCode } from './run-code.ts';
-import { VerdictSlot } from './verdict-slot.tsx';
+import { setCodeEditorOpen } from '#page/store/view/view-actions.ts';
+import { getListingTexts } from '#texts/listing.ts';
+import { useCurrentEvent } from '../../event/current-event.ts';
+import { closeCodeEditor, moveDraftToBasicRaft } from './edit-actions.ts';
+import { editStore } from './edit-store.ts';
+import { type DraftProblem, isRunning, keepCaretInSight, mountEditor, moveCaret, selectMatch } from './editor-view.ts';
+import { ProgramTools } from './program-tools.tsx';
+import { listProvidedNames, type ProvidedNames } from './provided-names.ts';
+import { setRunMarks } from './run-marks.ts';
+import { useRunMarks } from './use-run-marks.ts';
 
-/** A text is checked and run once typing has paused for this long. */
-const TYPING_PAUSE_MS = 500;
-
-type PlacedDiagnostic = Diagnostic & Position;
-
-/** Runs the editor's text if it is valid, and returns its errors and then its warnings. */
-function checkAndRun({ state: { doc } }: EditorView, texts: ListingTexts): PlacedDiagnostic[] {
-  const text = doc.toString();
-  const { spec } = currentTimeline(appStore.getState());
-  const compiled = compileProgram(text, spec.raft);
-
-  // Under edited code, even an empty row counts, because a crash names its line by number.
-  const isRunning =
-    spec.code === undefined ? equalsIgnoringBlankLines(text, getProgramText(spec)) : text === getProgramText(spec);
-  if (isRunning) cancelPendingRun();
-  else if (compiled.ok) void runCode(text, { isTyped: true });
-
-  const errors = compiled.ok ? [] : compiled.error;
-  return [...errors, ...compiled.warnings].map((problem) => ({
-    ...problem,
-    ...findRange(doc, problem),
-    severity: errors.includes(problem) ? 'error' : 'warning',
-    message: describeCodeProblem(problem, texts),
-  }));
-}
-
-function saveDraft({ docChanged, state: { doc, selection } }: ViewUpdate): void {
-  if (docChanged) updateDraft({ text: doc.toString(), row: doc.lineAt(selection.main.head).number });
-}
-
-function moveCaret(view: EditorView, position: Position): void {
-  const { from } = findRange(view.state.doc, position);
-  view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) });
-  view.focus();
-}
-
-/** The program as text, with its differences from Raft. Its first problem also stands below, since a phone has no hover. */
-export default function ProgramEditor() {
+/** The draft with the current event drawn into it, one row for its error or its verdict, and one row of tools. */
+export default function ProgramEditor({ verdict }: { readonly verdict: ReactNode }) {
   const texts = useFeatureTexts(getListingTexts);
-  const { editing } = texts.listing;
   const box = useRef<HTMLElement>(null);
-  const editor = useRef<EditorView>(null);
-  const [problem, setProblem] = useState<PlacedDiagnostic>();
-  const isInvalid = problem?.severity === 'error';
+  const [view, setView] = useState<EditorView | null>(null);
+  const [problem, setProblem] = useState<DraftProblem>();
+  const isStored = useSyncExternalStore(savedPrograms.subscribe, savedPrograms.isStored);
+  const provided = useMemo(() => listProvidedNames(currentTimeline(appStore.getState()).spec.raft, texts), [texts]);
 
   useLayoutEffect(() => {
-    const { draft } = editStore.getState();
-    if (box.current === null || draft === null) return;
+    if (box.current === null) return;
 
-    const lint = (linted: EditorView): Diagnostic[] => {
-      const diagnostics = checkAndRun(linted, texts);
-      setProblem(diagnostics[0]);
-      return diagnostics;
+    const editor = mountEditor(box.current, { texts, provided, onChecked: setProblem });
+    setView(editor.view);
+    setCodeEditorOpen(true);
+    return () => {
+      editor.unmount();
+      setCodeEditorOpen(false);
     };
-    const extensions = [
-      createProgramExtensions(getRaftText(currentTimeline(appStore.getState()).spec), texts),
-      linter(lint, { delay: TYPING_PAUSE_MS }),
-      EditorView.updateListener.of(saveDraft),
-    ];
-
-    const view = new EditorView({ parent: box.current, doc: draft.text, extensions });
-    editor.current = view;
-    moveCaret(view, { line: draft.row, column: 1 });
-    return () => view.destroy();
-  }, [texts]);
-
-  const showProblem = (): void => {
-    if (editor.current !== null && problem !== undefined) moveCaret(editor.current, problem);
-  };
+  }, [texts, provided]);
 
   return (
     <>
       <section ref={box} className="program-editor" tabIndex={-1} />
-      <p aria-live="polite" className="program-problem" data-severity={problem?.severity}>
-        {problem !== undefined && (
-          <Button onClick={showProblem}>{editing.atLine(problem.line, problem.message)}</Button>
+      {view !== null && <RunInEditor view={view} />}
+      <div aria-live="polite" className="program-problem">
+        {!isStored && <p className="code-fault">{texts.dialogs.work.notSaved}</p>}
+        {view !== null && problem !== undefined && (
+          <Problem view={view} problem={problem} onSolved={() => setProblem(undefined)} />
         )}
-      </p>
-      <VerdictSlot />
-      <div className="text-buttons code-tools">
-        {isInvalid ? <span className="code-status">{editing.lastValidRuns}</span> : <EditStatus />}
-        {isInvalid && <Button onClick={discardDraft}>{editing.discard}</Button>}
-        <Button className="code-mode" disabled={isInvalid} onClick={finishEditing}>
-          {editing.done}
-        </Button>
       </div>
+      {problem?.severity !== 'error' && verdict}
+      {view !== null && <EditorTools view={view} provided={provided} />}
     </>
   );
+}
+
+/** Keeps the editor's marks up to date, and scrolls to each event unless the user is typing. */
+function RunInEditor({ view }: { readonly view: EditorView }) {
+  const { timeline, step } = useCurrentEvent();
+  const isPlaying = useAppState((state) => state.playing);
+  const text = useStore(editStore, ({ draft }) =>
+    draft !== null && isRunning(draft.text, timeline.spec) ? draft.text : null,
+  );
+  const { marks, keyRow, unplacedFault } = useRunMarks(text);
+
+  const moment = isPlaying ? null : step;
+  const shown = useRef({ timeline, moment });
+
+  useEffect(() => {
+    const isNewEvent = shown.current.timeline !== timeline || shown.current.moment !== moment;
+    const isStep = isNewEvent && shown.current.timeline === timeline;
+    shown.current = { timeline, moment };
+
+    // While the text is ahead of the run, its unchanged rows keep their marks until the event changes.
+    const isCurrent = text === view.state.doc.toString();
+    if (isCurrent || isNewEvent) view.dispatch({ effects: setRunMarks.of(isCurrent ? marks : []) });
+    if (!isNewEvent) return;
+
+    if (view.hasFocus && !isStep) keepCaretInSight(view);
+    else if (isCurrent && keyRow !== undefined)
+      view.dispatch({ effects: EditorView.scrollIntoView(view.state.doc.line(keyRow).from, { y: 'center' }) });
+  });
+
+  return unplacedFault !== undefined && <p className="program-fault">{unplacedFault}</p>;
+}
+
+interface ProblemProps {
+  readonly view: EditorView;
+  readonly problem: DraftProblem;
+  readonly onSolved: () => void;
+}
+
+/** The first problem also stands below the text, since a phone has no hover. */
+function Problem({ view, problem, onSolved }: ProblemProps) {
+  const { editing } = useFeatureTexts(getListingTexts).listing;
+  const link = (
+    <Button onClick={() => moveCaret(view, problem)}>{editing.atLine(problem.line, problem.message)}</Button>
+  );
+  if (problem.severity !== 'error') return link;
+  if (problem.isGap !== true) return <VerdictRow tone="failed">{link}</VerdictRow>;
+
+  const move = (): void => {
+    moveDraftToBasicRaft();
+    onSolved();
+  };
+  return (
+    <VerdictRow
+      tone="failed"
+      actions={
+        <Button className="button" onClick={move}>
+          {editing.openBasicRaft}
+        </Button>
+      }
+    >
+      {problem.message}
+    </VerdictRow>
+  );
+}
+
+function EditorTools({ view, provided }: { readonly view: EditorView; readonly provided: readonly ProvidedNames[] }) {
+  const { editing, search } = useFeatureTexts(getListingTexts).listing;
+
+  return (
+    <div className="text-buttons code-tools">
+      <input
+        type="search"
+        className="text-input"
+        aria-label={search}
+        placeholder={search}
+        onChange={({ target }) => selectMatch(view, target.value, view.state.selection.main.from)}
+        onKeyDown={({ key, currentTarget }) => {
+          if (key === 'Enter') selectMatch(view, currentTarget.value, view.state.selection.main.to);
+        }}
+      />
+      <Button className="code-mode" onClick={closeCodeEditor}>
+        {editing.read}
+      </Button>
+      <PopoverMenu label={editing.provided} button={{ children: editing.provided }} width={460}>
+        {provided.map(({ code, names: [name = ''], meaning }) => (
+          <Button key={code} className="program-provided" onClick={() => insertName(view, name)}>
+            <code>{code}</code> <span>{meaning}</span>
+          </Button>
+        ))}
+      </PopoverMenu>
+      <ProgramTools />
+    </div>
+  );
+}
+
+function insertName(view: EditorView, name: string): void {
+  view.dispatch(view.state.replaceSelection(name), { scrollIntoView: true });
+  view.focus();
 }

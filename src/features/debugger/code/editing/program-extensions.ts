@@ -1,17 +1,31 @@
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
-import { history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { history, historyKeymap } from '@codemirror/commands';
 import type { Diagnostic } from '@codemirror/lint';
-import { unifiedMergeView } from '@codemirror/merge';
 import { EditorState, type Extension, type Text } from '@codemirror/state';
-import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import {
+  Decoration,
+  drawSelection,
+  EditorView,
+  keymap,
+  MatchDecorator,
+  ViewPlugin,
+  type ViewUpdate,
+} from '@codemirror/view';
 import { clamp } from '#base/clamp.ts';
 import type { Position } from '#code/language/problems.ts';
 import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#code/runtime/builtins.ts';
 import type { ListingTexts } from '#texts/listing.ts';
+import { KEYWORD } from '../code-text.tsx';
 import { acceptFirstCompletion, EDITING_KEYS, leaveEditor, translatePhrases } from './editor-setup.ts';
+import { pythonIndentation } from './indentation.ts';
+import type { ProvidedNames } from './provided-names.ts';
+import { runMarks } from './run-marks.ts';
 
 /** Offers the provided names and those in the text. It reads words, since a half-typed program does not parse. */
-export function completeName(context: CompletionContext): CompletionResult | null {
+export function completeName(
+  context: CompletionContext,
+  provided: readonly ProvidedNames[] = [],
+): CompletionResult | null {
   const typed = context.matchBefore(/[A-Za-z_][\w.]*/);
   if (typed === null || context.matchBefore(/#.*/) !== null) return null;
 
@@ -19,21 +33,42 @@ export function completeName(context: CompletionContext): CompletionResult | nul
   const written = code.match(/[A-Za-z_][\w.]*\w/g) ?? [];
   const names = new Set([...PROVIDED_VALUES.keys(), ...PROVIDED_FUNCTIONS.keys(), ...written]);
   names.delete(typed.text);
-  return { from: typed.from, options: [...names].map((label) => ({ label })) };
+  return {
+    from: typed.from,
+    options: [...names].map((label) => ({
+      label,
+      detail: provided.find((each) => each.names.includes(label))?.meaning ?? '',
+    })),
+  };
 }
 
-/** Keeps the indentation, and deepens it after a colon. */
-function insertIndentedLine(view: EditorView): boolean {
-  const { state } = view;
-  const { from } = state.selection.main;
-  const before = state.sliceDoc(state.doc.lineAt(from).from, from);
-  const indent = before.replace(/\S.*/, '');
-  const step = indent.includes('\t') ? '\t' : '  ';
-  const opensBlock = /^[^#]*:\s*(#|$)/.test(before);
+function explainName(name: string, provided: readonly ProvidedNames[]): string | undefined {
+  const found = provided.find(({ names }) => names.includes(name));
+  return found && `${found.code}  # ${found.meaning}`;
+}
 
-  const inserted = `\n${opensBlock ? indent + step : indent}`;
-  view.dispatch(state.replaceSelection(inserted), { userEvent: 'input', scrollIntoView: true });
-  return true;
+/** Marks keywords and comments as the reading view does, and gives the provided names a tooltip. */
+function highlightWords(provided: readonly ProvidedNames[]): Extension {
+  const decorator = new MatchDecorator({
+    regexp: /#.*|[A-Za-z_][\w.]*/g,
+    decoration: ({ 0: word, index, input }) => {
+      if (word.startsWith('#')) return Decoration.mark({ class: 'program-comment' });
+      if (KEYWORD.exec(input.slice(index))?.index === 0) return Decoration.mark({ class: 'program-keyword' });
+
+      const title = explainName(word, provided);
+      return title === undefined ? null : Decoration.mark({ attributes: { title } });
+    },
+  });
+
+  return ViewPlugin.define(
+    (view) => ({
+      words: decorator.createDeco(view),
+      update(update: ViewUpdate) {
+        this.words = decorator.updateDeco(update, this.words);
+      },
+    }),
+    { decorations: ({ words }) => words },
+  );
 }
 
 /** Returns the word or the sign at a position, or the next one in its row. */
@@ -44,22 +79,26 @@ export function findRange(doc: Text, { line, column }: Position): Pick<Diagnosti
   return { from, to: from + (/^([\w.]+|.)/.exec(rest)?.[0].length ?? 0) };
 }
 
-/** Long lines scroll sideways, because wrapping would hide their indentation. */
-export function createProgramExtensions(raftText: string, texts: ListingTexts): Extension {
+export function createProgramExtensions(provided: readonly ProvidedNames[], texts: ListingTexts): Extension {
   return [
-    lineNumbers(),
+    runMarks,
+    drawSelection(),
+    EditorView.lineWrapping,
+    highlightWords(provided),
     history(),
-    unifiedMergeView({ original: raftText, mergeControls: false, gutter: false, highlightChanges: false }),
     // Nothing is selected at first, so that Enter ends the line as it was typed.
-    autocompletion({ override: [completeName], selectOnOpen: false, icons: false, interactionDelay: 0 }),
+    autocompletion({
+      override: [(context) => completeName(context, provided)],
+      selectOnOpen: false,
+      icons: false,
+      interactionDelay: 0,
+    }),
     keymap.of([
-      { key: 'Enter', run: insertIndentedLine },
       { key: 'Tab', run: acceptFirstCompletion },
       { key: 'Escape', run: leaveEditor },
-      indentWithTab,
-      ...EDITING_KEYS,
-      ...historyKeymap,
     ]),
+    pythonIndentation,
+    keymap.of([...EDITING_KEYS, ...historyKeymap]),
     EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]),
     EditorView.contentAttributes.of({ 'aria-label': texts.listing.editing.editor, tabindex: '0' }),
     translatePhrases(texts),

@@ -1,10 +1,11 @@
 import { omit } from '#base/omit.ts';
 import { ok } from '#base/result.ts';
+import type { Work } from '#base/work.ts';
 import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
 import { getBranchScenario } from '#page/store/branches/branching.ts';
-import { getRunRules } from '#page/store/current-run.ts';
+import { getExampleRun, getRunRules } from '#page/store/current-run.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
 import {
@@ -14,7 +15,7 @@ import {
   isPresentationMode,
   MAX_SYNC_SEEK_STEPS,
 } from '#page/store/store.ts';
-import type { AppState, Branch, UndoSnapshot } from '#page/store/types.ts';
+import type { AppState, Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
@@ -23,9 +24,10 @@ import { runWork } from '#scheduler/run-work.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
-import { findEditEffect } from '../../model/edit-effect.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { type EditEffect, findEditEffect } from '../../model/edit-effect.ts';
 import { equalsIgnoringBlankLines, getProgramText, getRaftText } from '../../model/text-edits.ts';
-import { setLastEdit, updateDraft } from './edit-store.ts';
+import { editStore, isDraftOf, setLastEdit, updateDraft } from './edit-store.ts';
 import { findUneditedBranch, withEditedRun, withoutEdits } from './edited-branch.ts';
 
 interface EditOptions {
@@ -36,7 +38,7 @@ interface EditOptions {
 
 const latest = pageState(() => ({ controller: new AbortController(), typedEditId: -1 }));
 
-/** Runs a valid program in a what-if, and goes to the first event that differs. A later call supersedes this one. */
+/** Runs a valid program in a what-if, and goes to the first event that an edit changes. A later call supersedes this one. */
 export async function runCode(text: string, { isTyped = false, lineId }: EditOptions = {}): Promise<void> {
   const signal = cancelPendingRun();
   appStore.getState().pause();
@@ -51,6 +53,8 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
     return;
   }
 
+  if (current.spec.code === undefined && text === getProgramText(current.spec)) return;
+
   const isRaft = !isTyped && equalsIgnoringBlankLines(text, getRaftText(current.spec));
   const variant = await createCodeVariant(state, isRaft ? undefined : text);
   if (!variant.ok) {
@@ -59,25 +63,42 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
   }
 
   const { timeline } = variant.value;
-  const effect = await withProgressBar(runWork(findEditEffect(timeline.spec, original.spec, current), { signal }));
-  if (effect === undefined || appStore.getState().editId !== state.editId) return;
+  const effect = await withProgressBar(runWork(findShownEffect(state, timeline, original), { signal }));
+  if (effect === undefined || signal.aborted || appStore.getState().editId !== state.editId) return;
 
-  const { step, atUs } = effect.differs ? effect : state.cursor;
-  const lastStep = Math.max(step, findScriptEnd(timeline.spec) ?? Infinity);
-  timeline.extendTo({ steps: lastStep, atUs: Math.max(atUs, current.endUs), maxSteps: MAX_SYNC_SEEK_STEPS });
-  const cursor = step > MAX_SYNC_SEEK_STEPS ? { step, atUs } : clampCursorToRun(timeline, { step, atUs });
-
-  const { listing, edits } = getListingTexts(state.language);
-  const name = isRaft ? listing.name : edits.code;
+  const cursor = simulateTo(timeline, effect?.differs === true ? effect : state.cursor, current.endUs);
+  const name = getRunName(timeline, state);
   const isVersion = getRunRules(state).action === 'line';
   showRun((now) => withEditedRun(now, { variant: variant.value, name, cursor, isVersion }), isTyped);
   // The headline of a presentation then tells the event whose lines are shown.
-  if (effect.differs && isPresentationMode(state)) appStore.getState().seekStep(cursor.step);
-  setLastEdit({ ...effect, spec: timeline.spec, lineId });
-  if (isTyped) updateDraft({ running: text });
+  if (effect?.differs === true && isPresentationMode(state)) appStore.getState().seekStep(cursor.step);
+  if (effect !== null) setLastEdit({ ...effect, spec: timeline.spec, lineId });
 
   const lapses = await describeLapses(original, timeline, 0);
   if (lapses.length > 0 && currentTimeline(appStore.getState()) === timeline) notify(lapses);
+}
+
+/** Returns null for a program of the user's own, which is compared with nothing. */
+function* findShownEffect(state: AppState, { spec }: Timeline, original: Timeline): Work<EditEffect | null> {
+  if (spec.code?.isOwn === true) return null;
+
+  // An example opens with the user's earlier bug, which is nothing to compare a later one with.
+  const comparesWithRaft = getExampleRun(state) !== undefined && spec.code !== undefined;
+  const baseline = comparesWithRaft ? omit(original.spec, 'code') : original.spec;
+  return yield* findEditEffect(spec, baseline, currentTimeline(state));
+}
+
+/** Simulates as far as the user has seen, and returns the cursor for a moment. */
+function simulateTo(timeline: Timeline, { step, atUs }: RunCursor, seenUs: number): RunCursor {
+  const lastStep = Math.max(step, findScriptEnd(timeline.spec) ?? Infinity);
+  timeline.extendTo({ steps: lastStep, atUs: Math.max(atUs, seenUs), maxSteps: MAX_SYNC_SEEK_STEPS });
+  return step > MAX_SYNC_SEEK_STEPS ? { step, atUs } : clampCursorToRun(timeline, { step, atUs });
+}
+
+function getRunName({ spec: { code } }: Timeline, { language }: AppState): string {
+  const { listing, edits } = getListingTexts(language);
+  if (code === undefined) return listing.name;
+  return code.isOwn ? edits.ownCode : edits.code;
 }
 
 /** Returns the signal for the next run. */
@@ -118,9 +139,16 @@ async function createCodeVariant(state: AppState, code: string | undefined): Pro
 
 function showRun(revise: (now: UndoSnapshot) => UndoSnapshot, isTyped: boolean): void {
   const { editId, source, reviseRun } = appStore.getState();
+  const { draft } = editStore.getState();
+  const hasDraft = draft !== null && isDraftOf(draft, currentTimeline(appStore.getState()).spec);
+
   endFirstVisit();
   reviseRun((_, now) => revise(now), isTyped && editId === latest().typedEditId);
   if (isTyped) latest().typedEditId = appStore.getState().editId;
+
+  // An open editor stays open. A closed draft is outdated by a change in the reading view.
+  const running = getProgramText(currentTimeline(appStore.getState()).spec);
+  if (hasDraft && (draft.isOpen === true || draft.text === running)) updateDraft({ running });
 
   // Leaving a scene resets the panes.
   if (appStore.getState().source !== source) openPane('code');

@@ -73,7 +73,6 @@ const scriptEditor = {
   openManual: 'Open the manual',
   addSetup: 'Add “{setup}”',
   empty: 'New script',
-  saved: 'Your recent scripts',
   next: 'Possible next steps',
   instead: 'Alternatives',
   done: 'Done.',

@@ -74,7 +74,6 @@ const scriptEditor = {
   openManual: '打开手册（英文）',
   addSetup: '添加“{setup}”',
   empty: '新建脚本',
-  saved: '您最近的脚本',
   next: '接下来可以写',
   instead: '可以改为',
   done: '已完成。',

@@ -98,6 +98,6 @@ export const codeVerdict = {
   showMe: 'Show me',
   goToHarm: 'Go to the harm',
   goToCause: 'Go to the cause',
-  backToRun: 'Back to your run',
+  testList: 'Tests',
   underRaft: 'This is the same run under Raft.',
 };

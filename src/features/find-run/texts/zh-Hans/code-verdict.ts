@@ -87,6 +87,6 @@ export const codeVerdict: typeof english = {
   showMe: '演示给我看',
   goToHarm: '转到危害',
   goToCause: '转到原因',
-  backToRun: '返回您的运行',
+  testList: '测试',
   underRaft: '这是同一运行在 Raft 下的情况。',
 };

@@ -6,6 +6,7 @@ export const labels = {
   aboutSymptoms: 'See a demonstration of each broken rule',
   typeLogs: 'Check logs from an exam',
   aboutTypeLogs: 'See who can win, and which entries are safe',
+  writeExercise: 'Write your own homework',
   toSequel: 'Continue to the next question',
   toTask: 'Continue to the task',
   toRule: 'Continue: write the rule',

@@ -6,6 +6,7 @@ export const labels: typeof english = {
   aboutSymptoms: '查看违反每条规则的演示',
   typeLogs: '分析考题中的日志',
   aboutTypeLogs: '查看谁能当选，哪些条目是安全的',
+  writeExercise: '编写自己的作业',
   toSequel: '继续下一个问题',
   toTask: '继续：做任务',
   toRule: '继续：编写规则',

@@ -1,0 +1,97 @@
+import { getPageSignal } from '#scheduler/page-lifetime.ts';
+import { getTexts } from '#texts/index.ts';
+import { type Persisted, persistedValue } from './persisted.ts';
+import { appStore } from './store.ts';
+import { openDialog } from './view/open-dialog.ts';
+
+/**
+ * "Your work": what the user has written, valid or not, the latest first. A piece has no ID. An edit replaces the text
+ * that it started from, so two tabs that edit the same piece end up with one piece each. Only the user deletes any.
+ */
+
+/** An edit that replaces more characters than this keeps the earlier text too. */
+const MAX_FORGOTTEN_LENGTH = { script: 20, piece: 200 };
+
+export interface SavedPiece {
+  readonly text: string;
+  readonly title: string;
+  readonly savedAtMs: number;
+}
+
+function isSavedPiece(value: Partial<SavedPiece> | null): value is SavedPiece {
+  return typeof value?.text === 'string' && typeof value.title === 'string' && typeof value.savedAtMs === 'number';
+}
+
+function readPieces(stored: string | null): readonly SavedPiece[] {
+  return (JSON.parse(stored ?? '[]') as Partial<SavedPiece>[]).filter(isSavedPiece);
+}
+
+export const savedPrograms = persistedValue('programs', readPieces, JSON.stringify);
+
+/** The text of a scene is its scenario file. */
+export const savedScenes = persistedValue('scenes', readPieces, JSON.stringify);
+
+export const savedScripts = persistedValue<readonly string[]>(
+  'scripts',
+  (stored) => (JSON.parse(stored ?? '[]') as unknown[]).filter((text) => typeof text === 'string'),
+  (texts) => JSON.stringify(texts),
+);
+
+/** Returns the one replacement that turns a text into another. */
+export function findChange(before: string, after: string): { from: number; to: number; insert: string } {
+  const shorter = Math.min(before.length, after.length);
+  let from = 0;
+  while (from < shorter && before[from] === after[from]) from++;
+  let kept = 0;
+  while (from + kept < shorter && before.at(-1 - kept) === after.at(-1 - kept)) kept++;
+  return { from, to: before.length - kept, insert: after.slice(from, after.length - kept) };
+}
+
+function listOutdatedTexts(text: string, before: string, maxForgottenLength: number): string[] {
+  const { from, to } = findChange(before, text);
+  return to - from > maxForgottenLength ? [text] : [text, before];
+}
+
+export function saveScript(text: string, before: string): void {
+  const outdated = listOutdatedTexts(text, before, MAX_FORGOTTEN_LENGTH.script);
+  savedScripts.update((saved) => {
+    const texts = [text, ...saved.filter((other) => !outdated.includes(other))];
+    return texts.filter((other) => other.trim() !== '');
+  });
+  reportUnsavedWork();
+}
+
+/** Saves a program or a scene. `before` is the text that was edited, or empty if this is a new piece. */
+export function savePiece(
+  list: Persisted<readonly SavedPiece[]>,
+  { text, title }: Omit<SavedPiece, 'savedAtMs'>,
+  before: string,
+): void {
+  if (text.trim() === '') return;
+
+  list.update((saved) => {
+    // Arriving at another saved piece is no edit of the one before.
+    const isKnown = saved.some((other) => other.text === text);
+    const outdated = isKnown ? [text] : listOutdatedTexts(text, before, MAX_FORGOTTEN_LENGTH.piece);
+    return [{ text, title, savedAtMs: Date.now() }, ...saved.filter((other) => !outdated.includes(other.text))];
+  });
+  reportUnsavedWork();
+}
+
+export function hasUnsavedWork(): boolean {
+  return [savedScripts, savedPrograms, savedScenes].some(({ isStored }) => !isStored());
+}
+
+function confirmLeaving(event: BeforeUnloadEvent): void {
+  if (hasUnsavedWork()) event.preventDefault();
+}
+
+function reportUnsavedWork(): void {
+  if (!hasUnsavedWork()) return;
+
+  const { language, setNotice } = appStore.getState();
+  const { dialogs, menus } = getTexts(language);
+  const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
+  setNotice({ kind: 'problem', text: dialogs.work.notSaved, action });
+  addEventListener('beforeunload', confirmLeaving, { signal: getPageSignal() });
+}
