@@ -567,6 +567,11 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: ['smallPhone', 'laptop'],
   },
   'wrong-line': { open: stepThroughMistake, shows: '.code-view', sizes: ['smallPhone', 'laptop'] },
+  'code-editor': {
+    open: inRun('#/run?servers=3&at=300ms', (page) => runPaletteCommand(page, en.menus.editCode)),
+    shows: '.program-editor',
+    sizes: ['smallPhone', 'laptop'],
+  },
   'edited-code': { open: removeCodeLine, shows: '.code-verdict [data-tone="failed"]', sizes: ['smallPhone', 'laptop'] },
   'demonstration-timed': {
     open: visit('#/experiment/bug-countUnwritten'),

@@ -82,7 +82,8 @@ export function findRange(doc: Text, { line, column }: Position): Pick<Diagnosti
 export function createProgramExtensions(provided: readonly ProvidedNames[], texts: ListingTexts): Extension {
   return [
     runMarks,
-    drawSelection(),
+    // A match of the search stays visible while its field has the focus.
+    drawSelection({ cursorBlinkRate: 0 }),
     EditorView.lineWrapping,
     highlightWords(provided),
     history(),
