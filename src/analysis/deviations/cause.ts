@@ -8,6 +8,8 @@ export interface Harm {
   readonly servers: readonly ServerId[];
   readonly term?: number | undefined;
   readonly index?: number | undefined;
+  /** Kinds that must not be named, such as those that an exercise has not taught yet. */
+  readonly excused?: readonly DeviationKind[];
 }
 
 /** These do harm only if their server crashes afterwards. */
@@ -81,6 +83,8 @@ function sortByStep(deviations: readonly Deviation[]): Deviation[] {
 }
 
 function canCause({ kind, server, step }: Deviation, harm: Harm, { crashes }: DeviationChecker): boolean {
+  if (harm.excused?.includes(kind) === true) return false;
+
   const [stage] = DEVIATION_KINDS[kind];
   if (STAGES.indexOf(stage) > STAGES.indexOf(harm.stage)) return false;
   return !NEED_CRASH.includes(kind) || crashes.some((crash) => crash.server === server && crash.step > step);

@@ -8,8 +8,8 @@ import { creates, hearsLeader, isAccepted, isLeaderRequest, type ServerStep, sta
 
 /** Figure 2: election timeouts and heartbeats (§5.2). A program may use either timer for either, or count ticks. */
 export const TIMER_CHECKS: readonly Check[] = [
-  { reads: ['role'], run: checkTimerRuns },
   { reads: ['currentTerm', 'role'], run: checkElectionTimeout },
+  { reads: ['role'], run: checkTimerRuns },
   { reads: ['role'], run: checkHeartbeats },
 ];
 

@@ -1,3 +1,5 @@
+import type { Entry } from '#raft/log.ts';
+import { peersOf } from '#raft/server.ts';
 import { listServerHosts, type ServerHost } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { type ClusterRun, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
@@ -15,16 +17,38 @@ export interface Expectation {
   readonly findUnmet: (run: ClusterRun) => Stall | null;
 }
 
-/** After the last action: a leader that stays, every command answered, and every write applied on all running servers. */
-export function expectAllDone(spec: ClusterSpec, calmMs: number): Expectation {
+/**
+ * What a test expects after its last action. Each goal includes the earlier ones: elections that are repeated, a leader,
+ * one that stays, every write on the disks of all running servers, and every write applied there and every command answered.
+ */
+export type TestGoal = 'elections' | 'leader' | 'steadyLeader' | 'stored' | 'allDone';
+
+export function needsCommands(goal: TestGoal): boolean {
+  return goal === 'stored' || goal === 'allDone';
+}
+
+export function expectGoal(goal: TestGoal, spec: ClusterSpec, calmMs: number): Expectation {
+  const fromUs = getLastActionUs(spec);
   const keys = listWrittenKeys(spec);
-  return { fromUs: getLastActionUs(spec), calmMs, findUnmet: (run) => findUnfinishedWork(run, keys) };
+
+  switch (goal) {
+    case 'elections':
+      return { fromUs, calmMs: 0, findUnmet: findMissingElection };
+    case 'leader':
+      return { fromUs, calmMs: 0, findUnmet: findMissingLeader };
+    case 'steadyLeader':
+      return { fromUs, calmMs, findUnmet: (run) => findMissingLeader(run) ?? findMissingFollower(run) };
+    case 'stored':
+      return { fromUs, calmMs, findUnmet: (run) => findMissingLeader(run) ?? findUnstoredWrite(run, keys) };
+    case 'allDone':
+      return { fromUs, calmMs, findUnmet: (run) => findUnfinishedWork(run, keys) };
+  }
 }
 
 /** A leader, and the write of this key applied on all running servers. */
 export function expectRecovery(fromUs: number, key: string): Expectation {
   const findUnmet = (run: ClusterRun): Stall | null =>
-    findCurrentLeader(run) === null ? { symptom: 'noLeader' } : findUnappliedWrite(run, [key]);
+    findMissingLeader(run) ?? findUnappliedWrite(run, [key]);
   return { fromUs, calmMs: 0, findUnmet };
 }
 
@@ -35,6 +59,50 @@ function listWrittenKeys({ actions }: ClusterSpec): string[] {
       keys.push(action.order.operation.key);
   }
   return keys;
+}
+
+function listRunningServers(run: ClusterRun): ServerHost[] {
+  return listServerHosts(run).filter(({ up }) => up);
+}
+
+/** Unless somebody wins, a candidate must ask all others, and then do so again in a later term. */
+function findMissingElection(run: ClusterRun): Stall | null {
+  let rounds = 0;
+  for (const { raft } of listRunningServers(run).map(({ state }) => state)) {
+    if (raft.role === 'follower') continue;
+
+    const sentCount = Math.min(...peersOf(raft).map((peer) => run.sentCounts[run.linkIndex(raft.id, peer)] ?? 0));
+    if (raft.role === 'leader' && sentCount > 0) return null;
+    rounds = Math.max(rounds, Math.min(sentCount, raft.currentTerm));
+  }
+  if (rounds >= 2) return null;
+  return { symptom: rounds === 0 ? 'noElection' : 'noRetry' };
+}
+
+function findMissingLeader(run: ClusterRun): Stall | null {
+  return findCurrentLeader(run) === null ? { symptom: 'noLeader' } : null;
+}
+
+function findMissingFollower(run: ClusterRun): Stall | null {
+  const leader = findCurrentLeader(run)?.raft;
+  const allFollow = listRunningServers(run).every(
+    ({ state: { raft } }) => raft === leader || (raft.role === 'follower' && raft.currentTerm === leader?.currentTerm),
+  );
+  return allFollow ? null : { symptom: 'noFollowers' };
+}
+
+function findUnstoredWrite(run: ClusterRun, writtenKeys: readonly string[]): Stall | null {
+  for (const host of listRunningServers(run)) {
+    const saved = host.disk?.log.toArray() ?? [];
+    const isStored = (key: string): boolean => hasApplied(host, key) || saved.some((entry) => writes(entry, key));
+    if (!writtenKeys.every(isStored)) return { symptom: 'notStored' };
+  }
+  return null;
+}
+
+function writes(entry: Entry | undefined, key: string): boolean {
+  const command = entry?.command;
+  return command?.kind === 'client' && command.operation.kind === 'set' && command.operation.key === key;
 }
 
 function findUnfinishedWork(run: ClusterRun, writtenKeys: readonly string[]): Stall | null {
@@ -53,7 +121,7 @@ function findUnfinishedWork(run: ClusterRun, writtenKeys: readonly string[]): St
 }
 
 function findUnappliedWrite(run: ClusterRun, writtenKeys: readonly string[]): Stall | null {
-  const running = listServerHosts(run).filter(({ up }) => up);
+  const running = listRunningServers(run);
   if (!writtenKeys.every((key) => running.some((host) => hasCommitted(host, key)))) return { symptom: 'noCommit' };
 
   const behind = running.filter((host) => !writtenKeys.every((key) => hasApplied(host, key)));
@@ -69,8 +137,7 @@ function hasCommitted(host: ServerHost, key: string): boolean {
 
   const { log, commitIndex } = host.state.raft;
   for (let index = Math.min(commitIndex, log.lastIndex); index > log.baseIndex; index--) {
-    const command = log.entryAt(index)?.command;
-    if (command?.kind === 'client' && command.operation.kind === 'set' && command.operation.key === key) return true;
+    if (writes(log.entryAt(index), key)) return true;
   }
   return false;
 }

@@ -8,6 +8,8 @@ import type { CodeTestName } from './tests.ts';
 /** What Raft achieves in a run, and the code does not. */
 export type Stall =
   | { readonly symptom: 'noLeader' | 'changingLeaders' | 'noCommit' | 'noAnswer' | 'flood' }
+  /** Only the goals of an unfinished Raft have these. */
+  | { readonly symptom: 'noElection' | 'noRetry' | 'noFollowers' | 'notStored' }
   | { readonly symptom: 'notApplied'; readonly servers: readonly Address[] };
 
 export type CostMeasure = 'elections' | 'answerMs' | 'settleMs' | 'messages';

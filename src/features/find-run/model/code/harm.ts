@@ -16,6 +16,10 @@ const INVARIANT_STAGES: Partial<Record<Violation['invariant'], Stage>> = {
 };
 
 const SYMPTOM_STAGES: Record<Stall['symptom'], Stage> = {
+  noElection: 'election',
+  noRetry: 'election',
+  noFollowers: 'replication',
+  notStored: 'replication',
   noLeader: 'election',
   changingLeaders: 'election',
   flood: 'replication',

@@ -1,6 +1,6 @@
 import { type Work, withProgress } from '#base/work.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { type CodeFinding, failsAsCluster, pickWorse } from './finding.ts';
+import { type CodeFinding, failsAsCluster, isAtLeast, pickWorse } from './finding.ts';
 import { createObservations, type Observations, type ObservedDeviation } from './observations.ts';
 import { tryOwnRun } from './own-run.ts';
 import { type CodeTestResult, runCodeTest } from './run-test.ts';
@@ -8,7 +8,7 @@ import { tryScripts } from './scripts.ts';
 import { type CodeSearchProgress, searchCode } from './search-code.ts';
 import { simplifyDeviation, simplifyFinding } from './simplify.ts';
 import type { CodeSubject } from './subject.ts';
-import { listCodeTests } from './tests.ts';
+import { planTests, runSuiteTest } from './suite.ts';
 
 export const JUDGING_PHASES = ['tests', 'scripts', 'search', 'shortening'] as const;
 
@@ -32,6 +32,11 @@ export function startJudgement(subject: CodeSubject): Judgement {
   return { subject, phase: 'tests', tests: [], finding: null, observations: createObservations(subject), events: 0 };
 }
 
+/** Whether the judging is over, and has shown neither harm nor a forbidden step. */
+export function isFlawless({ phase, finding, observations }: Judgement): boolean {
+  return phase === 'done' && !isAtLeast(finding, 'stuck') && observations.deviations.length === 0;
+}
+
 /** Runs all phases in turn. The page calls the three parts itself, since it searches in a worker. */
 export function* judgeCode(subject: CodeSubject, seed = 1, ownRun?: Scenario): Judging {
   const stored = yield* tryStoredRuns(subject, ownRun);
@@ -48,14 +53,16 @@ export function* tryStoredRuns(subject: CodeSubject, ownRun?: Scenario): Judging
   const { observations } = judgement;
   const track = <Result>(work: Work<Result>): Work<Result, Judgement> => withProgress(work, () => judgement);
 
-  for (const name of listCodeTests(subject)) {
-    const test = yield* track(runCodeTest(name, subject, observations));
-    judgement = {
-      ...judgement,
-      tests: [...judgement.tests, test],
-      finding: pickWorse(judgement.finding, test.finding),
-    };
+  const { suite } = subject;
+  for (const planned of planTests(subject)) {
+    const { name } = planned;
+    const test = yield* track(suite === undefined ? runCodeTest(name, subject, observations) : runSuiteTest(planned, subject, observations));
+
+    const others = judgement.tests.filter((other) => other.name !== name);
+    judgement = { ...judgement, tests: [...others, test], finding: pickWorse(judgement.finding, test.finding) };
+    if (suite !== undefined && test.finding !== null) return { ...judgement, phase: 'done' };
   }
+  if (suite?.isComplete === false) return { ...judgement, phase: 'done' };
 
   // A script is easier to follow than a timed run, so it wins a tie.
   judgement = { ...judgement, phase: 'scripts' };

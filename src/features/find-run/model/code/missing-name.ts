@@ -28,5 +28,5 @@ function listNeededNames(finding: CodeFinding): readonly StateName[] {
   if (finding.kind !== 'stuck' || finding.symptom === 'flood') return [];
 
   // A test finds the leader by its role and term, and does not expect it to commit the entries of older terms.
-  return finding.symptom === 'noLeader' ? ['role'] : ['currentTerm', 'log'];
+  return finding.symptom === 'noLeader' ? ['role'] : ['role', 'currentTerm', 'log'];
 }

@@ -1,4 +1,4 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
+import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
 import type { Program } from '#code/listing.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { toServerProgram } from '#scenario/code.ts';
@@ -13,7 +13,8 @@ export interface ObservedDeviation extends Deviation {
 
 /** What the runs so far have shown besides harm. Plain data, so that a worker can go on with it. */
 export interface Observations {
-  /** The first forbidden step of each kind. */
+  readonly excused: readonly DeviationKind[];
+  /** The first forbidden step of each kind that is not excused. */
   readonly deviations: ObservedDeviation[];
   /** The rows of the lines that an edit has added, and that have not run. No verdict says anything about those. */
   readonly unreachedRows: Set<number>;
@@ -27,7 +28,7 @@ export function createObservations(subject: CodeSubject): Observations {
     if (addedBy?.kind === 'edit' && statement.kind !== 'declaration' && origin !== undefined)
       unreachedRows.add(origin.firstRow);
   }
-  return { deviations: [], unreachedRows };
+  return { excused: subject.suite?.excused ?? [], deviations: [], unreachedRows };
 }
 
 /** Returns a scenario's spec, whose program crosses each line that it runs off the unreached ones. */
@@ -42,7 +43,9 @@ export function toObservedSpec(scenario: Scenario, observations: Observations | 
   return { ...spec, code };
 }
 
-export function recordDeviation({ deviations }: Observations, deviation: Deviation, scenario: Scenario): void {
-  const isNewKind = deviation.isForbidden && !deviations.some(({ kind }) => kind === deviation.kind);
+export function recordDeviation({ deviations, excused }: Observations, deviation: Deviation, scenario: Scenario): void {
+  if (!deviation.isForbidden || excused.includes(deviation.kind)) return;
+
+  const isNewKind = !deviations.some(({ kind }) => kind === deviation.kind);
   if (isNewKind) deviations.push({ ...deviation, scenario });
 }

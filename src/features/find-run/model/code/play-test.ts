@@ -1,3 +1,4 @@
+import type { DeviationKind } from '#analysis/deviations/kinds.ts';
 import { findCauseOfStall } from '#analysis/deviations/cause.ts';
 import type { DeviationChecker } from '#analysis/deviations/checker.ts';
 import { lowerBound } from '#base/arrays.ts';
@@ -58,7 +59,7 @@ export function* playTest(
   const leaderTerms = new Set<number>();
   let messages = 0;
   let elections = 0;
-  let unmet: Stall | null = { symptom: 'noLeader' };
+  let unmet: Stall | null = findUnmet(run);
   let settled: { readonly step: number; readonly term: number | undefined } | null = null;
 
   const getLimitUs = (): number => {
@@ -99,13 +100,13 @@ export function* playTest(
 const STALL_SHOWN_AFTER_US = 300_000;
 
 /** Returns the code's stall with its cause, or null if there is none or Raft stalls in this test too. */
-export function explainStall(own: TestOutcome, raft: TestOutcome): CodeFinding | null {
+export function explainStall(own: TestOutcome, raft: TestOutcome, excused: readonly DeviationKind[] = []): CodeFinding | null {
   const { scenario, checker, stall, waitedSeconds, timesUs, endUs } = own;
   if (stall === null || raft.stall !== null) return null;
 
   const shownUs = at(raft.timesUs, raft.settledStep) + STALL_SHOWN_AFTER_US;
   const shownStep = lowerBound(0, timesUs.length, (step) => at(timesUs, step) <= shownUs) - 1;
-  const cause = findCauseOfStall(checker, stallToHarm(stall), shownStep, endUs);
+  const cause = findCauseOfStall(checker, { ...stallToHarm(stall), excused }, shownStep, endUs);
   return { kind: 'stuck', ...stall, waitedSeconds, scenario, step: Math.max(shownStep, cause?.step ?? 0), cause };
 }
 

@@ -2,7 +2,7 @@ import { omit } from '#base/omit.ts';
 import type { Work } from '#base/work.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { type Expectation, expectAllDone } from './expectations.ts';
+import { type Expectation, expectGoal } from './expectations.ts';
 import type { CodeFinding, CostMeasure } from './finding.ts';
 import { fitTimeouts } from './fit-timeouts.ts';
 import type { Observations } from './observations.ts';
@@ -34,7 +34,7 @@ export function* runCodeTest(
   observations?: Observations,
 ): Work<CodeTestResult> {
   const { scenario, calmMs } = createTestRun(name, subject);
-  const expectation = expectAllDone(scenarioToSpec(scenario), calmMs);
+  const expectation = expectGoal('allDone', scenarioToSpec(scenario), calmMs);
 
   const own = yield* playTest(yield* fitTimeouts(scenario), expectation, observations);
   const finding = own.failure ?? (yield* compareWithRaft(own, scenario, expectation));

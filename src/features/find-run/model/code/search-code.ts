@@ -76,7 +76,7 @@ function* searchEventOrders(
   before: CodeSearchProgress,
 ): CodeSearch {
   const { observations } = before;
-  const base: Scenario = { raftlight: 1, servers: 3, ...subject };
+  const base: Scenario = { raftlight: 1, servers: 3, code: subject.code, raft: subject.raft };
   const search = createVerdictSearch(toObservedSpec(base, observations), {
     seed,
     wanted,

@@ -1,3 +1,6 @@
+import type { DeviationKind } from '#analysis/deviations/kinds.ts';
+import type { TestGoal } from './expectations.ts';
+import type { CodeTestName } from './tests.ts';
 import { DEFAULT_SWITCHES, pickSwitches, type Switches } from '#raft/switches.ts';
 import type { Scenario } from '#scenario/types.ts';
 
@@ -5,6 +8,21 @@ import type { Scenario } from '#scenario/types.ts';
 export interface CodeSubject {
   readonly code: string;
   readonly raft: Switches;
+  readonly suite?: TestSuite | undefined;
+}
+
+export interface PlannedTest {
+  readonly name: CodeTestName;
+  readonly goal: TestGoal;
+}
+
+/** What an exercise asks of a program, which may be an unfinished Raft. Judging ends at the first test that fails. */
+export interface TestSuite {
+  readonly tests: readonly PlannedTest[];
+  /** The mistakes that do not count. */
+  readonly excused: readonly DeviationKind[];
+  /** Whether the rest of the judge follows these tests, except for those of a single server. */
+  readonly isComplete: boolean;
 }
 
 /** Returns null for a scenario without code. Tests, scripts and searches bring their own timing and clients. */

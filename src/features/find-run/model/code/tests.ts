@@ -1,3 +1,4 @@
+import { needsCommands, type TestGoal } from './expectations.ts';
 import type { Program } from '#code/listing.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import { canonicalScenario } from '#scenario/format.ts';
@@ -214,6 +215,63 @@ const BASIC_TESTS = {
   /** S1's entry of term 1 must replace S3's, although that is of a newer term. */
   newerConflict: { logs: [[1], [], [2]], actions: [send(100, 'set x 1', 'S1')] },
 
+  savedLogs: { logs: [[1, 2], [1, 2], [1, 2]], actions: [send(100, 'set x 1', 'S1')] },
+
+  /** S3 has missed more than fits into one request, so `leaderCommit` is ahead of what it receives. */
+  smallBatches: {
+    raft: { maxEntriesPerAppend: 2 },
+    actions: [crash(80, 'S3'), ...burst(100, ['a', 'b', 'c', 'd', 'e'], 'S1'), restart(400, 'S3')],
+  },
+
+  /** S2 votes for S1, restarts, and is asked by S3 in the same term. */
+  voteAfterRestart: {
+    actions: [
+      partition(5, ['S1', 'S2'], ['S3']),
+      crash(60, 'S2'),
+      partition(60, ['S1'], ['S2', 'S3']),
+      restart(70, 'S2'),
+      timeOut(80, 'S3'),
+      heal(150),
+    ],
+  },
+
+  /** S1 still leads term 1 when it reaches S3, which follows S2. Later it hears from S2 itself. */
+  leaderReturns: {
+    actions: [
+      partition(80, ['S1'], ['S2', 'S3']),
+      timeOut(120, 'S2'),
+      { at: 200, do: 'heal', from: 'S1', to: 'S3' },
+      { at: 300, do: 'heal', from: 'S2', to: 'S1' },
+      heal(400),
+    ],
+  },
+
+  /** S1's request of term 1 reaches S2 after that of term 2. */
+  lateVoteRequest: {
+    network: { links: [{ from: 'S1', to: 'S2', scriptMs: [80] }] },
+    actions: [crash(5, 'S3'), timeOut(30, 'S1'), restart(120, 'S3')],
+  },
+
+  /** S2's vote of term 1 reaches S1 in term 2, which S3 has won. */
+  lateVote: {
+    network: { links: [{ from: 'S2', to: 'S1', scriptMs: [90] }] },
+    actions: [
+      { at: 5, do: 'cut', from: 'S1', to: 'S3', both: true },
+      { at: 30, do: 'cut', from: 'S1', to: 'S2' },
+      timeOut(30, 'S3'),
+      timeOut(60, 'S3'),
+      timeOut(60, 'S1'),
+      heal(160),
+    ],
+  },
+
+  /** S1 reaches only S2, whose messages arrive twice. S3 wins with the others. */
+  duplicateVotes: {
+    servers: 5,
+    network: { links: [{ from: 'S2', to: 'S1', duplicatePercent: 100 }] },
+    actions: [partition(5, ['S1', 'S2'], ['S3', 'S4', 'S5']), timeOut(10, 'S3'), heal(120)],
+  },
+
   /** Each candidate gets half of the votes. */
   evenSplit: {
     servers: 4,
@@ -365,6 +423,11 @@ const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS, ...LAST_TESTS };
 
 export type CodeTestName = keyof typeof TESTS;
 
+export function isSingleServerTest(name: CodeTestName): boolean {
+  const test: CodeTest = TESTS[name];
+  return test.servers === 1;
+}
+
 const GIVEN_NAMES = ['currentTerm', 'votedFor', 'log', 'snapshot', 'commitIndex', 'lastApplied'];
 
 export function listCodeTests(subject: Pick<Scenario, 'code' | 'raft'>): readonly CodeTestName[] {
@@ -383,19 +446,20 @@ const USUAL_CALM_MS = 400;
 const CLIENT_RETRIES = 1000;
 
 /** Unless a test says otherwise, it has three servers. */
-export function createTestRun(name: CodeTestName, { code, raft }: CodeSubject): { scenario: Scenario; calmMs: number } {
+export function createTestRun(name: CodeTestName, { code, raft }: CodeSubject, goal: TestGoal = 'allDone'): { scenario: Scenario; calmMs: number } {
   const { calmMs = USUAL_CALM_MS, waitsForTimeout, logs, actions = [], ...test }: CodeTest = TESTS[name];
 
   // A given state overrides `start()`, so the servers restart in order to read it as the program does.
   const opening = (logs ?? []).flatMap((_, index) => [crash(0, `S${index + 1}`), restart(0, `S${index + 1}`)]);
   if (waitsForTimeout !== true) opening.push(timeOut(10, 'S1'));
 
+  const needed = needsCommands(goal) ? actions : actions.filter((action) => action.do !== 'submit');
   const scenario = canonicalScenario({
     raftlight: 1,
     servers: logs === undefined ? 3 : toGivenServers(logs),
     ...test,
     raft: { ...raft, clientRetries: CLIENT_RETRIES, ...test.raft },
-    actions: [...opening, ...actions].sort((a, b) => a.at - b.at),
+    actions: [...opening, ...needed].sort((a, b) => a.at - b.at),
     code,
   });
   return { scenario, calmMs };
