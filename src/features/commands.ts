@@ -3,6 +3,7 @@ import type { Subcommand } from '#package/cli/subcommand.ts';
 import { classCliCommand } from '../../plugins/class/src/command.ts';
 import { logsCliCommand } from '../../plugins/diagnose/src/command.ts';
 import { experimentCliCommand } from '../../plugins/experiment/src/command.ts';
+import { buildTaskLoader } from './build-raft/command.ts';
 import { pictureCliCommand } from './export/command.ts';
 import { searchCliCommand } from './find-run/command-line/search.ts';
 import { practiseTaskLoader } from './practise/command.ts';
@@ -18,5 +19,5 @@ export const FEATURE_CLI_COMMANDS: readonly Subcommand[] = [
   classCliCommand,
 ];
 
-/** Opens links to tasks. A list, so that the feature can be removed like any other. */
-export const FEATURE_TASK_LOADERS: readonly TaskLoader[] = [practiseTaskLoader];
+/** Opens links to tasks. */
+export const FEATURE_TASK_LOADERS: readonly TaskLoader[] = [practiseTaskLoader, buildTaskLoader];

@@ -3,6 +3,7 @@ import { classFeature } from '../../plugins/class/src/feature.tsx';
 import { diagnoseFeature } from '../../plugins/diagnose/src/feature.tsx';
 import { experimentFeature } from '../../plugins/experiment/src/feature.tsx';
 import { articleFeature } from './article/feature.tsx';
+import { buildRaftFeature } from './build-raft/feature.tsx';
 import { debuggerFeature } from './debugger/feature.tsx';
 import { editorFeature } from './editor/feature.tsx';
 import { exportFeature } from './export/feature.tsx';
@@ -18,6 +19,7 @@ export const FEATURES: readonly Feature[] = [
   learnFeature,
   articleFeature,
   practiseFeature,
+  buildRaftFeature,
   diagnoseFeature,
   experimentFeature,
   findRunFeature,

@@ -1,5 +1,5 @@
 import { DeviationChecker } from '#analysis/deviations/checker.ts';
-import type { Deviation } from '#analysis/deviations/kinds.ts';
+import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
 import { weakMemoize } from '#base/memoize.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { isScaffoldingStep } from '#timeline/source-map.ts';
@@ -21,7 +21,7 @@ interface ForbiddenStep {
 class ForbiddenStepScan {
   private readonly copy: Timeline;
   private readonly checker: DeviationChecker;
-  private readonly byStep = new Map<number, ForbiddenStep>();
+  private readonly byStep = new Map<number, readonly ForbiddenStep[]>();
   private readonly topics = new Set<string>();
 
   constructor(spec: ClusterSpec) {
@@ -29,10 +29,10 @@ class ForbiddenStepScan {
     this.checker = new DeviationChecker(spec, this.copy.getEngineOfStep(0).open(null, false));
   }
 
-  find(step: number): ForbiddenStep | null {
+  list(step: number): readonly ForbiddenStep[] {
     // Scanning in batches saves restoring a checkpoint for each step.
     if (this.copy.steps < step + LOOK_AHEAD_STEPS) this.scanTo(step + 2 * LOOK_AHEAD_STEPS);
-    return this.byStep.get(step) ?? null;
+    return this.byStep.get(step) ?? [];
   }
 
   private scanTo(lastStep: number): void {
@@ -41,27 +41,30 @@ class ForbiddenStepScan {
     copy.extendTo({ steps: lastStep });
 
     copy.visitRuns(firstStep, lastStep, (run): undefined => {
-      const knownCount = checker.deviations.length;
-      checker.observe(run);
-      for (const deviation of checker.deviations.slice(knownCount))
+      for (const deviation of checker.observe(run))
         if (deviation.isForbidden && run.step - deviation.step <= LOOK_AHEAD_STEPS) this.add(deviation);
     });
   }
 
   private add(deviation: Deviation): void {
     const { kind, term, step } = deviation;
-    if (this.byStep.has(step)) return;
-
     const topic = `${kind} ${term}`;
     const isNews = !this.topics.has(topic) && !isScaffoldingStep(this.copy.spec, step);
     if (isNews) this.topics.add(topic);
-    this.byStep.set(step, { deviation, isNews });
+    this.byStep.set(step, [...(this.byStep.get(step) ?? []), { deviation, isNews }]);
   }
 }
 
 const getScan = weakMemoize((spec: ClusterSpec) => new ForbiddenStepScan(spec));
 
 /** Returns the most basic thing that edited code does against the paper in a step, if any. */
-export function findForbiddenStep(spec: ClusterSpec, step: number): ForbiddenStep | null {
-  return spec.code === undefined || step > MAX_CHECKED_STEPS ? null : getScan(spec).find(step);
+export function findForbiddenStep(
+  spec: ClusterSpec,
+  step: number,
+  excused: readonly DeviationKind[] = [],
+): ForbiddenStep | null {
+  if (spec.code === undefined || step > MAX_CHECKED_STEPS) return null;
+
+  const all = getScan(spec).list(step);
+  return all.find(({ deviation }) => !excused.includes(deviation.kind)) ?? null;
 }

@@ -67,6 +67,15 @@ test('once opened, the whole page works offline', async ({ page, context, baseUR
     await page.locator('summary', { hasText: en.embed.qr }).click();
     await expect(page.getByRole('dialog').getByRole('img')).toBeVisible();
   });
+  await test.step('Build Raft, which was never opened', async () => {
+    await page.goto('about:blank');
+    await page.goto(`${baseURL ?? ''}#/build`);
+    await expect(page.locator('.program-fault')).toBeVisible();
+    await page.keyboard.type('# mine\n');
+    await page.reload();
+    await expect(page.locator('.cm-content')).toContainText('# mine');
+    await expect(page.locator('.verdict-row[data-tone="failed"]')).toBeVisible();
+  });
   expect(fromNetwork).toEqual([]);
   const manifest = await page.evaluate(async () => {
     const link = document.querySelector<HTMLLinkElement>('link[rel="manifest"]');

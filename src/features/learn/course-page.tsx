@@ -1,6 +1,7 @@
 import './course.css';
 import { useSyncExternalStore } from 'react';
 import { Button } from '#page/controls/button.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { startTypingLogs } from '#page/script/open.ts';
 import { LazySceneThumbnail, RoutePageHeader } from '#page/shell/route-page.tsx';
@@ -63,6 +64,7 @@ export function CoursePage() {
             {part.chapters.map(({ id }) => (
               <ChapterCard key={id} steps={steps.filter(({ chapter }) => chapter.id === id)} next={next} />
             ))}
+            {part === COURSE_PARTS.at(-1) && <FeatureSlot at="afterCourse" />}
           </ol>
         </section>
       ))}

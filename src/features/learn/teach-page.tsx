@@ -38,6 +38,7 @@ export default function TeachPage({ part }: FeatureSlotProps['teach']) {
                 <FeatureSlot at="scenes" name={teach.courses[playlist]} list={NAMED_PLAYLISTS[playlist]} />
               </span>
             ))}
+            <FeatureSlot at="homework" />
             <WriteExerciseButton />
           </PopoverMenu>
         </RouteCard>

@@ -16,7 +16,14 @@ import { findTaskByNameOrNumber, type PractiseTask, suggestClosestTaskName } fro
 import { tasks as messages } from './texts/en/tasks.ts';
 
 /** Opens a link to a task for the command line, where `raftlight check` judges the attempt. */
-export const practiseTaskLoader: TaskLoader = (name, moves) => {
+export const practiseTaskLoader: TaskLoader = (link) => {
+  if (link.kind === 'written' && link.request?.kind === 'task') return loadTask(link.request.name, link.request.acts);
+  if (link.kind === 'run' && link.view.task !== undefined) return loadTask(link.view.task, link.scenario);
+  return undefined;
+};
+
+/** `moves` are written in link syntax, or are the actions of a scenario. */
+function loadTask(name: string, moves: string | Scenario): ReturnType<TaskLoader> {
   const task = findTaskByNameOrNumber(name);
   if (task === undefined) {
     const near = suggestClosestTaskName(name);
@@ -34,8 +41,8 @@ export const practiseTaskLoader: TaskLoader = (name, moves) => {
       `The actions in this link are not valid for its task: ${read.error.map(formatScenarioProblem).join('; ')}`,
     );
   const scenario = read.value;
-  return ok({ scenario, slips, check: (moment, json, io) => checkAttempt(task, scenario, moment, json, io) });
-};
+  return ok({ scenario, slips, check: (_, moment, json, io) => checkAttempt(task, scenario, moment, json, io) });
+}
 
 function checkAttempt(
   task: PractiseTask,

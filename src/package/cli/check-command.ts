@@ -33,7 +33,8 @@ export const checkSubcommand: Subcommand = {
     --out FOLDER     saves every run that failed as a scenario
     ${CODE_OPTION_HELP}
     --json           prints one JSON object instead of text
-    With a link to a task and without --seeds, it says whether the link solves the task.`,
+    With a link to a task and without --seeds, it says whether the link solves the task.
+    That includes Build Raft: a student's link, or '#/build' with --code.`,
   parse: (argv, note) => {
     const { values, positionals } = parseArguments(
       argv,
@@ -49,14 +50,20 @@ export const checkSubcommand: Subcommand = {
     );
 
     const file = getFileArgument(positionals);
-    const { 'no-faults': noFaults = false, out = null, json = false, strict = false } = values;
-    if (values.seeds === undefined && values.code === undefined && isLink(file)) {
+    const { 'no-faults': noFaults = false, out = null, json = false, strict = false, code: codeFile } = values;
+    if (values.seeds === undefined && isLink(file)) {
       if (noFaults || out !== null) note('--no-faults and --out are not used without --seeds');
-      return { file, strict, linkParts: ['task', 'moment'], execute: (io, _, link) => checkTask(link, json, io) };
+      return {
+        file,
+        strict,
+        codeFile,
+        linkParts: ['task', 'moment'],
+        execute: (io, scenario, link) => checkTask(scenario, link, { codeFile, json }, io),
+      };
     }
 
     const args = { ...parseSeeds(values.seeds), faults: !noFaults, out, json };
-    return { file, strict, codeFile: values.code, execute: (io, scenario) => executeCheck(scenario, args, io) };
+    return { file, strict, codeFile, execute: (io, scenario) => executeCheck(scenario, args, io) };
   },
 };
 
@@ -69,8 +76,15 @@ function parseSeeds(text: string | undefined): Pick<CheckArguments, 'firstSeed' 
   return { firstSeed: Number(first), lastSeed: Number(last) };
 }
 
-function checkTask(link: LinkArgument | null, json: boolean, io: CliIo): ExitCode {
-  if (link?.task) return link.task.check(link.moment, json, io);
+function checkTask(
+  scenario: Scenario,
+  link: LinkArgument | null,
+  { codeFile, json }: { readonly codeFile: string | undefined; readonly json: boolean },
+  io: CliIo,
+): ExitCode {
+  if (link?.task && (codeFile === undefined || link.task.takesCode === true))
+    return link.task.check(scenario, link.moment, json, io);
+
   printDiagnostics([`${EXPECTED_SEEDS}, found nothing; it is optional only for a link to a task`], io);
   return ExitCode.badInput;
 }

@@ -65,7 +65,7 @@ export async function runCommandLine(
   argv: readonly string[],
   io: CliIo,
   featureSubcommands: readonly Subcommand[],
-  loadTask?: TaskLoader,
+  taskLoaders: readonly TaskLoader[] = [],
 ): Promise<ExitCode> {
   const subcommands = listSubcommands(featureSubcommands);
   if (argv.includes('--help') || argv.includes('-h') || argv[0] === 'help') {
@@ -93,7 +93,7 @@ export async function runCommandLine(
   const { file, strict, codeFile, linkParts = [], execute } = invocation;
   const builtIn = Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios)));
   const argument = await (isLink(file)
-    ? loadLinkArgument(file, linkParts, io, loadTask)
+    ? loadLinkArgument(file, linkParts, io, taskLoaders)
     : loadScenarioArgument(file, io, builtIn));
   const loaded = argument.ok && codeFile !== undefined ? await applyCodeOption(argument.value, codeFile, io) : argument;
   if (!loaded.ok) {

@@ -63,12 +63,14 @@ interface LinkedTask {
   /** The task's own cluster, with the link's actions. */
   readonly scenario: Scenario;
   readonly slips: readonly LinkParamWarning[];
+  /** Whether the attempt is a program, which `--code` can supply. */
+  readonly takesCode?: true;
   /** Prints whether the attempt solves the task. It plays at least to `moment`. */
-  readonly check: (moment: RunLimit | null, json: boolean, io: CliIo) => ExitCode;
+  readonly check: (scenario: Scenario, moment: RunLimit | null, json: boolean, io: CliIo) => ExitCode;
 }
 
-/** Provided by the feature that knows the tasks. `moves` are written in link syntax, or are the actions of a scenario. */
-export type TaskLoader = (name: string, moves: string | Scenario) => Result<LinkedTask, string>;
+/** Provided by a feature that sets tasks. Returns undefined for a link to none of them. */
+export type TaskLoader = (link: OpenableLink) => Result<LinkedTask, string> | undefined;
 
 /** A loaded FILE argument. With `--strict`, warnings are errors. */
 export interface LoadedArgument {
@@ -85,7 +87,7 @@ const NO_SCENARIO =
 
 /** An address as browsers show it, without its scheme. The folder `C#/run` is not one. */
 const ADDRESS_WITHOUT_SCHEME =
-  /^[\s<]*[^\s#]*(?:\/|\.[a-z]+|:\d+)(?:\?[^#]*)?(?:#|%23)\/?(?:run|scene|list|task|search)/i;
+  /^[\s<]*[^\s#]*(?:\/|\.[a-z]+|:\d+)(?:\?[^#]*)?(?:#|%23)\/?(?:run|scene|list|task|build|search)/i;
 
 /** Returns whether an argument is a link: a URL, or its part from `#` on. */
 export function isLink(argument: string): boolean {
@@ -100,7 +102,7 @@ export async function loadLinkArgument(
   argument: string,
   used: readonly LinkPart[] | 'all',
   io: CliIo,
-  loadTask: TaskLoader | undefined,
+  taskLoaders: readonly TaskLoader[],
 ): Promise<Result<LoadedArgument, string>> {
   const start = argument.search(/#|%23/);
   if (start < 0)
@@ -112,7 +114,7 @@ export async function loadLinkArgument(
   const link = read.value;
   if (link.kind === 'home') return fail(NO_SCENARIO);
 
-  const opened = await openFirstRun(link, loadTask);
+  const opened = await openFirstRun(link, taskLoaders);
   if (!opened.ok) return opened;
   const { task, scenario: first } = opened.value;
   const { warnings, notes } = describeSlips(link, opened.value);
@@ -175,8 +177,8 @@ function listParts(link: OpenableLink, task: LinkedTask | null): LinkPart[] {
   return (Object.keys(isPresent) as LinkPart[]).filter((part) => isPresent[part]);
 }
 
-async function openFirstRun(link: OpenableLink, loadTask: TaskLoader | undefined): Promise<Result<FirstRun, string>> {
-  const task = loadLinkedTask(link, loadTask);
+async function openFirstRun(link: OpenableLink, taskLoaders: readonly TaskLoader[]): Promise<Result<FirstRun, string>> {
+  const task = taskLoaders.map((load) => load(link)).find((loaded) => loaded !== undefined);
   if (task !== undefined) return task.ok ? ok({ scenario: task.value.scenario, task: task.value }) : task;
 
   if (link.kind === 'written' && link.script !== undefined) {
@@ -191,12 +193,6 @@ async function openFirstRun(link: OpenableLink, loadTask: TaskLoader | undefined
 
   const scene = await loadSceneScenario(opens.scene, await resolveLinkVariant(opens));
   return scene.ok ? ok({ scenario: scene.value, task: null }) : fail(scene.error.map(formatScenarioProblem).join(' '));
-}
-
-function loadLinkedTask(link: OpenableLink, loadTask: TaskLoader | undefined): ReturnType<TaskLoader> | undefined {
-  if (link.kind === 'written' && link.request?.kind === 'task') return loadTask?.(link.request.name, link.request.acts);
-  if (link.kind === 'run' && link.view.task !== undefined) return loadTask?.(link.view.task, link.scenario);
-  return undefined;
 }
 
 /** A link to a comparison has two runs. Returns the one that was current when the link was made. */

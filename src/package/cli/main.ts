@@ -116,7 +116,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 if (parentPort === null) {
-  process.exitCode = await runCommandLine(process.argv.slice(2), io, FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS[0]);
+  process.exitCode = await runCommandLine(process.argv.slice(2), io, FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS);
   terminal.clearProgress();
 } else {
   const { verb, task } = workerData as { readonly verb: string; readonly task: unknown };

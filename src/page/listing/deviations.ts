@@ -1,9 +1,9 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
+import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
 import { findForbiddenStep } from '#story/forbidden-steps.ts';
 import { enableDeviationNotes } from '#texts/describe/story/deviation-notes.ts';
 import { getDeviationTexts } from '#texts/deviations.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findUnchangedExample } from '../store/current-run.ts';
+import { findUnchangedExample, getCodeExercise } from '../store/current-run.ts';
 import { appStore } from '../store/store.ts';
 
 /** What edited code does against the paper, as the page tells it. This module loads with the interpreter. */
@@ -12,10 +12,14 @@ function findCause(timeline: Timeline): Deviation | null {
   return findUnchangedExample(appStore.getState(), timeline)?.cause ?? null;
 }
 
+function getExcused(): readonly DeviationKind[] | undefined {
+  return getCodeExercise(appStore.getState())?.excused;
+}
+
 /** Returns the deviation of a single event. Unlike the story, it includes repetitions. */
 export function findDeviationAt(timeline: Timeline, step: number): Deviation | null {
   const cause = findCause(timeline);
-  return cause?.step === step ? cause : (findForbiddenStep(timeline.spec, step)?.deviation ?? null);
+  return cause?.step === step ? cause : (findForbiddenStep(timeline.spec, step, getExcused())?.deviation ?? null);
 }
 
-enableDeviationNotes({ getSentences: () => getDeviationTexts(appStore.getState().language), findCause });
+enableDeviationNotes({ getSentences: () => getDeviationTexts(appStore.getState().language), findCause, getExcused });

@@ -166,6 +166,7 @@ function FramedRun({ layout }: { readonly layout: Layout }) {
           </DebuggerColumn>
         </ErrorBoundary>
       )}
+      {tabs !== null && <FeatureSlot at="abovePicture" />}
       <FramedPicture layout={layout}>
         {showsLogAnswer ? (
           <LogAnswerArea layout={layout} asks={null} />

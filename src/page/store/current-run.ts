@@ -2,7 +2,7 @@ import { at } from '#base/assert.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { hasStopList } from './scene/stop-list.ts';
-import type { AppState, Branch, ExampleRun, UndoSnapshot } from './types.ts';
+import type { AppState, Branch, CodeExercise, ExampleRun, UndoSnapshot } from './types.ts';
 
 /** The one place that works out what kind of run is open, and what the user's input means in it. */
 
@@ -80,6 +80,10 @@ export function getExampleRun({ source }: Pick<RunState, 'source'>): ExampleRun 
   return source.kind === 'custom' ? source.example : undefined;
 }
 
+export function getCodeExercise(state: Pick<RunState, 'source'>): CodeExercise | undefined {
+  return getExampleRun(state)?.exercise;
+}
+
 /** Whether the way back leads from an example to the user's own run. A presentation never replaces its run. */
 export function canLeaveExample(state: Pick<AppState, 'source' | 'view'>): boolean {
   const isPresented = state.view.mode === 'presentation' || state.view.mode === 'speaker';
@@ -90,7 +94,8 @@ export function canLeaveExample(state: Pick<AppState, 'source' | 'view'>): boole
 export function findUnchangedExample(state: RunState, { spec }: Timeline): ExampleRun | undefined {
   const example = getExampleRun(state);
   const opened = state.branches.find(({ id }) => id === example?.branchId);
-  return opened?.timeline.spec === spec && spec.actions.length === example?.actionCount ? example : undefined;
+  const isAsOpened = spec.actions.length === example?.actionCount && spec.code?.text === example.code;
+  return opened?.timeline.spec === spec && isAsOpened ? example : undefined;
 }
 
 /** Returns whether the user is writing this scene, and has not saved it yet. */

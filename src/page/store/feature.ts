@@ -110,6 +110,12 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   title: object;
   /** In the column beside the cluster. */
   card: object;
+  /** Above the picture, while the debugger's column stands beside it. */
+  abovePicture: object;
+  /** On the Learn page, a card after the last chapter. */
+  afterCourse: object;
+  /** On the Teach page, an item in the menu of homework. */
+  homework: object;
   /** A pane beside the whole picture, also in a presentation. */
   side: object;
   /** Among the kinds of exercise on the Practise page. */

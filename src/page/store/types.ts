@@ -1,4 +1,4 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
+import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { LineTarget, UncheckedSteps } from '#listing/path/line-scan.ts';
@@ -68,13 +68,25 @@ export interface ScenarioOriginParams {
  * lasts through edits, what-ifs, undo and reloads.
  */
 export interface ExampleRun {
-  /** These two identify the run as it was opened. After an edit or an action, it need not show the same. */
+  /** These three identify the run as it was opened. After an edit or an action, it need not show the same. */
   readonly branchId: number;
   readonly actionCount: number;
+  readonly code: string | undefined;
   /** The finding's cause, or the forbidden step that the run shows. */
   readonly cause: Deviation | null;
-  /** The serialized session to return to. Null in a presentation, where the example is a what-if of the lecture. */
+  /** The serialized session to return to. Null in an exercise, and in a presentation, where the example is a what-if of the lecture. */
   readonly ownRun: object | null;
+  readonly exercise?: CodeExercise | undefined;
+}
+
+/**
+ * An exercise in which the user writes a program. All its runs are examples, and have the latest code. Features add what
+ * they need to know about it.
+ */
+export interface CodeExercise {
+  readonly title: string;
+  /** The mistakes that it has not taught yet, which the page does not point out. */
+  readonly excused: readonly DeviationKind[];
 }
 
 export type ScenarioOrigin = {

@@ -25,6 +25,8 @@ export interface LinkViewOptions {
   readonly experiment?: string;
   /** The task that the run's actions attempt to solve. Only in run links. */
   readonly task?: string;
+  /** The step of Build Raft that the run's code attempts. Only in run links. */
+  readonly build?: string;
   /** The custom rule whose editor is open. Only in run links. */
   readonly rule?: string;
 }
@@ -194,5 +196,6 @@ export const linkViewSchema = objectSchema({
   theme: v.exactOptional(enumSchema('light', 'dark')),
   experiment: v.exactOptional(textSchema(2000)),
   task: v.exactOptional(textSchema(100)),
+  build: v.exactOptional(textSchema(8)),
   rule: v.exactOptional(textSchema(32)),
 });

@@ -67,6 +67,7 @@ export const palette = {
     drawnLogs: 'possible reach state history',
     code: 'pseudocode, figure 2, what to persist, listing, algorithm, Raft on one page, rules overview cheat sheet',
     manual: 'documentation docs guide reference',
+    buildRaft: 'implement program lab assignment homework, write Raft yourself',
     work: 'recent saved draft programs scripts, lost text',
     editCode: 'try your own bug, my own bug, edit change remove delete a line, test my mistake, verdict',
     'place.learn': 'course chapters',

@@ -416,6 +416,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.script-sheet',
     sizes: TOUCH,
   },
+  'build-raft': { open: visit('#/build/5'), shows: '.program-fault', sizes: COMMON },
 
   // Presenting and embedding
   'presenting-question': {

@@ -56,7 +56,7 @@ export async function runCliInMemory(
     typeof line === 'string' ? line.split(' ').filter((word) => word !== '') : line,
     io,
     FEATURE_CLI_COMMANDS,
-    FEATURE_TASK_LOADERS[0],
+    FEATURE_TASK_LOADERS,
   );
   return { exit, io, output: io.output, errors: io.errors };
 }

@@ -155,7 +155,8 @@ def applyCommitted():  # also answers the waiting clients
       respond(client, result)
 `;
 
-export interface SolutionLine {
+interface SolutionLine {
+  readonly id: number;
   readonly text: string;
   /** The step that adds the line, or 0 if it is given. */
   readonly step: number;
@@ -164,10 +165,10 @@ export interface SolutionLine {
 
 const LINES = ANNOTATED_PROGRAM.trimStart()
   .split('\n')
-  .map((annotated): SolutionLine => {
+  .map((annotated, id): SolutionLine => {
     const [text = '', range = '0'] = annotated.split(' @');
     const [step = 0, lastStep = Infinity] = range.split('-').map(Number);
-    return { text, step, lastStep };
+    return { id, text, step, lastStep };
   });
 
 /** Lists the lines of our program after a step. After step 0, that is what the student starts from. */
@@ -179,4 +180,14 @@ export function getSolution(step: number): string {
   return listSolutionLines(step)
     .map(({ text }) => text)
     .join('\n');
+}
+
+/** Lists the lines of those handlers and functions to which a step adds something. */
+export function listChangedFunctions(step: number): SolutionLine[] {
+  const functions: SolutionLine[][] = [];
+  for (const line of listSolutionLines(step)) {
+    if (/^\S/.test(line.text)) functions.push([]);
+    functions.at(-1)?.push(line);
+  }
+  return functions.filter((lines) => lines.some((line) => line.step === step)).flat();
 }

@@ -1,4 +1,5 @@
 import { DEVIATION_KINDS, type DeviationKind } from '#analysis/deviations/kinds.ts';
+import { at } from '#base/assert.ts';
 import type { TestGoal } from '#features/find-run/model/code/expectations.ts';
 import type { CodeSubject, TestSuite } from '#features/find-run/model/code/subject.ts';
 import type { CodeTestName } from '#features/find-run/model/code/tests.ts';
@@ -7,6 +8,8 @@ import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 interface BuildStep {
   /** The key of its texts. */
   readonly name: string;
+  /** The anchor of its section in the article. */
+  readonly article: string;
   /** What its tests expect. */
   readonly goal: TestGoal;
   /** The first is the one that a program fails if it has only the earlier steps. */
@@ -18,60 +21,158 @@ interface BuildStep {
 export const BUILD_STEPS = [
   {
     name: 'ask',
+    article: 'is-anybody-there',
     goal: 'elections',
     tests: ['firstElection'],
-    teaches: ['noTimer', 'ignoresTimeout', 'startsBadly', 'staysFollower', 'neverAsks', 'termFalls', 'claimsNewerLog', 'claimsOlderLog'],
+    teaches: [
+      'noTimer',
+      'ignoresTimeout',
+      'startsBadly',
+      'staysFollower',
+      'neverAsks',
+      'termFalls',
+      'claimsNewerLog',
+      'claimsOlderLog',
+    ],
   },
   {
     name: 'elect',
+    article: 'votes',
     goal: 'leader',
     tests: ['firstElection', 'splitVote', 'evenSplit', 'leaderCrash', 'lateVoteRequest'],
-    teaches: ['ignoresTerm', 'keepsRole', 'keepsVote', 'obeysOldTerm', 'answersOldTerm', 'votesTwice', 'forgetsVote', 'refusesVote', 'refusesPreVote', 'leadsUnelected', 'neverLeads', 'stepsDown'],
+    teaches: [
+      'ignoresTerm',
+      'keepsRole',
+      'keepsVote',
+      'obeysOldTerm',
+      'answersOldTerm',
+      'votesTwice',
+      'forgetsVote',
+      'refusesVote',
+      'refusesPreVote',
+      'leadsUnelected',
+      'neverLeads',
+      'stepsDown',
+    ],
   },
   {
     name: 'keep',
+    article: 'terms',
     goal: 'steadyLeader',
-    tests: ['steadyLeader', 'splitVote', 'evenSplit', 'leaderCrash', 'leaderReturns'],
-    teaches: ['noHeartbeats', 'keepsTimer', 'leaderTimesOut', 'staysCandidate', 'sendsUnelected', 'neverReplies', 'refusesEntries'],
+    tests: ['steadyLeader', 'twoCandidates', 'splitVote', 'evenSplit', 'leaderCrash', 'leaderReturns'],
+    teaches: [
+      'noHeartbeats',
+      'keepsTimer',
+      'leaderTimesOut',
+      'staysCandidate',
+      'sendsUnelected',
+      'neverReplies',
+      'refusesEntries',
+    ],
   },
   {
     name: 'remember',
+    article: 'why-a-majority',
     goal: 'steadyLeader',
     tests: ['voteAfterRestart', 'restarts', 'oldLeaderAfterRestart', 'slowDisk', 'savedLogs'],
-    teaches: ['voteUnsaved', 'ownVoteUnsaved', 'leadsUnsaved', 'termUnsaved', 'losesState', 'erasesDisk', 'startsAhead'],
+    teaches: [
+      'voteUnsaved',
+      'ownVoteUnsaved',
+      'leadsUnsaved',
+      'termUnsaved',
+      'losesState',
+      'erasesDisk',
+      'startsAhead',
+    ],
   },
   {
     name: 'copy',
+    article: 'the-log',
     goal: 'stored',
     tests: ['oneCommand', 'manyCommands', 'commandAtFollower', 'slowNetwork', 'leaderCrash', 'smallBatches'],
-    teaches: ['neverAppends', 'neverRedirects', 'appendsUnelected', 'appendsOtherTerm', 'overwrites', 'dropsEntries', 'sendsNoEntries', 'sendsOtherLog', 'storesOther', 'confirmsTooMuch', 'confirmsTooLittle', 'entriesUnsaved', 'neverSaves'],
+    teaches: [
+      'neverAppends',
+      'neverRedirects',
+      'appendsUnelected',
+      'appendsOtherTerm',
+      'overwrites',
+      'dropsEntries',
+      'sendsNoEntries',
+      'sendsOtherLog',
+      'storesOther',
+      'confirmsTooMuch',
+      'confirmsTooLittle',
+      'entriesUnsaved',
+      'neverSaves',
+    ],
   },
   {
     name: 'commit',
+    article: 'when-it-is-done',
     goal: 'allDone',
     tests: ['oneCommand', 'manyCommands', 'commandAtFollower', 'leaderCrash', 'smallBatches', 'restarts'],
-    teaches: ['neverCommits', 'matchesTooMuch', 'commitsMinority', 'commitsUnsaved', 'commitsUnchecked', 'sendsOtherCommit', 'hidesCommit', 'neverApplies', 'appliesUncommitted', 'lastAppliedFalls', 'stateDiffers', 'startsEmpty', 'neverAnswers', 'answersEarly', 'answersOther', 'refusesAppended'],
+    teaches: [
+      'neverCommits',
+      'matchesTooMuch',
+      'commitsMinority',
+      'commitsUnsaved',
+      'commitsUnchecked',
+      'sendsOtherCommit',
+      'hidesCommit',
+      'neverApplies',
+      'appliesUncommitted',
+      'lastAppliedFalls',
+      'stateDiffers',
+      'startsEmpty',
+      'neverAnswers',
+      'answersEarly',
+      'answersOther',
+      'refusesAppended',
+    ],
   },
   {
     name: 'repair',
+    article: 'repairing-logs',
     goal: 'allDone',
     tests: ['logRepair', 'catchUp', 'newerConflict', 'lateRequests', 'lateRejection'],
     teaches: ['acceptsMismatch', 'keepsConflict', 'cutsLog', 'neverGoesBack'],
   },
   {
     name: 'restrict',
+    article: 'the-stale-candidate',
     goal: 'allDone',
     tests: ['staleCandidate', 'shorterLog', 'longOldLog', 'deposedLeader'],
     teaches: ['votesForOlderLog'],
   },
-  { name: 'ownTerm', goal: 'allDone', tests: ['olderTermEntry'], teaches: ['commitsOlderTerm'] },
-  { name: 'late', goal: 'allDone', tests: ['duplicateVotes', 'lateVote'], teaches: ['countsOldAnswer'] },
+  {
+    name: 'ownTerm',
+    article: 'the-last-trap',
+    goal: 'allDone',
+    tests: ['olderTermEntry'],
+    teaches: ['commitsOlderTerm'],
+  },
+  {
+    name: 'late',
+    article: 'all-of-it-on-one-page',
+    goal: 'allDone',
+    tests: ['duplicateVotes', 'lateVote'],
+    teaches: ['countsOldAnswer'],
+  },
 ] as const satisfies readonly BuildStep[];
 
 export type BuildStepName = (typeof BUILD_STEPS)[number]['name'];
 
 /** Steps are numbered from 1. */
 export const LAST_STEP = BUILD_STEPS.length;
+
+export function getBuildStep(step: number): (typeof BUILD_STEPS)[number] {
+  return at(BUILD_STEPS, step - 1);
+}
+
+export function parseStepNumber(text: string): number | undefined {
+  const step = /^\d+$/.test(text) ? Number(text) : 0;
+  return step >= 1 && step <= LAST_STEP ? step : undefined;
+}
 
 /** Returns the step that deals with a mistake. Snapshots have no step, and count only in the last one. */
 export function findTeachingStep(kind: DeviationKind): number {

@@ -95,16 +95,23 @@ function describeUnfinished({ phase, subject, tests }: Judgement): string {
   return phase === 'search' ? 'Left out: the rest of the search.' : 'The run is not shortened.';
 }
 
+/** Returns the lines that tell the worst finding with its cause, or else the forbidden steps. */
+export function describeFlaw({ phase, finding, observations }: Judgement): string[] {
+  if (finding === null) return observations.deviations.map((deviation) => `Forbidden, ${formatDeviation(deviation)}`);
+
+  const { kind, cause, scenario } = finding;
+  const lines = [`${words.kinds[kind].toUpperCase()}. ${describeWorstFinding(finding, phase === 'done', en)}`];
+  if (cause !== null) lines.push(`Cause, ${formatDeviation({ ...cause, scenario })}`);
+  return lines;
+}
+
 function formatJudgement(judgement: Judgement): string[] {
-  const { phase, finding, observations } = judgement;
+  const { finding, observations } = judgement;
   const label = words.kinds[finding?.kind ?? 'nothingFound'].toUpperCase();
   const lines: string[] = [];
 
   if (finding !== null && finding.kind !== 'slower') {
-    const { cause, scenario } = finding;
-    lines.push(`${label}. ${describeWorstFinding(finding, phase === 'done', en)}`);
-    if (cause !== null) lines.push(`Cause, ${formatDeviation({ ...cause, scenario })}`);
-    lines.push(...formatStory(finding));
+    lines.push(...describeFlaw(judgement), ...formatStory(finding));
   } else {
     const hasSearched = judgement.events > 0;
     lines.push(`${label}. ${hasSearched ? describePass(judgement, en) : 'No harm so far.'}`);

@@ -18,8 +18,10 @@ export function describeWorstFinding(finding: CodeFinding, isFinal: boolean, tex
 }
 
 /** Says what was tried on code that has done no harm, with the remarks on it. */
-export function describePass({ tests, events, observations }: Judgement, texts: SearchTexts): string {
+export function describePass({ subject, tests, events, observations }: Judgement, texts: SearchTexts): string {
   const words = texts.codeVerdict;
+  if (subject.suite?.isComplete === false) return words.passesSuite;
+
   const sentences = [words.tried(tests.length, events)];
 
   const [unreached, ...others] = observations.unreachedRows;

@@ -1,8 +1,14 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { withProgress } from '#base/work.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { getCodeExercise } from '#page/store/current-run.ts';
+import { useAppState } from '#page/store/hooks.ts';
 import { createPageStore, watchStore } from '#page/store/page-store.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
+import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { delay, runWork } from '#scheduler/run-work.ts';
@@ -16,16 +22,35 @@ export const codeVerdictStore = createPageStore<Judgement | null>(() => null);
 
 const judging = pageState(() => ({ controller: new AbortController() }));
 
-export function isVerdictOn(verdict: Judgement | null, scenario: Scenario): verdict is Judgement {
-  return isDeepEqual(verdict?.subject, getCodeSubject(scenario));
+type JudgedRun = Pick<AppState, 'scenario' | 'source'>;
+
+/** An exercise is judged under the default switches, whatever its current test sets. */
+function getSubject(run: JudgedRun): CodeSubject | null {
+  const subject = getCodeSubject(run.scenario);
+  const suite = getCodeExercise(run);
+  return subject === null || suite === undefined ? subject : { code: subject.code, raft: DEFAULT_SWITCHES, suite };
+}
+
+export function isVerdictOn(verdict: Judgement | null, run: JudgedRun): verdict is Judgement {
+  return isDeepEqual(verdict?.subject, getSubject(run));
+}
+
+/** Returns what is known about the current run's code, and has it judged if necessary. */
+export function useCodeVerdict(): Judgement | null {
+  const scenario = useAppState((state) => state.scenario);
+  const source = useAppState((state) => state.source);
+
+  useEffect(() => requestCodeVerdict({ scenario, source }), [scenario, source]);
+  return useStore(codeVerdictStore, (latest) => (isVerdictOn(latest, { scenario, source }) ? latest : null));
 }
 
 /** Starts judging the current run's code, unless that is under way or done. */
-export function requestCodeVerdict(): void {
+function requestCodeVerdict(run: JudgedRun): void {
   const state = appStore.getState();
-  const subject = getCodeSubject(state.scenario);
-  if (subject === null || isVerdictOn(codeVerdictStore.getState(), state.scenario)) return;
+  const subject = getSubject(run);
+  if (subject === null || isVerdictOn(codeVerdictStore.getState(), run)) return;
 
+  judging().controller.abort();
   judging().controller = new AbortController();
   codeVerdictStore.setState(startJudgement(subject), true);
   void judge(subject, toScenarioWithActions(state.scenario, currentTimeline(state)), judging().controller.signal);
@@ -68,10 +93,15 @@ async function judge(subject: CodeSubject, ownRun: Scenario, signal: AbortSignal
 }
 
 // The next edit cancels the work, also while no verdict is in sight.
-watchStore(appStore, ({ scenario }, before) => {
+watchStore(appStore, (state, before) => {
   const verdict = codeVerdictStore.getState();
-  if (scenario === before.scenario || verdict === null || verdict.phase === 'done') return;
-  if (isVerdictOn(verdict, scenario)) return;
+  if (
+    (state.scenario === before.scenario && state.source === before.source) ||
+    verdict === null ||
+    verdict.phase === 'done'
+  )
+    return;
+  if (isVerdictOn(verdict, state)) return;
 
   judging().controller.abort();
   codeVerdictStore.setState(null, true);

@@ -2,14 +2,15 @@ import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { omit } from '#base/omit.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { getNextBranchId, withDetour } from '#page/store/branches/branching.ts';
-import { getExampleRun, getSnapshotBranch } from '#page/store/current-run.ts';
+import { getCodeExercise, getExampleRun, getSnapshotBranch } from '#page/store/current-run.ts';
 import { serializeSession } from '#page/store/session.ts';
 import { appStore, createInitialSnapshot, isPresentationMode } from '#page/store/store.ts';
-import type { ScenarioOrigin } from '#page/store/types.ts';
+import type { CodeExercise, ScenarioOrigin } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { CodeFinding } from '../model/code/finding.ts';
 import type { ObservedDeviation } from '../model/code/observations.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';
+import type { TestSuite } from '../model/code/subject.ts';
 import type { CodeTestName } from '../model/code/tests.ts';
 import { getSearchTexts } from '../texts/index.ts';
 
@@ -18,30 +19,43 @@ declare module '#page/store/types.ts' {
     /** Null for a test that has passed, and for a forbidden step without harm. */
     readonly finding: CodeFinding | null;
   }
+
+  /** With these, an exercise is the suite by which its code is judged. */
+  interface CodeExercise {
+    readonly tests: TestSuite['tests'];
+    readonly isComplete: boolean;
+  }
+}
+
+export interface Example {
+  readonly scenario: Scenario;
+  readonly test?: CodeTestName | undefined;
+  readonly finding: CodeFinding | null;
+  readonly cause: Deviation | null;
 }
 
 /** Opens a finding's run at its cause, or else at the harm. */
 export function showFinding(finding: CodeFinding): void {
-  openExample(finding.scenario, finding.test, finding, finding.cause);
+  openExample({ scenario: finding.scenario, test: finding.test, finding, cause: finding.cause });
 }
 
 export function showDeviation(deviation: ObservedDeviation): void {
-  openExample(deviation.scenario, undefined, null, deviation);
+  openExample({ scenario: deviation.scenario, finding: null, cause: deviation });
 }
 
 export function showTest({ name, scenario, finding }: CodeTestResult): void {
-  openExample(scenario, name, finding, finding?.cause ?? null);
+  openExample({ scenario, test: name, finding, cause: finding?.cause ?? null });
 }
 
-function openExample(
-  scenario: Scenario,
-  test: CodeTestName | undefined,
-  finding: CodeFinding | null,
-  cause: Deviation | null,
+/** Opens a run in place of the user's own. An exercise that is open stays so, unless another one is given. */
+export function openExample(
+  { scenario, test, finding, cause }: Example,
+  exercise = getCodeExercise(appStore.getState()),
 ): void {
   const state = appStore.getState();
   const { codeVerdict, shell } = getSearchTexts(state.language);
-  const title = test === undefined ? codeVerdict.counterexample : codeVerdict.testTitle(codeVerdict.tests[test]);
+  const name = test === undefined ? codeVerdict.counterexample : codeVerdict.testTitle(codeVerdict.tests[test]);
+  const title = exercise?.title ?? name;
 
   const opened = createInitialSnapshot({ ...omit(scenario, 'beats', 'about'), title }, { kind: 'custom' }, shell);
   const { timeline } = getSnapshotBranch(opened);
@@ -51,15 +65,41 @@ function openExample(
   state.reviseRun((_, now) => {
     const isDetour = isPresentationMode(state);
     const branchId = isDetour ? getNextBranchId(now) : opened.branchId;
-    const ownRun = isDetour ? null : (getExampleRun(now)?.ownRun ?? serializeSession(state, now.cursor));
+    const ownRun =
+      isDetour || exercise !== undefined ? null : (getExampleRun(now)?.ownRun ?? serializeSession(state, now.cursor));
     const source: ScenarioOrigin = {
       kind: 'custom',
-      example: { finding, cause, branchId, actionCount: timeline.spec.actions.length, ownRun },
+      example: {
+        finding,
+        cause,
+        branchId,
+        actionCount: timeline.spec.actions.length,
+        code: scenario.code,
+        ownRun,
+        exercise,
+      },
     };
 
     const example = { ...opened, source, cursor: { step, atUs: timeline.index.atUs(step) } };
     return isDetour ? withDetour(now, example, title) : example;
   }, false);
   state.seekStep(step);
+  openPane('code');
+}
+
+/** Makes the current run, at its current moment, a run of an exercise. */
+export function adoptAsExercise(exercise: CodeExercise): void {
+  appStore.getState().reviseRun((_, now) => {
+    const { actions, code } = getSnapshotBranch(now).timeline.spec;
+    const run = { branchId: now.branchId, actionCount: actions.length, code: code?.text };
+    const source: ScenarioOrigin = {
+      kind: 'custom',
+      example: { ...run, finding: null, cause: null, ownRun: null, exercise },
+    };
+    const branches = now.branches.map((branch) =>
+      branch.setup ? { ...branch, setup: { ...branch.setup, source } } : branch,
+    );
+    return { ...now, source, branches };
+  }, true);
   openPane('code');
 }

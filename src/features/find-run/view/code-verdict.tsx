@@ -1,7 +1,5 @@
 import './code-verdict.css';
 import type { ReactNode } from 'react';
-import { useEffect } from 'react';
-import { useStore } from 'zustand';
 import { Button } from '#page/controls/button.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { VerdictRow } from '#page/controls/verdict-row.tsx';
@@ -16,8 +14,8 @@ import type { Judgement } from '../model/code/judge.ts';
 import { findMissingName } from '../model/code/missing-name.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';
 import { getSearchBudget } from '../model/code/search-code.ts';
-import { listCodeTests } from '../model/code/tests.ts';
-import { codeVerdictStore, isVerdictOn, requestCodeVerdict } from '../state/code-verdict-store.ts';
+import { countTests } from '../model/code/suite.ts';
+import { useCodeVerdict } from '../state/code-verdict-store.ts';
 import { showDeviation, showFinding, showTest } from '../state/example-run.ts';
 import type { SearchTexts } from '../texts/index.ts';
 import { getSearchTexts } from '../texts/index.ts';
@@ -26,12 +24,8 @@ import { getSearchTexts } from '../texts/index.ts';
 export default function CodeVerdictPanel({ children }: FeatureSlotProps['codeVerdict']) {
   const words = useFeatureTexts(getSearchTexts).codeVerdict;
   const scenario = useAppState((state) => state.scenario);
-  const verdict = useStore(codeVerdictStore, (latest) => (isVerdictOn(latest, scenario) ? latest : null));
+  const verdict = useCodeVerdict();
   const isPresenting = useAppState(isPresentationMode);
-
-  useEffect(() => {
-    if (scenario.code !== undefined) requestCodeVerdict();
-  }, [scenario]);
 
   const testMenu = !isPresenting && <TestMenu tests={verdict?.tests ?? []}>{children}</TestMenu>;
   return (
@@ -54,7 +48,7 @@ const SHARE_OF_TESTS = 0.2;
 function measureProgress({ subject, tests, finding, events }: Judgement): number {
   const { timedEvents, chosenEvents } = getSearchBudget(finding);
   const searched = Math.min(1, events / (timedEvents + chosenEvents));
-  return (SHARE_OF_TESTS * tests.length) / listCodeTests(subject).length + (1 - SHARE_OF_TESTS) * searched;
+  return (SHARE_OF_TESTS * tests.length) / countTests(subject) + (1 - SHARE_OF_TESTS) * searched;
 }
 
 interface SummaryContent {
@@ -118,11 +112,16 @@ function summarizePass(verdict: Judgement | null, texts: SearchTexts): SummaryCo
     return { tone: 'neutral', sentence: (verdict?.events ?? 0) > 0 ? words.searching : words.testing };
 
   const [deviation] = verdict.observations.deviations;
-  if (deviation === undefined)
-    return { tone: 'neutral', title: words.kinds.nothingFound, sentence: describePass(verdict, texts) };
+  const isExercise = verdict.subject.suite !== undefined;
+  if (deviation === undefined) {
+    const title = isExercise ? words.passes : words.kinds.nothingFound;
+    return { tone: 'neutral', title, sentence: describePass(verdict, texts) };
+  }
 
-  const sentence = words.noHarmBut(describeObservedDeviation(deviation, texts));
-  return { tone: 'neutral', title: words.warning, sentence, show: () => showDeviation(deviation) };
+  const sentence = describeObservedDeviation(deviation, texts);
+  const show = (): void => showDeviation(deviation);
+  if (isExercise) return { tone: 'failed', title: words.notYet, sentence, show };
+  return { tone: 'neutral', title: words.warning, sentence: words.noHarmBut(sentence), show };
 }
 
 /** Moves between the cause and the harm. It takes over the focus that *Show me* has lost. */

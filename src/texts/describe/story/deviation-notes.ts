@@ -1,4 +1,4 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
+import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
 import { findForbiddenStep } from '#story/forbidden-steps.ts';
 import { setDeviationFinder } from '#story/step-reader.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -11,17 +11,19 @@ interface Options {
   readonly getSentences?: () => typeof messages;
   /** Returns the cause of the finding that a run shows. It is told even if it is a repetition, or only a duty. */
   readonly findCause?: (timeline: Timeline) => Deviation | null;
+  /** Returns the kinds that are not told. */
+  readonly getExcused?: () => readonly DeviationKind[] | undefined;
 }
 
 /** Makes stories and headlines tell what edited code does against the paper. Call it before such a run is told. */
-export function enableDeviationNotes({ getSentences = () => messages, findCause }: Options = {}): void {
+export function enableDeviationNotes({ getSentences = () => messages, findCause, getExcused }: Options = {}): void {
   setDeviationDescriber((deviation, { name }) => describeDeviation(deviation, name, getSentences()));
 
   setDeviationFinder((timeline, step) => {
     const cause = findCause?.(timeline);
     if (cause?.step === step) return cause;
 
-    const forbidden = findForbiddenStep(timeline.spec, step);
+    const forbidden = findForbiddenStep(timeline.spec, step, getExcused?.());
     return forbidden?.isNews === true ? forbidden.deviation : null;
   });
 }

@@ -1,5 +1,7 @@
+import { at } from '#base/assert.ts';
+import { omit } from '#base/omit.ts';
 import { withCurrentBranch, withoutBranch, withVariantBranch } from '#page/store/branches/branching.ts';
-import { getSnapshotBranch } from '#page/store/current-run.ts';
+import { getCodeExercise, getSnapshotBranch } from '#page/store/current-run.ts';
 import type { Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
 
@@ -35,6 +37,13 @@ interface EditedRun {
 
 export function withEditedRun(snapshot: UndoSnapshot, { variant, name, cursor, isVersion }: EditedRun): UndoSnapshot {
   const { scenario, timeline } = variant;
+
+  // In an exercise, an edit is no what-if: going back to another branch would bring back older code.
+  if (getCodeExercise(snapshot) !== undefined) {
+    const root = { ...omit(at(snapshot.branches, 0), 'setup'), timeline };
+    return { ...snapshot, scenario, cursor, branches: [root], branchId: root.id, besideId: null };
+  }
+
   const isFirstEdit = findUneditedBranch(snapshot) === null;
   const next = isFirstEdit ? withVariantBranch(snapshot, variant, name, cursor) : { ...snapshot, scenario, cursor };
 

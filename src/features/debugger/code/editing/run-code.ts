@@ -5,7 +5,7 @@ import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
 import { getBranchScenario } from '#page/store/branches/branching.ts';
-import { getExampleRun, getRunRules } from '#page/store/current-run.ts';
+import { getCodeExercise, getExampleRun, getRunRules } from '#page/store/current-run.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
 import {
@@ -55,7 +55,7 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
 
   if (current.spec.code === undefined && text === getProgramText(current.spec)) return;
 
-  const isRaft = !isTyped && equalsIgnoringBlankLines(text, getRaftText(current.spec));
+  const isRaft = !isTyped && canRunAsRaft(text, state);
   const variant = await createCodeVariant(state, isRaft ? undefined : text);
   if (!variant.ok) {
     notify(variant.error.map(formatScenarioProblem));
@@ -76,6 +76,13 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
 
   const lapses = await describeLapses(original, timeline, 0);
   if (lapses.length > 0 && currentTimeline(appStore.getState()) === timeline) notify(lapses);
+}
+
+/** An exercise needs a program, even if that is the listing. */
+function canRunAsRaft(text: string, state: AppState): boolean {
+  return (
+    getCodeExercise(state) === undefined && equalsIgnoringBlankLines(text, getRaftText(currentTimeline(state).spec))
+  );
 }
 
 /** Returns null for a program of the user's own, which is compared with nothing. */

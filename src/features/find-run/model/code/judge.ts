@@ -56,7 +56,9 @@ export function* tryStoredRuns(subject: CodeSubject, ownRun?: Scenario): Judging
   const { suite } = subject;
   for (const planned of planTests(subject)) {
     const { name } = planned;
-    const test = yield* track(suite === undefined ? runCodeTest(name, subject, observations) : runSuiteTest(planned, subject, observations));
+    const test = yield* track(
+      suite === undefined ? runCodeTest(name, subject, observations) : runSuiteTest(planned, subject, observations),
+    );
 
     const others = judgement.tests.filter((other) => other.name !== name);
     judgement = { ...judgement, tests: [...others, test], finding: pickWorse(judgement.finding, test.finding) };
@@ -67,7 +69,8 @@ export function* tryStoredRuns(subject: CodeSubject, ownRun?: Scenario): Judging
   // A script is easier to follow than a timed run, so it wins a tie.
   judgement = { ...judgement, phase: 'scripts' };
   let finding = pickWorse(yield* track(tryScripts(subject, observations)), judgement.finding);
-  if (ownRun !== undefined && finding?.kind !== 'unsafe')
+  // A suite's result must depend on the code alone.
+  if (ownRun !== undefined && suite === undefined && finding?.kind !== 'unsafe')
     finding = pickWorse(finding, yield* track(tryOwnRun(ownRun, observations)));
 
   judgement = { ...judgement, finding };

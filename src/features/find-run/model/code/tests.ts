@@ -1,9 +1,9 @@
-import { needsCommands, type TestGoal } from './expectations.ts';
 import type { Program } from '#code/listing.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { burst, crash, heal, partition, restart, send, type TimedAction, takeSnapshot, timeOut } from './actions.ts';
+import { needsCommands, type TestGoal } from './expectations.ts';
 import type { CodeSubject } from './subject.ts';
 
 /**
@@ -215,7 +215,14 @@ const BASIC_TESTS = {
   /** S1's entry of term 1 must replace S3's, although that is of a newer term. */
   newerConflict: { logs: [[1], [], [2]], actions: [send(100, 'set x 1', 'S1')] },
 
-  savedLogs: { logs: [[1, 2], [1, 2], [1, 2]], actions: [send(100, 'set x 1', 'S1')] },
+  savedLogs: {
+    logs: [
+      [1, 2],
+      [1, 2],
+      [1, 2],
+    ],
+    actions: [send(100, 'set x 1', 'S1')],
+  },
 
   /** S3 has missed more than fits into one request, so `leaderCommit` is ahead of what it receives. */
   smallBatches: {
@@ -246,10 +253,10 @@ const BASIC_TESTS = {
     ],
   },
 
-  /** S1's request of term 1 reaches S2 after that of term 2. */
+  /** S1's request of term 1 reaches S2 after that of term 2. The last action only makes the test wait for it. */
   lateVoteRequest: {
     network: { links: [{ from: 'S1', to: 'S2', scriptMs: [80] }] },
-    actions: [crash(5, 'S3'), timeOut(30, 'S1'), restart(120, 'S3')],
+    actions: [crash(5, 'S3'), timeOut(30, 'S1'), heal(120)],
   },
 
   /** S2's vote of term 1 reaches S1 in term 2, which S3 has won. */
@@ -271,6 +278,9 @@ const BASIC_TESTS = {
     network: { links: [{ from: 'S2', to: 'S1', duplicatePercent: 100 }] },
     actions: [partition(5, ['S1', 'S2'], ['S3', 'S4', 'S5']), timeOut(10, 'S3'), heal(120)],
   },
+
+  /** One of them wins, and the other must give way. */
+  twoCandidates: { actions: [timeOut(10, 'S3')] },
 
   /** Each candidate gets half of the votes. */
   evenSplit: {
@@ -446,7 +456,11 @@ const USUAL_CALM_MS = 400;
 const CLIENT_RETRIES = 1000;
 
 /** Unless a test says otherwise, it has three servers. */
-export function createTestRun(name: CodeTestName, { code, raft }: CodeSubject, goal: TestGoal = 'allDone'): { scenario: Scenario; calmMs: number } {
+export function createTestRun(
+  name: CodeTestName,
+  { code, raft }: CodeSubject,
+  goal: TestGoal = 'allDone',
+): { scenario: Scenario; calmMs: number } {
   const { calmMs = USUAL_CALM_MS, waitsForTimeout, logs, actions = [], ...test }: CodeTest = TESTS[name];
 
   // A given state overrides `start()`, so the servers restart in order to read it as the program does.

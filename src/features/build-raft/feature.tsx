@@ -1,0 +1,73 @@
+import { Button } from '#page/controls/button.tsx';
+import { useLayout } from '#page/layout/use-layout.ts';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { lazyModule } from '#page/loading/lazy-module.ts';
+import { buildScenarioLinkHash } from '#page/sharing/share.ts';
+import { RouteCard } from '#page/shell/route-card.tsx';
+import { createCommand } from '#page/store/command.ts';
+import { getCodeExercise } from '#page/store/current-run.ts';
+import type { Feature } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { getBuildLabels } from './texts/labels.ts';
+
+declare module '#page/store/types.ts' {
+  interface CodeExercise {
+    /** The step of Build Raft, counted from 1. */
+    readonly step: number;
+    /** Whether the code came with a link, so that it must not replace the user's own. */
+    readonly isReceived: boolean;
+    /** The code with which the step was opened, if that passed its tests. */
+    readonly aheadCode: string | null;
+  }
+}
+
+const session = lazyModule(() => import('./state/session.ts'));
+const StepCard = lazyComponent(() => import('./view/step-card.tsx'));
+
+function openLab(): void {
+  void session.load().then(({ openOwnWork }) => openOwnWork());
+}
+
+/** Build Raft: the user writes Raft in ten steps, with the debugger's editor and the verdicts of find-run. */
+export const buildRaftFeature: Feature = {
+  slots: { abovePicture: CardSlot, card: StackedCardSlot, afterCourse: Invitation, homework: HomeworkButton },
+  commands: ({ kind }, { store }) => {
+    const { title, about } = getBuildLabels(store.language);
+    return kind === 'cluster' ? [createCommand('buildRaft', title, openLab, { description: about })] : [];
+  },
+  openLink: async (view, request) => {
+    if (request?.kind === 'build') return (await session.load()).openStepLink(request.step);
+    return view.build === undefined ? null : (await session.load()).openHandedInLink(view.build);
+  },
+  getLinkHash: (view) => {
+    const exercise = getCodeExercise(appStore.getState());
+    return exercise === undefined ? null : buildScenarioLinkHash({ ...view, build: String(exercise.step) });
+  },
+};
+
+function CardSlot() {
+  const exercise = useAppState(getCodeExercise);
+  return exercise !== undefined && <StepCard key={exercise.step} exercise={exercise} />;
+}
+
+function StackedCardSlot() {
+  const { column, isEnlarged } = useLayout();
+  return column !== 'debugger' && !isEnlarged && <CardSlot />;
+}
+
+function Invitation() {
+  const { title, about, start } = useFeatureTexts(getBuildLabels);
+  return (
+    <RouteCard title={title} about={about}>
+      <Button className="place-link" onClick={openLab}>
+        {start}
+      </Button>
+    </RouteCard>
+  );
+}
+
+function HomeworkButton() {
+  return <Button onClick={openLab}>{useFeatureTexts(getBuildLabels).homework}</Button>;
+}

@@ -1,0 +1,6 @@
+export const labels = {
+  title: 'Build Raft',
+  about: 'Write Raft yourself, in ten steps, beside a running cluster.',
+  start: 'Open the lab',
+  homework: 'Build Raft: students write it, and hand in a link',
+};

@@ -1,0 +1,61 @@
+import { useSyncExternalStore } from 'react';
+import { Button } from '#page/controls/button.tsx';
+import { PopoverMenu } from '#page/controls/popover-menu.tsx';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import type { CodeExercise } from '#page/store/types.ts';
+import { getSolution, listChangedFunctions } from '../model/solution.ts';
+import { BUILD_STEPS, LAST_STEP } from '../model/steps.ts';
+import { buildProgress, getShownWork } from '../state/progress.ts';
+import { openStep, replaceOwnWork } from '../state/session.ts';
+import { getBuildTexts } from '../texts/index.ts';
+
+/** The progress bar, which opens the list of steps. */
+export function StepMenu({ exercise: { step, isReceived } }: { readonly exercise: CodeExercise }) {
+  const { build } = useFeatureTexts(getBuildTexts);
+  const ownPassedStep = useSyncExternalStore(buildProgress.subscribe, () => buildProgress.get().passedStep);
+  const passedStep = isReceived ? 0 : ownPassedStep;
+  const label = build.stepList(step, LAST_STEP);
+
+  const bar = BUILD_STEPS.map(({ name }, index) => (
+    <i key={name} data-current={index + 1 === step || undefined} data-passed={index < passedStep || undefined} />
+  ));
+
+  return (
+    <PopoverMenu
+      label={label}
+      width={360}
+      button={{ className: 'build-progress', 'aria-label': label, title: label, children: bar }}
+    >
+      {BUILD_STEPS.map(({ name }, index) => (
+        <Button
+          key={name}
+          aria-current={index + 1 === step && 'step'}
+          onClick={() => void openStep(index + 1, getShownWork(), isReceived)}
+        >
+          {build.heading(index + 1, build.steps[name].title)} {index < passedStep && <small>{build.passed}</small>}
+        </Button>
+      ))}
+      {!isReceived && (
+        <Button onClick={() => void replaceOwnWork(step, getSolution(step - 1))}>
+          {step === 1 ? build.startOver : build.startFrom(step - 1)}
+        </Button>
+      )}
+    </PopoverMenu>
+  );
+}
+
+export function SolutionMenu({ step }: { readonly step: number }) {
+  const { build } = useFeatureTexts(getBuildTexts);
+
+  return (
+    <PopoverMenu label={build.solution} width={640} button={{ children: build.solution }}>
+      <p>{build.aboutSolution}</p>
+      <pre className="build-solution">
+        {listChangedFunctions(step).map(({ id, text, step: addedIn }) =>
+          addedIn === step && text !== '' ? <ins key={id}>{text}</ins> : <span key={id}>{text}</span>,
+        )}
+      </pre>
+      <Button onClick={() => void replaceOwnWork(step, getSolution(step))}>{build.useSolution}</Button>
+    </PopoverMenu>
+  );
+}
