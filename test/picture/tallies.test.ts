@@ -18,6 +18,7 @@ function readTable(input: FigureInput) {
     seats: columns.map((column) =>
       flatten([column]).flatMap((mark) => /^seat seat-(.*)/.exec(mark.className ?? '')?.[1] ?? []),
     ),
+    meanings: select('seat').map(({ meaning }) => meaning),
     spoken: columns.map(({ attributes }) => attributes?.['aria-label']),
     line: readTexts(select('tally-pair')).join(' '),
     ties: select('tie').length,
@@ -32,6 +33,15 @@ describe('a tally', () => {
     const { seats, tallies } = readTable(await atStop('first-election', 3));
     expect(tallies).toEqual(['S1, term 1 / votes / 3 of 5 / elected']);
     expect(seats.flat().sort()).toEqual(['counted', 'counted', 'counted', 'uncounted', 'uncounted']);
+  });
+
+  it('explains a pale seat as a vote or as a copy', async () => {
+    const election = readTable(await atStop('first-election', 3));
+    expect(election.meanings).toContainEqual(expect.objectContaining({ kind: 'uncountedSeat' }));
+
+    const steps = ['rule vote: true', 'S1 wins', 'S1 commits x=1 with S2, S3, S4', 'S1 crashes', 'S5 wins'];
+    const commit = readTable(afterScript('servers: 5', ...steps));
+    expect(commit.meanings).toContainEqual(expect.objectContaining({ kind: 'uncountedCopy' }));
   });
 
   it('stays through the line that tells of it, and an entry needs none if every server votes', () => {

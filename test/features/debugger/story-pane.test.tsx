@@ -91,6 +91,13 @@ it('finds refused votes by the story’s word for them', async () => {
   await expect.poll(() => document.querySelector('.story-lines')?.textContent).toContain(refusal);
 });
 
+it('names a what-if once', () => {
+  openDefaultRun(RUN, 200);
+  act(() => app().applyActions({ do: 'crash', server: 2 }));
+  show();
+  expect(document.querySelector('.story-context')?.textContent.match(/what.if/gi)).toHaveLength(1);
+});
+
 it('draws the rows of the future paler', () => {
   openDefaultRun(RUN);
   seekToMs(460);

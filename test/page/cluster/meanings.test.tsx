@@ -52,7 +52,14 @@ const SHOWS_COMMITMENT: readonly MarkKind[] = [
   'storedCount',
   'commitDot',
 ];
-const SHOWS_OUTCOME: readonly MarkKind[] = ['countedSeat', 'uncountedSeat', 'refusedSeat', 'openSeat', 'compared'];
+const SHOWS_OUTCOME: readonly MarkKind[] = [
+  'countedSeat',
+  'uncountedSeat',
+  'uncountedCopy',
+  'refusedSeat',
+  'openSeat',
+  'compared',
+];
 
 function expectNothingGivenAway(picture: Element, where: string): void {
   const hidden = getHiddenValues(app());

@@ -116,3 +116,8 @@ it.each([
   const findings = timeline.violations.map((found) => describeViolationDetails(found, formatAddress, en));
   expect(findings.join('\n')).toMatch(patternOf(en.findings[clause]));
 });
+
+it('says that a lost command’s reply was sent, since the client may still be waiting for it', () => {
+  const lost = violation('acknowledgedStays', { servers: [5] });
+  expect(describeViolationDetails(lost, formatAddress, en)).toMatchSnapshot();
+});
