@@ -74,6 +74,17 @@ test('the typed line stays in sight on a phone when its error appears', async ({
   await expect(page.locator('.cm-line', { hasText: 'unfinished' })).toBeInViewport({ ratio: 0.9 });
 });
 
+test('many lines that arrive as typed input leave the rest of the text as it is', async ({ page }) => {
+  const added = '\n#'.repeat(30);
+  await openProgram(page, UNSAFE);
+  await expect(page.locator('.code-verdict')).toBeVisible();
+  await page.getByLabel(editing.editor).press('Control+End');
+  await page.keyboard.insertText(added);
+
+  const readStored = () => page.evaluate(() => localStorage.getItem('raftlight.programs'));
+  await expect.poll(readStored).toContain(JSON.stringify(UNSAFE + added));
+});
+
 test('random use in two tabs loses nothing that was typed', async ({ page, context }) => {
   const other = await context.newPage();
   const runs = [

@@ -9,7 +9,9 @@ import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { readDraft } from '#script/draft.ts';
+import { readNewFollower } from '#story/facts/elections.ts';
 import { listHeadlines } from '#story/headlines.ts';
+import { listStoryRows } from '#story/rows.ts';
 import { buildStory } from '#story/story.ts';
 import { enableDeviationNotes } from '#texts/describe/story/deviation-notes.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
@@ -116,9 +118,12 @@ it('judges a program of one’s own only by the paper', () => {
 
 it('infers no leader from a stale currentLeader', () => {
   const code = RAFT_CODE.replace(/(def adoptTerm.*?) {2}currentLeader = none\n/s, '$1');
-  const story = tellScript('S1 wins / S1 commits k=1 with S2 / S3 starts an election / S3 asks S2 for its vote', code);
-  expect(story).toMatch(/S2 refuses/);
-  expect(story).not.toContain('follows S1 in term 2');
+  const timeline = runTimeline(withCode(scenarioToSpec(SCENARIO), code), { atUs: 400_000 });
+  const steps = listStoryRows(timeline, 1, timeline.steps).flatMap((row) => row.steps);
+  const inSecondTerm = steps.flatMap(readNewFollower).filter(({ term }) => term === 2);
+
+  expect(code).not.toBe(RAFT_CODE);
+  expect(inSecondTerm).toMatchObject([{ kind: 'follows', leader: null }]);
 });
 
 it.each([

@@ -71,6 +71,18 @@ function highlightWords(provided: readonly ProvidedNames[]): Extension {
   );
 }
 
+/**
+ * Takes over several lines that arrive as typed input, as from a phone keyboard's clipboard. If the browser inserts them
+ * itself, reading them back from the DOM can drop a line break elsewhere in a long program.
+ */
+function insertSeveralLines({ inputType, data, cancelable }: InputEvent, view: EditorView): boolean {
+  if (!cancelable || inputType !== 'insertText' || data === null || data.length < 2 || !data.includes('\n'))
+    return false;
+
+  view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.paste', scrollIntoView: true });
+  return true;
+}
+
 /** Returns the word or the sign at a position, or the next one in its row. */
 export function findRange(doc: Text, { line, column }: Position): Pick<Diagnostic, 'from' | 'to'> {
   const row = doc.line(clamp(line, 1, doc.lines));
@@ -99,6 +111,7 @@ export function createProgramExtensions(provided: readonly ProvidedNames[], text
       { key: 'Escape', run: leaveEditor },
     ]),
     pythonIndentation,
+    EditorView.domEventHandlers({ beforeinput: insertSeveralLines }),
     keymap.of([...EDITING_KEYS, ...historyKeymap]),
     EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]),
     EditorView.contentAttributes.of({ 'aria-label': texts.listing.editing.editor, tabindex: '0' }),
