@@ -86,7 +86,7 @@ const FEATURE_MODULES = import.meta.glob<Table>(
   [
     '../../src/features/*/texts/*/{index,labels}.ts',
     '../../plugins/*/src/texts/*/{index,labels}.ts',
-    '../../src/texts/*/{listing,summary}.ts',
+    '../../src/texts/*/{deviations,keywords,listing,summary}.ts',
   ],
   { eager: true },
 );

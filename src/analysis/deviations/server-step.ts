@@ -7,7 +7,7 @@ import type { ServerId } from '#raft/configuration.ts';
 import type { Message } from '#raft/messages.ts';
 import type { Server } from '#raft/server.ts';
 
-export interface Send {
+interface Send {
   readonly to: Address;
   readonly message: WireMessage;
 }

@@ -6,6 +6,7 @@ import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
+import { getKeywordTexts } from '#texts/keywords.ts';
 import type { Texts } from '#texts/texts.ts';
 import { describeMenuTarget, listCommands } from '../commands/commands.ts';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
@@ -160,7 +161,7 @@ function commandItems(context: CommandContext): PaletteItem[] {
       const id = `${index}.${command.id}`;
       const label =
         target.kind === 'cluster' ? command.label : palette.onThing(command.label, describeMenuTarget(target, context));
-      const keywords = palette.also[command.palette ?? command.id]?.split(', ') ?? [];
+      const keywords = getKeywordTexts(store.language).keywords[command.palette ?? command.id]?.split(', ') ?? [];
       return { ...command, id, label, topics: keywords.filter(isPhrase), summary: keywords };
     }),
   );
