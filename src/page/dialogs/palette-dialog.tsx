@@ -161,7 +161,8 @@ function commandItems(context: CommandContext): PaletteItem[] {
       const id = `${index}.${command.id}`;
       const label =
         target.kind === 'cluster' ? command.label : palette.onThing(command.label, describeMenuTarget(target, context));
-      const keywords = getKeywordTexts(store.language).keywords[command.palette ?? command.id]?.split(', ') ?? [];
+      const keywords =
+        getKeywordTexts(context.store.language).keywords[command.palette ?? command.id]?.split(', ') ?? [];
       return { ...command, id, label, topics: keywords.filter(isPhrase), summary: keywords };
     }),
   );
