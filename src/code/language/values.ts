@@ -1,3 +1,4 @@
+import { assert } from '#base/assert.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { CommandResult } from '#engine/cluster/sessions.ts';
@@ -6,7 +7,7 @@ import type { Command, RequestTag } from '#raft/command.ts';
 import type { Snapshot, SnapshotData } from '#raft/extensions/state.ts';
 import type { Log } from '#raft/log.ts';
 import type { ConflictHint, Message } from '#raft/messages.ts';
-import { ValueMap } from './value-map.ts';
+import { type KeyId, PersistentMap } from './persistent-map.ts';
 
 /** A server. It is no plain number, so that it can be shown by its name. */
 export interface HostValue {
@@ -24,7 +25,7 @@ export interface EntryValue {
 /** A variable with elements, such as `nextIndex`. */
 export interface Table {
   readonly type: 'table';
-  readonly items: ValueMap;
+  readonly items: PersistentMap<Value>;
   /** The value of an element that was never set. */
   readonly fallback: Value;
 }
@@ -35,7 +36,7 @@ type TaggedValue =
   | Table
   | { readonly type: 'tuple'; readonly items: readonly Value[] }
   /** Its members are the map's keys. */
-  | { readonly type: 'set'; readonly items: ValueMap }
+  | { readonly type: 'set'; readonly items: PersistentMap<Value> }
   | { readonly type: 'log'; readonly log: Log }
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
   /** A saved state machine. */
@@ -78,14 +79,36 @@ export function toOptionalHost(address: Address | null): HostValue | null {
   return address === null ? null : toHost(address);
 }
 
+const hostIds: string[] = [];
+
+/** The key must satisfy `isKey`. */
+function getKeyId(key: Value): KeyId {
+  if (typeof key === 'number') return key;
+  if (typeof key !== 'object' || key === null) return String(key);
+
+  assert('type' in key, 'a list is no key');
+  if (key.type === 'tuple') return `(${key.items.map(getKeyId).join()})`;
+  if (key.type === 'client') return `client ${key.tag.client} ${key.tag.request}`;
+
+  assert(key.type === 'host', 'keys are checked before they are used');
+  const id = hostIds[key.address] ?? `host ${key.address}`;
+  hostIds[key.address] = id;
+  return id;
+}
+
+const EMPTY_MAP = PersistentMap.empty(getKeyId);
+
 export function createTable(fallback: Value, entries: Iterable<readonly [Value, Value]> = []): Table {
-  let items = ValueMap.empty;
+  let items = EMPTY_MAP;
   for (const [key, value] of entries) items = items.with(key, value);
   return { type: 'table', items, fallback };
 }
 
 export function createSet(members: readonly Value[]): Value {
-  return { type: 'set', items: members.reduce<ValueMap>((items, member) => items.with(member, true), ValueMap.empty) };
+  return {
+    type: 'set',
+    items: members.reduce<PersistentMap<Value>>((items, member) => items.with(member, true), EMPTY_MAP),
+  };
 }
 
 export function createTuple(items: readonly Value[]): Value {

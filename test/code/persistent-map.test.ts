@@ -1,12 +1,14 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ValueMap } from '#code/language/value-map.ts';
+import { PersistentMap } from '#code/language/persistent-map.ts';
+
+const EMPTY = PersistentMap.empty<number>((key) => key);
 
 it('has the contents and the order of a Map, and leaves earlier versions unchanged', () => {
   const changes = fc.sample(fc.tuple(fc.integer({ min: -400, max: 400 }), fc.nat(2)), { seed: 1, numRuns: 3000 });
   const expected = new Map<number, number>();
-  const versions: [ValueMap, [number, number][]][] = [];
-  let map = ValueMap.empty;
+  const versions: [PersistentMap<number>, [number, number][]][] = [];
+  let map = EMPTY;
 
   for (const [step, [number, action]] of changes.entries()) {
     const key = number % 2 === 0 ? number * 64 : number / 2;
@@ -19,7 +21,7 @@ it('has the contents and the order of a Map, and leaves earlier versions unchang
   for (const [version, entries] of versions)
     expect([version.size, version.entries()]).toEqual([entries.length, entries]);
   for (const key of expected.keys()) {
-    expect(map.has(map.sampleKey())).toBe(true);
+    expect(map.has(map.sampleKey() ?? Number.NaN)).toBe(true);
     map = map.without(key);
   }
   expect(map.entries()).toEqual([]);
@@ -33,7 +35,7 @@ it('needs memory for its changes, and not for a copy in each version', () => {
     return Object.values(value).reduce<number>((sum, part) => sum + 1 + countNewSlots(part), 0);
   };
 
-  let map = ValueMap.empty;
+  let map = EMPTY;
   for (let key = 0; key < 5000; key++) map = map.with(key, 1);
   expect(countNewSlots(map)).toBeGreaterThan(5000);
   expect(countNewSlots(map.with(5000, 1))).toBeLessThan(100);
