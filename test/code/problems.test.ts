@@ -17,6 +17,8 @@ it.each([
   ['self.persist()', 'Write persist without “self.”'],
   ['election_timer.stop()', 'Did you mean electionTimer?'],
   ['import os', 'no imports'],
+  ['if role is not leader: pass', 'Write a != b'],
+  ['if (n := 1) > 0: pass', 'on a line of its own'],
   ['raise ValueError("no")', 'no exceptions'],
   ['try: commitIndex = 1', 'no exceptions'],
   ['with lock:', 'need no locks'],

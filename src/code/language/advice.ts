@@ -18,7 +18,6 @@ function explain(keys: string, kind: ProblemKind): AdviceRow[] {
 
 /** By the token at which parsing stops. */
 export const TOKEN_ADVICE: ReadonlyMap<string, Advice> = new Map([
-  replace(':=', ':=', '='),
   replace('{', 'if … { … }', 'if …:'),
   replace('**', 'x ** 2', 'x * x'),
   replace('*', '*items', 'items[0], items[1:], a + b'),
@@ -26,6 +25,7 @@ export const TOKEN_ADVICE: ReadonlyMap<string, Advice> = new Map([
   replace('^', 'a ^ b', '(a - b) | (b - a)'),
   replace('?', 'c ? a : b', 'a if c else b'),
   ...explain('– — ‐ ‑', 'dash'),
+  ...explain(':=', 'inlineAssignment'),
   ...explain(';', 'semicolon'),
   ...explain('\\', 'backslash'),
 ]);
@@ -56,7 +56,7 @@ export const NAME_ADVICE: ReadonlyMap<string, Advice> = new Map([
   ...explain('isinstance', 'noClasses'),
   replace('random', 'random', 'randomTimeout()'),
   replace('math', 'math', 'a // b, int(x)'),
-  replace('dict', 'dict(…)', '{}, {k: v for k, v in table.items()}'),
+  replace('dict', 'dict(…)', '{key: value for key in keys}'),
   replace('defaultdict', 'defaultdict(…)', 'table.get(key, default)'),
   replace('tuple', 'tuple(…)', '(a, b), list(…)'),
   replace('frozenset', 'frozenset(…)', 'set(…)'),

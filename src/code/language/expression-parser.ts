@@ -107,7 +107,10 @@ export class ExpressionParser extends TokenReader {
     if (!this.accept('is')) return this.acceptOneOf(COMPARISONS);
 
     const operator = this.accept('not') ? '!=' : '==';
-    if (!LITERALS.has(this.next)) this.failAtNext('unsupported', { found: 'a is b', instead: 'a == b' });
+    if (!LITERALS.has(this.next)) {
+      const found = operator === '==' ? 'a is b' : 'a is not b';
+      this.failAtNext('unsupported', { found, instead: `a ${operator} b` });
+    }
     return operator;
   }
 

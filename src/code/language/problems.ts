@@ -39,6 +39,7 @@ const MESSAGES = {
   noClasses:
     'The language has no classes, decorators or self. Put variables under “declare”, and write unindented “on” handlers and “def” functions.',
   noObjects: 'There is no object “{object}”. Write {member} without “{object}.”.',
+  inlineAssignment: 'The language does not have :=. Assign with =, on a line of its own.',
   noImports: 'The language has no imports. Remove this line; “declare provided” lists what you can use.',
   noExceptions:
     'The language has no exceptions, so no “{found}”. Check with “if” first, or stop the server with “assert”.',

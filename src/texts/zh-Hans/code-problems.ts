@@ -37,6 +37,7 @@ export const codeProblems: Readonly<Record<string, string>> = {
     '日志不是列表，索引从 1 开始。不要写 log[…]、用 + 拼接或直接遍历它，请用 log.at(index)、log.termAt(index)、log.from(index)、log.append(entry) 或 log.deleteFrom(index)。',
   noClasses: '这门语言没有类、装饰器和 self。请把变量写在“declare”下，并编写不缩进的“on”处理函数和“def”函数。',
   noObjects: '没有对象“{object}”。请直接写 {member}，去掉“{object}.”。',
+  inlineAssignment: '这门语言不支持 :=。请另起一行，用 = 赋值。',
   noImports: '这门语言没有 import。请删掉这一行；可用的名称见“declare provided”。',
   noExceptions: '这门语言没有异常，所以不能用“{found}”。请先用“if”检查，或用“assert”让服务器停止。',
   noThreads: '这门语言没有“{found}”。请删掉它：处理函数逐个运行，不需要锁。',
