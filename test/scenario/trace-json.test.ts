@@ -18,5 +18,5 @@ it('writes the line and the message of code that fails', async () => {
   run.play();
 
   const failed = run.events(1).find(({ type }) => type === 'CodeFailed');
-  expect(failed).toMatchObject({ source, failure: { message: expect.stringContaining('7') } });
+  expect(failed).toMatchObject({ source, failure: { message: expect.stringContaining('7') as string } });
 });

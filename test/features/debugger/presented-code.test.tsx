@@ -1,10 +1,10 @@
-import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
-import { runToCompletion } from '#base/work.ts';
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
+import { runToCompletion } from '#base/work.ts';
 import { removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
 import PresentedCode from '#features/debugger/code/presented-code.tsx';
+import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { type CodeSubject, getCodeSubject } from '#features/find-run/model/code/subject.ts';
 import { showTest } from '#features/find-run/state/example-run.ts';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';

@@ -72,10 +72,10 @@ it('veils a leader’s pill until it has won', () => {
   const findVeil = () => document.querySelector(`.story-ahead[y="${pill?.getAttribute('y')}"]`);
 
   seekStep(3);
-  expect(getRaftState(1)?.role).toBe('candidate');
+  expect(getRaftState(1).role).toBe('candidate');
   expect(findVeil()).not.toBeNull();
   seekStep(4);
-  expect(getRaftState(1)?.role).toBe('leader');
+  expect(getRaftState(1).role).toBe('leader');
   expect(findVeil()).toBeNull();
 });
 

@@ -113,7 +113,8 @@ function checkSentEntries({ was, is, created }: ServerStep, _: RunHistory, repor
 
     // The term of an entry that the leader lacks is sent as 0, which merely makes the follower reject the request.
     if (!isExcerpt || (ownTerm !== undefined && ownTerm !== prevLogTerm)) report.forbid('sendsOtherLog', values);
-    else if (prevLogIndex > is.log.lastIndex || (ownTerm === undefined && prevLogTerm === 0)) report.note('sendsOtherLog', values);
+    else if (prevLogIndex > is.log.lastIndex || (ownTerm === undefined && prevLogTerm === 0))
+      report.note('sendsOtherLog', values);
   }
 }
 

@@ -108,7 +108,7 @@ export const BUILD_STEPS = [
   },
   {
     name: 'commit',
-    article: 'when-it-is-done',
+    article: 'when-is-it-done',
     goal: 'allDone',
     tests: ['oneCommand', 'manyCommands', 'commandAtFollower', 'leaderCrash', 'smallBatches', 'restarts'],
     teaches: [

@@ -1,10 +1,10 @@
-import type { Entry } from '#raft/log.ts';
-import { peersOf } from '#raft/server.ts';
 import { listServerHosts, type ServerHost } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { type ClusterRun, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import { listClients } from '#engine/safety/history.ts';
 import { getLastActionUs } from '#engine/simulation/plan.ts';
+import type { Entry } from '#raft/log.ts';
+import { peersOf } from '#raft/server.ts';
 import type { Stall } from './finding.ts';
 
 /** What any correct Raft achieves once a majority is up and connected, however it keeps its books. */
@@ -47,8 +47,7 @@ export function expectGoal(goal: TestGoal, spec: ClusterSpec, calmMs: number): E
 
 /** A leader, and the write of this key applied on all running servers. */
 export function expectRecovery(fromUs: number, key: string): Expectation {
-  const findUnmet = (run: ClusterRun): Stall | null =>
-    findMissingLeader(run) ?? findUnappliedWrite(run, [key]);
+  const findUnmet = (run: ClusterRun): Stall | null => findMissingLeader(run) ?? findUnappliedWrite(run, [key]);
   return { fromUs, calmMs: 0, findUnmet };
 }
 

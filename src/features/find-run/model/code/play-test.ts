@@ -1,6 +1,6 @@
-import type { DeviationKind } from '#analysis/deviations/kinds.ts';
 import { findCauseOfStall } from '#analysis/deviations/cause.ts';
 import type { DeviationChecker } from '#analysis/deviations/checker.ts';
+import type { DeviationKind } from '#analysis/deviations/kinds.ts';
 import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { clamp } from '#base/clamp.ts';
@@ -100,7 +100,11 @@ export function* playTest(
 const STALL_SHOWN_AFTER_US = 300_000;
 
 /** Returns the code's stall with its cause, or null if there is none or Raft stalls in this test too. */
-export function explainStall(own: TestOutcome, raft: TestOutcome, excused: readonly DeviationKind[] = []): CodeFinding | null {
+export function explainStall(
+  own: TestOutcome,
+  raft: TestOutcome,
+  excused: readonly DeviationKind[] = [],
+): CodeFinding | null {
   const { scenario, checker, stall, waitedSeconds, timesUs, endUs } = own;
   if (stall === null || raft.stall !== null) return null;
 

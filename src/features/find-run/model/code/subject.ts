@@ -1,8 +1,8 @@
 import type { DeviationKind } from '#analysis/deviations/kinds.ts';
-import type { TestGoal } from './expectations.ts';
-import type { CodeTestName } from './tests.ts';
 import { DEFAULT_SWITCHES, pickSwitches, type Switches } from '#raft/switches.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { TestGoal } from './expectations.ts';
+import type { CodeTestName } from './tests.ts';
 
 /** What is judged: a valid program, and the switches under which it and Raft run. */
 export interface CodeSubject {

@@ -19,7 +19,8 @@ export function planTests(subject: CodeSubject): readonly PlannedTest[] {
   const own = suite.tests.filter(({ name }) => names.includes(name));
   if (!suite.isComplete) return own;
 
-  const isPlanned = ({ name, goal }: PlannedTest): boolean => own.some((test) => test.name === name && test.goal === goal);
+  const isPlanned = ({ name, goal }: PlannedTest): boolean =>
+    own.some((test) => test.name === name && test.goal === goal);
   return [...own, ...all.filter((test) => !isPlanned(test) && !isSingleServerTest(test.name))];
 }
 
@@ -28,7 +29,11 @@ export function countTests(subject: CodeSubject): number {
 }
 
 /** Plays a test of a suite. Costs do not count, and neither does harm that only an excused mistake explains. */
-export function* runSuiteTest({ name, goal }: PlannedTest, subject: CodeSubject, observations: Observations): Work<CodeTestResult> {
+export function* runSuiteTest(
+  { name, goal }: PlannedTest,
+  subject: CodeSubject,
+  observations: Observations,
+): Work<CodeTestResult> {
   const { excused } = observations;
   const { scenario, calmMs } = createTestRun(name, subject, goal);
   const expectation = expectGoal(goal, scenarioToSpec(scenario), calmMs);

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
-import { searchCode } from '#features/find-run/model/code/search-code.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
+import { searchCode } from '#features/find-run/model/code/search-code.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { CORRECT_SNAPSHOT_VARIATIONS, editSnapshotCode, SNAPSHOT_BUGS } from '../../../../code/programs.ts';
@@ -34,6 +34,8 @@ it('fails a server that does nothing in every test, which shows that Raft passes
 
 it('takes snapshots in random runs', () => {
   const code = editSnapshotCode({ 'take.persist': 'stateMachine.load(none)\nlog.reset(0, 0)' });
-  const { finding } = runToCompletion(searchCode({ ...startJudgement({ code, raft: DEFAULT_SWITCHES }), seed: 1, known: null }));
+  const { finding } = runToCompletion(
+    searchCode({ ...startJudgement({ code, raft: DEFAULT_SWITCHES }), seed: 1, known: null }),
+  );
   expect(finding?.kind).toBe('unsafe');
 });
