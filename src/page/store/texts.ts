@@ -7,6 +7,7 @@ import { getTexts, type Language } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer, TextContext } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { getCodeExercise } from './current-run.ts';
 import { useAppState } from './hooks.ts';
 import { currentTimeline, showsEveryEvent } from './store.ts';
 import type { AppState } from './types.ts';
@@ -45,7 +46,7 @@ const listJoins = weakMemoize(({ actions }: Timeline['spec']) => actions.filter(
 
 /** Returns the scenario's title. The default title counts the servers, so it is dropped once another one joins. */
 export function getScenarioTitle(state: AppState): string | undefined {
-  const { title } = state.scenario;
+  const title = state.scenario.title ?? getCodeExercise(state)?.title;
   const isOutdated = title === defaultScenario.title && listJoins(currentTimeline(state).spec).length > 0;
   return isOutdated ? undefined : title;
 }

@@ -26,10 +26,10 @@ const steps: Record<BuildStepName, StepTexts> = {
   },
   keep: {
     title: 'Keep the leader',
-    task: 'A leader starts no election. It sends each peer the heartbeat `AppendEntries(currentTerm, me, 0, 0, [], 0)` when it wins, and again after each `heartbeatTimer.start(heartbeatInterval)`.\nThe receiver rejects an older term with `reply(currentTerm, false, 0)`. Otherwise it follows, notes `currentLeader`, resets its timer and replies `true`. Newer terms count in these messages and their replies too.',
+    task: 'A leader starts no election, but keeps resetting its election timer in case it steps down. It sends each peer the heartbeat `AppendEntries(currentTerm, me, 0, 0, [], 0)` when it wins, and again after each `heartbeatTimer.start(heartbeatInterval)`.\nThe receiver rejects an older term with `reply(currentTerm, false, 0)`. Otherwise it follows, notes `currentLeader`, resets its timer and replies `true`. Newer terms count in these messages and their replies too.',
     hints: [
       'Write one function that starts the heartbeat timer and sends to all peers. Call it when you win, and in `heartbeatTimeout` if you still lead.',
-      'A leader needs its election timer again when it steps down. The simplest way is to reset it in `electionTimeout` before you return.',
+      'In `electionTimeout`, call `resetElectionTimer()` first, and only then return if you are the leader.',
     ],
   },
   remember: {
@@ -107,7 +107,7 @@ export const messages = {
     startOver: 'Start over with empty handlers',
     replaced: 'Your earlier code is kept in Your work.',
     next: 'Next step',
-    handIn: 'Share or hand in',
+    handIn: 'Get a link with your code',
     isAhead: 'Your code already passes this step.',
     finished: 'You have built Raft.',
     laterStep: (step: number, title: string) => `Step ${step}, “${title}”, deals with what went wrong here.`,

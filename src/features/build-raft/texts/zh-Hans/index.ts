@@ -19,10 +19,10 @@ const steps: typeof english.build.steps = {
   },
   keep: {
     title: '保住领导者',
-    task: '领导者不发起选举。它在当选时向每台服务器发送心跳 `AppendEntries(currentTerm, me, 0, 0, [], 0)`，并在每次 `heartbeatTimer.start(heartbeatInterval)` 到期后再发送。\n接收者用 `reply(currentTerm, false, 0)` 拒绝旧任期；否则成为跟随者，记下 `currentLeader`，重置定时器，并回复 `true`。这些消息及其回复中更新的任期同样要采用。',
+    task: '领导者不发起选举，但要继续重置选举定时器，以备退位。它在当选时向每台服务器发送心跳 `AppendEntries(currentTerm, me, 0, 0, [], 0)`，并在每次 `heartbeatTimer.start(heartbeatInterval)` 到期后再发送。\n接收者用 `reply(currentTerm, false, 0)` 拒绝旧任期；否则成为跟随者，记下 `currentLeader`，重置定时器，并回复 `true`。这些消息及其回复中更新的任期同样要采用。',
     hints: [
       '写一个函数来启动心跳定时器并向所有服务器发送。当选时调用它；在 `heartbeatTimeout` 中，如果仍是领导者，也调用它。',
-      '领导者退位后又需要选举定时器。最简单的做法是在 `electionTimeout` 中先重置它，再返回。',
+      '在 `electionTimeout` 中先调用 `resetElectionTimer()`，然后如果是领导者才返回。',
     ],
   },
   remember: {
@@ -100,7 +100,7 @@ export const messages: typeof english = {
     startOver: '从空的处理函数重新开始',
     replaced: '您之前的代码保存在“您的作品”中。',
     next: '下一步',
-    handIn: '分享或提交',
+    handIn: '获取含有代码的链接',
     isAhead: '您的代码已经能通过这一步。',
     finished: '您实现了 Raft。',
     laterStep: (step, title) => `第 ${step} 步“${title}”会解决这里出现的问题。`,

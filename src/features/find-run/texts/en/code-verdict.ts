@@ -35,10 +35,10 @@ export const codeVerdict = {
     noRetry: () => 'Nobody wins, and nobody tries again in a new term.',
     noFollowers: (seconds: number) => `Not all servers follow the leader after ${seconds} seconds.`,
     notStored: (seconds: number) => `A command is not on every running server’s disk after ${seconds} seconds.`,
-    noLeader: (seconds: number) => `There is no leader after ${seconds} seconds. Raft elects one.`,
-    changingLeaders: (seconds: number) => `Elections go on for ${seconds} seconds. Raft keeps its leader.`,
-    noCommit: (seconds: number) => `A command is not committed after ${seconds} seconds. Raft commits it.`,
-    noAnswer: (seconds: number) => `The client has no result after ${seconds} seconds. Under Raft it gets one.`,
+    noLeader: (seconds: number) => `There is no leader after ${seconds} seconds. Raft would elect one.`,
+    changingLeaders: (seconds: number) => `Elections go on for ${seconds} seconds. Raft would keep its leader.`,
+    noCommit: (seconds: number) => `A command is not committed after ${seconds} seconds. Raft would commit it.`,
+    noAnswer: (seconds: number) => `The client has no result after ${seconds} seconds. Under Raft it would get one.`,
   },
   notApplied: (who: string, count: number, seconds: number) =>
     fillTemplate('{who} {count:has|have} not applied a committed command after {seconds} seconds.', {
