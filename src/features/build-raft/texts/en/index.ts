@@ -50,7 +50,7 @@ const steps: Record<BuildStepName, StepTexts> = {
   },
   commit: {
     title: 'Commit and answer',
-    task: 'A leader keeps what each peer has confirmed in `matchIndex`, from 0 whenever it wins. It raises `commitIndex` to `highestOnMajority(matchIndex, disk.lastIndex)`, and sends that as the last field of `AppendEntries`.\nA follower commits up to `leaderCommit`, but not beyond what the request covers. Both then call `applyCommitted()`. Call `rememberClient()` right after you append a command.',
+    task: 'A leader keeps what each peer has confirmed in `matchIndex`, from 0 whenever it wins. It raises `commitIndex` to `highestOnMajority(matchIndex, disk.lastIndex)`, and sends that as the last field of `AppendEntries`.\nA follower commits up to `leaderCommit`, but not beyond the index that it replies with. Both then call `applyCommitted()`. Call `rememberClient()` right after you append a command.',
     hints: [
       'The leader’s part belongs in `AppendEntriesReply`, after a success.',
       'A follower may commit up to `min(leaderCommit, prevLogIndex + len(entries))`. Use `max` so that `commitIndex` never falls.',

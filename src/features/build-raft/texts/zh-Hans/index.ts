@@ -43,7 +43,7 @@ const steps: typeof english.build.steps = {
   },
   commit: {
     title: '提交并应答',
-    task: '领导者用 `matchIndex` 记录每台服务器已确认的索引，每次当选都从 0 开始。它把 `commitIndex` 提高到 `highestOnMajority(matchIndex, disk.lastIndex)`，并作为 `AppendEntries` 的最后一个字段发送。\n跟随者提交到 `leaderCommit`，但不超出请求覆盖的部分。两者随后都调用 `applyCommitted()`。追加命令后要立即调用 `rememberClient()`。',
+    task: '领导者用 `matchIndex` 记录每台服务器已确认的索引，每次当选都从 0 开始。它把 `commitIndex` 提高到 `highestOnMajority(matchIndex, disk.lastIndex)`，并作为 `AppendEntries` 的最后一个字段发送。\n跟随者提交到 `leaderCommit`，但不超过它回复的索引。两者随后都调用 `applyCommitted()`。追加命令后要立即调用 `rememberClient()`。',
     hints: [
       '领导者的部分写在 `AppendEntriesReply` 中回复成功之后。',
       '跟随者最多提交到 `min(leaderCommit, prevLogIndex + len(entries))`。用 `max` 保证 `commitIndex` 不会减小。',
