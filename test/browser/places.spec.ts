@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { labels as learnLabels } from '#features/learn/texts/en/labels.ts';
 import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
-import { messages as rulesTexts } from '#features/rules/texts/en/index.ts';
 import type { RouteName } from '#page/store/view/view-types.ts';
 import { en } from '../english.ts';
 import { sampleCases } from '../level.ts';
@@ -99,7 +98,7 @@ test('the menu of tools opens each of them', async ({ page }) => {
     [searchLabels.page, '.place-experiment .place-sides'],
     [topbar.places.experiment, '.experiment-questions'],
     [topbar.places.diagnose, '.diagnose-opening'],
-    [rulesTexts.rules.start, '.rule-pane'],
+    [en.menus.editCode, '.cm-editor'],
     [learnLabels.typeLogs, '.log-answer'],
     [learnLabels.symptoms, '.learn-symptom-list'],
   ] as const) {

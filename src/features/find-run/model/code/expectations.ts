@@ -3,9 +3,16 @@ import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { type ClusterRun, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import { listClients } from '#engine/safety/history.ts';
 import { getLastActionUs } from '#engine/simulation/plan.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { Entry } from '#raft/log.ts';
 import { peersOf } from '#raft/server.ts';
-import type { Stall } from './finding.ts';
+
+/** What Raft achieves in a run, and the code does not. */
+export type Stall =
+  | { readonly symptom: 'noLeader' | 'changingLeaders' | 'noCommit' | 'noAnswer' | 'flood' }
+  /** Only the goals of an unfinished Raft have these. */
+  | { readonly symptom: 'noElection' | 'noRetry' | 'noFollowers' | 'notStored' }
+  | { readonly symptom: 'notApplied'; readonly servers: readonly Address[] };
 
 /** What any correct Raft achieves once a majority is up and connected, however it keeps its books. */
 export interface Expectation {

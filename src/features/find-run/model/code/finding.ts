@@ -3,14 +3,8 @@ import type { CodeFailure } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { Stall } from './expectations.ts';
 import type { CodeTestName } from './tests.ts';
-
-/** What Raft achieves in a run, and the code does not. */
-export type Stall =
-  | { readonly symptom: 'noLeader' | 'changingLeaders' | 'noCommit' | 'noAnswer' | 'flood' }
-  /** Only the goals of an unfinished Raft have these. */
-  | { readonly symptom: 'noElection' | 'noRetry' | 'noFollowers' | 'notStored' }
-  | { readonly symptom: 'notApplied'; readonly servers: readonly Address[] };
 
 export type CostMeasure = 'elections' | 'answerMs' | 'settleMs' | 'messages';
 

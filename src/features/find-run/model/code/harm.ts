@@ -3,7 +3,7 @@ import type { Stage } from '#analysis/deviations/kinds.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import type { Stall } from './finding.ts';
+import type { Stall } from './expectations.ts';
 
 /** The stage of Raft's work at which each harm shows. The invariants that are not listed are about answers. */
 const INVARIANT_STAGES: Partial<Record<Violation['invariant'], Stage>> = {

@@ -4,7 +4,6 @@ import { canonicalScenario } from '#scenario/format.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { burst, crash, heal, partition, restart, send, type TimedAction, takeSnapshot, timeOut } from './actions.ts';
 import { needsCommands, type TestGoal } from './expectations.ts';
-import type { CodeSubject } from './subject.ts';
 
 /**
  * The ordinary tests of edited code. Each is a scenario, and all expect the same after its last action: a leader that
@@ -458,7 +457,7 @@ const CLIENT_RETRIES = 1000;
 /** Unless a test says otherwise, it has three servers. */
 export function createTestRun(
   name: CodeTestName,
-  { code, raft }: CodeSubject,
+  { code, raft }: Required<Pick<Scenario, 'code' | 'raft'>>,
   goal: TestGoal = 'allDone',
 ): { scenario: Scenario; calmMs: number } {
   const { calmMs = USUAL_CALM_MS, waitsForTimeout, logs, actions = [], ...test }: CodeTest = TESTS[name];
