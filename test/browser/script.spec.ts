@@ -120,8 +120,12 @@ test('typed text survives a mistake, a reload, an example and Back', async ({ pa
   await expect(getLines(page)).toHaveText(typed);
 
   await click(page, labels.examples);
-  await expect(page.getByRole('button', { name: 'S1 wins … S2 cr' })).toBeVisible();
+  await expect(page.getByRole('button', { name: labels.titles.figure8, exact: true })).toBeVisible();
   expect(await findAxeViolationsInBothThemes(page, '.script-pane')).toEqual([]);
+
+  await page.keyboard.press('Escape');
+  await runPaletteCommand(page, en.menus.work);
+  await expect(page.getByRole('dialog').getByText('S1 wins … S2 cr')).toBeVisible();
 });
 
 test('a dropped script opens in the editor, is shared as Markdown, and plays on as a what-if', async ({ page }) => {

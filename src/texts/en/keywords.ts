@@ -39,7 +39,7 @@ const keywords: Readonly<Record<string, string>> = {
   drawnLogs: 'possible reach state history',
   code: 'pseudocode, figure 2, what to persist, listing, algorithm, Raft on one page, rules overview cheat sheet',
   manual: 'documentation docs guide reference',
-  buildRaft: 'implement program lab assignment homework, write Raft yourself',
+  buildRaft: 'implement program lab assignment, write Raft yourself',
   work: 'recent saved draft programs scripts, lost text',
   editCode: 'try your own bug, my own bug, edit change remove delete a line, test my mistake, verdict',
   'place.learn': 'course chapters',

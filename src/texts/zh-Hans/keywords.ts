@@ -38,7 +38,7 @@ const keywords: Readonly<Record<string, string>> = {
   drawnLogs: '可能、状态、历史',
   code: '伪代码、图 2、持久化、算法、规则、概览',
   manual: '文档、指南、参考',
-  buildRaft: '实现、编程、实验、作业',
+  buildRaft: '实现、编程、实验',
   work: '最近、保存、草稿、程序、脚本',
   editCode: '编辑、修改、删除一行、测试、判定',
   'place.learn': '课程、章节',
