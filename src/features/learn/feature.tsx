@@ -1,5 +1,5 @@
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
-import { startTypingLogs, startWritingExercise } from '#page/script/open.ts';
+import { startTypingLogs } from '#page/script/open.ts';
 import { createCommand, createRouteCommand } from '#page/store/command.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -7,6 +7,7 @@ import { LIBRARY_PART, openRoute } from '#page/store/view/route.ts';
 import { withTranslations } from '#texts/index.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 import { getLearnLabels } from './texts/labels.ts';
+import { startWritingExercise } from './write-exercise.ts';
 
 const ListPosition = lazyComponent(() => import('./playlists.tsx'), 'rest');
 

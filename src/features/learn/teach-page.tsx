@@ -1,7 +1,7 @@
 import { Button } from '#page/controls/button.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { startScriptFromLogs, startWritingExercise } from '#page/script/open.ts';
+import { startScriptFromLogs } from '#page/script/open.ts';
 import { RouteCard } from '#page/shell/route-card.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
@@ -12,6 +12,7 @@ import { Library } from './library.tsx';
 import { PlaylistCards } from './playlist-cards.tsx';
 import { getLearnTexts } from './texts/index.ts';
 import { getLearnLabels } from './texts/labels.ts';
+import { startWritingExercise } from './write-exercise.ts';
 
 /** What a lecturer needs: the lectures, their own playlist, the class, and material for a course. */
 export default function TeachPage({ part }: FeatureSlotProps['teach']) {

@@ -2,7 +2,7 @@ import { ok } from '#base/result.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import type { ExampleName } from '#script/writing/examples.ts';
-import { getTexts, loadTexts } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { lateBindings } from '../store/late-bindings.ts';
 import { beginNavigation } from '../store/navigation.ts';
@@ -96,12 +96,8 @@ export function startTypingLogs(): void {
   void open('openEditor', 'logs');
 }
 
-/** Opens the editor with an example of an exercise, for a lecturer to change. */
-export function startWritingExercise(): void {
-  void open('openEditor', 'exercise').then(() => {
-    const { language, setNotice } = appStore.getState();
-    setNotice({ kind: 'info', text: getTexts(language).scriptEditor.handOut });
-  });
+export function openExampleScript(example: ExampleName): Promise<void> {
+  return open('openEditor', example);
 }
 
 export async function openSavedScript(text: string): Promise<void> {
