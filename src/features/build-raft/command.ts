@@ -28,7 +28,7 @@ export const buildTaskLoader: TaskLoader = (link) => {
   });
 };
 
-/** A step includes the earlier ones, so those after a failed one are not played. */
+/** Stops at the first failing step, since every later step includes its tests. */
 function checkSteps(code: string | undefined, requiredStep: number, json: boolean, io: CliIo): ExitCode {
   if (code === undefined) {
     printDiagnostics(['this link has no code; pass the link from Share in Build Raft, or add --code FILE'], io);

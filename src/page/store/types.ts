@@ -85,7 +85,7 @@ export interface ExampleRun {
  */
 export interface CodeExercise {
   readonly title: string;
-  /** The mistakes that it has not taught yet, which the page does not point out. */
+  /** Deviations that the page hides because the exercise has not covered them yet. */
   readonly excused: readonly DeviationKind[];
 }
 

@@ -7,7 +7,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import type { Entry } from '#raft/log.ts';
 import { peersOf } from '#raft/server.ts';
 
-/** What Raft achieves in a run, and the code does not. */
+/** A liveness failure: the code does not make the progress that a test expects. */
 export type Stall =
   | { readonly symptom: 'noLeader' | 'changingLeaders' | 'noCommit' | 'noAnswer' | 'flood' }
   /** Only the goals of an unfinished Raft have these. */

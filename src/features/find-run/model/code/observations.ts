@@ -11,7 +11,7 @@ export interface ObservedDeviation extends Deviation {
   readonly scenario: Scenario;
 }
 
-/** What the runs so far have shown besides harm. Plain data, so that a worker can go on with it. */
+/** Observations other than failures, accumulated across runs. Serializable, so it can be sent to a worker. */
 export interface Observations {
   readonly excused: readonly DeviationKind[];
   /** The first forbidden step of each kind that is not excused. */
