@@ -18,7 +18,7 @@ import { createEvidencePredicate, createRangeNote, listOutlinedRanges } from './
 import { createHistoryLayer } from './logs/history-layer.ts';
 import { compareLastEntries, findLogComparison, type LogComparison } from './logs/log-facts.ts';
 import { createComparisonLayer } from './logs/log-relation.ts';
-import type { TableLayers } from './logs/logs.ts';
+import type { TableLayers } from './logs/table-types.ts';
 import { createTallyLayer } from './logs/tallies.ts';
 import { getMessageAppearance } from './messages/message-appearance.ts';
 

@@ -1,6 +1,6 @@
 import { drawLogCell, type LogCell } from '#picture/logs/log-cell.ts';
 import { getLogCellBox } from '#picture/logs/log-grid.ts';
-import type { LogsDrawing } from '#picture/logs/logs.ts';
+import type { LogsDrawing } from '#picture/logs/table-types.ts';
 import { groupAt } from '#picture/marks/mark.ts';
 import { createSvgElement, patchMarksIntoElement } from '#picture/svg/drawing.tsx';
 import type { Easer } from '../hooks/motion.ts';

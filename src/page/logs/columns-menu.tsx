@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { COUNT_LINE_HEIGHT, type LogGrid } from '#picture/logs/log-grid.ts';
-import type { ColumnChoices } from '#picture/logs/logs.ts';
+import type { ColumnChoices } from '#picture/logs/table-types.ts';
 import type { TableColumn } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { PopoverMenu } from '../controls/popover-menu.tsx';

@@ -7,7 +7,8 @@ import { drawLogCell, type LogCell } from '#picture/logs/log-cell.ts';
 import { formatRole } from '#picture/logs/log-columns.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
 import type { LogGrid } from '#picture/logs/log-grid.ts';
-import { drawLogs, type LogsDrawing, type LogViewOptions, omitColumns, requestColumns } from '#picture/logs/logs.ts';
+import { drawLogs, omitColumns, requestColumns } from '#picture/logs/logs.ts';
+import type { LogsDrawing, LogViewOptions } from '#picture/logs/table-types.ts';
 import { findMarkAt, type PointedMark } from '#picture/marks/drawn-marks.ts';
 import type { MarkKind } from '#picture/marks/meaning.ts';
 import { isCommitGuaranteed, listNotRaftReasons } from '#picture/not-raft.ts';
@@ -247,7 +248,7 @@ function Logs({ width, height }: Size) {
           </g>
         </g>
       </SvgCanvas>
-      {hasPaneControls && grid.hasCountLine && picture.tallies?.pairLine !== 'counts' && (
+      {hasPaneControls && grid.hasCountLine && picture.tallies?.sentencePlacement !== 'counts' && (
         <ColumnsMenu grid={grid} zoom={zoom} columns={columns} />
       )}
       {hasTools && lastFrom > 1 && (

@@ -1,6 +1,6 @@
 import { getColumnEndX, getColumnWidth, getLogCellBox, type LogGrid, listIndexes } from '#picture/logs/log-grid.ts';
-import type { LogsDrawing } from '#picture/logs/logs.ts';
 import type { TablePart } from '#picture/logs/table-part.ts';
+import type { LogsDrawing } from '#picture/logs/table-types.ts';
 import type { Easer } from '../hooks/motion.ts';
 import { findColumnsButtonX } from './columns-menu.tsx';
 

@@ -1,4 +1,4 @@
-import type { TableLayers } from '#picture/logs/logs.ts';
+import type { TableLayers } from '#picture/logs/table-types.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { getTopic, narrator } from '../scene/narration.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';

@@ -1,7 +1,7 @@
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { RingLayer } from '#picture/cluster/cluster.ts';
-import type { TableLayers } from '#picture/logs/logs.ts';
+import type { TableLayers } from '#picture/logs/table-types.ts';
 import { countTallyColumns } from '#picture/logs/tallies.ts';
 import { createRingLayer, createTableLayers } from '#picture/moment-layers.ts';
 import type { StopJson } from '#scenario/types.ts';

@@ -11,8 +11,8 @@ import { NOTE_TEXT } from '../marks/tags.ts';
 import { isInRanges, type OutlinedRange } from './cell-frames.ts';
 import type { LogComparison } from './log-facts.ts';
 import { getLogCellBox } from './log-grid.ts';
-import type { TableLayers } from './logs.ts';
 import { CAPTION_INSET } from './table-note.ts';
+import type { TableLayers } from './table-types.ts';
 
 /** The entries on which an answer rests, and the note that stands at them. */
 

@@ -1,46 +1,110 @@
-import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, type LogGrid, NARROW_TABLE_WIDTH } from './log-grid.ts';
+import { captionAt } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { type Box, ORIGIN } from '../layout/point.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { type FigureMark, groupAt } from '../marks/mark.ts';
+import { NOTE_TEXT } from '../marks/tags.ts';
+import { drawCellFrame, isInRanges } from './cell-frames.ts';
+import { type FooterLayout, layOutFooter } from './footer-layout.ts';
+import { drawStoredCounts, needsSecondLine } from './log-counts.ts';
+import { COUNT_LINE_HEIGHT, type LogGrid } from './log-grid.ts';
+import { drawKey } from './table-key.ts';
+import { CAPTION_INSET, isIndexShown, type TableNote } from './table-note.ts';
+import { alignWith } from './table-part.ts';
+import type { LogsDrawing, TableContext, TableLayers } from './table-types.ts';
 
-/** What asks for a line below the logs. */
-interface FooterNeeds {
-  /** `beside` has only its counts and results. The others also have a sentence, in a caption line or that of the counts. */
-  readonly tallies: 'beside' | 'caption' | 'counts' | null;
-  /** Whether a note points at entries, and so must stand right below them. */
-  readonly hasFootnote: boolean;
-  /** The lines that the counts of copies would fill. */
-  readonly countLines: number;
+export function hasTwoTallies({ tallies }: TableLayers): boolean {
+  return (tallies?.shown ?? 0) > 1;
 }
 
-/** Who gets which line. Positions are the middles of lines. */
-export interface FooterLayout {
-  readonly firstLine: 'tallies' | 'footnote' | 'counts';
-  readonly firstLineY: number;
-  readonly hasSecondCountLine: boolean;
-  /** The lines that remain for a caption or the key. */
-  readonly freeLines: readonly number[];
-}
+/**
+ * Draws the counts and one explanation below the logs. In order of priority, that is the history's caption, the
+ * comparison's caption, or the key.
+ */
+export function drawFooter(
+  table: TableContext,
+  drawnRows: LogsDrawing['rows'],
+  { caption, drawFoot }: TableNote,
+): Record<'counts' | 'notes' | 'explanation', FigureMark[]> {
+  const { grid, counts, texts, tallyDrawing, drawRangeNote } = table;
+  const footer = layOutFooter(grid, {
+    tallies: tallyDrawing && (tallyDrawing.sentencePlacement ?? 'beside'),
+    hasFootnote: (drawRangeNote ?? drawFoot) !== undefined,
+    countLines: counts.some(needsSecondLine) ? 2 : Math.min(1, counts.length),
+  });
 
-/** Hands out the lines below the logs: first to the tallies, then to a footnote, then to the counts. */
-export function layOutFooter(grid: LogGrid, { tallies, hasFootnote, countLines }: FooterNeeds): FooterLayout {
-  const { bottom, captionLines, hasCountLine } = grid;
-  const firstLineY = bottom + COUNT_LINE_HEIGHT / 2;
-  const captionYs = Array.from(
-    { length: captionLines },
-    (_, line) => bottom + COUNT_LINE_HEIGHT + (line + 0.5) * CAPTION_LINE_HEIGHT,
-  );
-
-  if (tallies === 'counts') return { firstLine: 'tallies', firstLineY, hasSecondCountLine: false, freeLines: [] };
-
-  const firstLine = hasFootnote && hasCountLine ? 'footnote' : 'counts';
-  const hasSecondCountLine = countLines > 1 && captionLines > (tallies === 'caption' ? 1 : 0);
-  const layout = { firstLine, firstLineY, hasSecondCountLine } as const;
-  if (tallies === 'caption' || !hasCountLine) return { ...layout, freeLines: [] };
-  if (tallies === null && firstLine === 'counts' && countLines === 0) {
-    // In a narrow table, a caption in the first line would run into the button for the columns.
-    const isShared = grid.width < NARROW_TABLE_WIDTH && captionLines > 0;
-    return { ...layout, freeLines: isShared ? captionYs : [firstLineY + 3, ...captionYs] };
+  const { firstLine, firstLineY } = footer;
+  const notes = caption === undefined ? [] : drawCaption(caption, footer.freeLines, grid);
+  if (firstLine === 'footnote') {
+    const footnote = drawRangeNote?.(grid, firstLineY) ?? drawFoot?.(firstLineY) ?? [];
+    return { counts: [], notes: [...footnote, ...notes], explanation: [] };
   }
 
-  // With enough lines, the counts always keep a second one, so that the key stays in place.
-  const isSecondTaken = tallies !== null || hasSecondCountLine || captionLines > 2;
-  return { ...layout, freeLines: captionYs.slice(Number(isSecondTaken)) };
+  const freeLines = notes.length > 0 ? [] : footer.freeLines;
+  const comparison = drawComparison(table, drawnRows, { ...footer, freeLines });
+  const countOptions = {
+    focusIndex: pickPriorityIndex(table),
+    occupied: comparison?.boxInFirstLine ?? null,
+    // Two tallies already show this index's count. Repeating it could contradict a tally of an earlier moment, and
+    // would take too much space under a joint configuration.
+    talliedIndex: hasTwoTallies(table) ? tallyDrawing?.index : undefined,
+    hasSecondLine: footer.hasSecondCountLine,
+  };
+  return {
+    counts: firstLine === 'counts' ? drawStoredCounts(grid, counts, countOptions, texts) : [],
+    notes,
+    explanation: comparison === null ? drawKey(table, drawnRows, freeLines) : [comparison.mark],
+  };
+}
+
+/** Draws a caption in the first free line, if there is one. */
+function drawCaption(caption: string, [y]: FooterLayout['freeLines'], { width }: LogGrid): FigureMark[] {
+  const size = estimateTextWidth(caption, FontSize.label) + CAPTION_INSET <= width ? FontSize.label : FontSize.caption;
+  if (y === undefined) return [];
+  return [captionAt(CAPTION_INSET, y, caption, { ...NOTE_TEXT, size })];
+}
+
+/** Returns the index whose count has priority if not all counts fit. */
+function pickPriorityIndex({ focus, counts }: TableContext): number {
+  const count =
+    counts.find(({ index }) => index === focus?.entries[0]?.index) ??
+    counts.findLast(({ isOlderTerm }) => isOlderTerm) ??
+    counts.find(({ isLocked }) => !isLocked) ??
+    counts.at(-1);
+  return count?.index ?? 0;
+}
+
+/**
+ * Outlines the two compared cells, labels them with a relation such as "term 2 < 3", and puts the outcome in a caption.
+ * `boxInFirstLine` is the space that the label takes from the line of counts.
+ */
+function drawComparison(
+  table: TableContext,
+  drawnRows: LogsDrawing['rows'],
+  { firstLine, freeLines }: FooterLayout,
+): { readonly mark: FigureMark; readonly boxInFirstLine: Box | null } | null {
+  const { grid, comparison, ranges = [], name, texts } = table;
+  if (comparison === undefined) return null;
+  const { theirs, own, label } = comparison;
+  const shown = [theirs, own].filter(({ index }) => isIndexShown(grid, index));
+  if (shown.length === 0) return null;
+
+  const frames = shown
+    .filter(({ address, index }) => !isInRanges(ranges, address, index))
+    .flatMap(({ address, index }) => drawCellFrame(table, address, index, { className: 'compared-cell' }));
+  const placed = comparison.placeRelation(comparison, grid, drawnRows, table.focus?.entries ?? [], table);
+  const relation = placed?.isBelowLogs === true && firstLine !== 'counts' ? null : placed;
+  const boxInFirstLine = relation?.isBelowLogs === true ? relation.box : null;
+
+  const caption =
+    comparison.isHypothetical === true
+      ? texts.logs.versus(name(theirs.address), name(own.address), label)
+      : texts.logs.compares(name(own.address), label);
+  const lines = freeLines.filter((y) => boxInFirstLine === null || y > grid.bottom + COUNT_LINE_HEIGHT);
+  const marks = [alignWith('entries', [...frames, ...(relation?.marks ?? [])]), ...drawCaption(caption, lines, grid)];
+  const mark = groupAt(ORIGIN, marks, {
+    meaning: { kind: 'compared', value: caption },
+    attributes: { role: 'img', 'aria-label': caption },
+  });
+  return { mark, boxInFirstLine };
 }

@@ -17,7 +17,7 @@ import { estimateTextWidth, truncateWithEllipsis, wrapText } from '../layout/tex
 import { circleMark, type FigureMark, groupAt, type TextMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getRowMiddleY, hasTwoLineHeader, type LogGrid } from './log-grid.ts';
-import type { TallyDrawing, TallyLayer } from './logs.ts';
+import type { TallyDrawing, TallyLayer } from './table-types.ts';
 import { MIN_TALLY_COLUMN_WIDTH } from './tally-area.ts';
 
 /** Draws the tallies of a moment as columns of seats beside the logs. */
@@ -100,7 +100,7 @@ function drawTallies(majorities: Majorities, grid: LogGrid, options: TallyOption
   const index = tallies[0]?.subject?.index;
   const clauses = [pair && describePair(pair, tallies, options), describeAssumedRestarts(tallies, options)];
   const sentence = clauses.filter((clause) => clause !== null).join(options.texts.common.signs.saying);
-  if (sentence === '') return { marks, index, pairLine: null };
+  if (sentence === '') return { marks, index, sentencePlacement: null };
 
   const attributes = { role: 'img', 'aria-label': sentence };
   const line = drawPairLine(sentence, area.x, context);
@@ -277,18 +277,18 @@ function drawPairLine(sentence: string, areaX: number, { grid, pair }: Context):
   if (grid.captionLines > 1 && width <= grid.width) {
     const right = clamp((areaX + grid.width + width) / 2, width, grid.width);
     const mark = captionAt(right, firstCaptionY + CAPTION_LINE_HEIGHT, sentence, { ...style, size: FontSize.label });
-    return { marks: [mark], pairLine: 'caption' };
+    return { marks: [mark], sentencePlacement: 'caption' };
   }
 
   const right = areaX - TRACK_PADDING;
   const lines = wrapText(sentence, FontSize.caption, right);
   if (grid.captionLines > 0 && lines.length === 1)
-    return { marks: [captionAt(right, firstCaptionY, sentence, style)], pairLine: 'caption' };
+    return { marks: [captionAt(right, firstCaptionY, sentence, style)], sentencePlacement: 'caption' };
 
   // A third line would leave the table. The ties and the red marks still show the point.
-  if (lines.length > 2) return { marks: [], pairLine: null };
+  if (lines.length > 2) return { marks: [], sentencePlacement: null };
 
   const offset = lines.length === 1 ? 0.5 : 0;
   const marks = lines.map((line, index) => captionAt(right, getFooterY(grid, index + offset), line, style));
-  return { marks, pairLine: 'counts' };
+  return { marks, sentencePlacement: 'counts' };
 }

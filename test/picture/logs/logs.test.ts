@@ -6,7 +6,8 @@ import { type Box, boxesOverlap, isBoxInside, type Size } from '#picture/layout/
 import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
 import { findLogComparison } from '#picture/logs/log-facts.ts';
 import { createComparisonLayer } from '#picture/logs/log-relation.ts';
-import { drawLogs, flattenLogsDrawing, type LogViewOptions, requestColumns } from '#picture/logs/logs.ts';
+import { drawLogs, flattenLogsDrawing, requestColumns } from '#picture/logs/logs.ts';
+import type { LogViewOptions } from '#picture/logs/table-types.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
 import { en } from '#texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';

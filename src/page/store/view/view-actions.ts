@@ -1,5 +1,5 @@
 import type { PanelQuestion } from '#analysis/preconditions/question.ts';
-import type { ColumnChoices } from '#picture/logs/logs.ts';
+import type { ColumnChoices } from '#picture/logs/table-types.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';

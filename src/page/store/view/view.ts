@@ -1,6 +1,6 @@
 import type { PanelQuestion } from '#analysis/preconditions/question.ts';
 import type { RunPosition } from '#picture/figure-input.ts';
-import type { ColumnChoices } from '#picture/logs/logs.ts';
+import type { ColumnChoices } from '#picture/logs/table-types.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
