@@ -8,6 +8,7 @@ import { did } from '#texts/en/deviations.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';
+import { createInputMethod } from '../../browser/input-methods.ts';
 import { en } from '../../english.ts';
 
 const { build } = messages;
@@ -39,7 +40,8 @@ test('a student passes a step, and finds code and progress again after a reload 
   expect(await findAxeViolations(page)).toEqual([]);
 
   await paste(page, getSolution(1));
-  await press(page, build.next);
+  await page.keyboard.press('Escape');
+  await createInputMethod('keys', page).press(page.getByRole('button', { name: build.next, exact: true }));
   await expect(page.getByRole('heading', { name: build.steps.elect.title })).toBeVisible();
   await expect(page.locator('.program-fault')).toBeInViewport();
 

@@ -1,11 +1,14 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { codeVerdict as words } from '#features/find-run/texts/en/code-verdict.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';
+import { createInputMethod } from '../../browser/input-methods.ts';
 import { openScenePage } from '../../browser/raftlight.ts';
 import { editCode, RAFT_CODE } from '../../code/programs.ts';
 import { en } from '../../english.ts';
+import { firstSeed, sampleSize } from '../../level.ts';
 
 const { editing } = en.listing;
 const ROW_PX = 20;
@@ -65,6 +68,48 @@ test('the editor shows the cause at its line, keeps its way back through a reloa
   await expect(page.getByLabel(editing.editor)).toBeVisible();
 });
 
+test('the editor, its verdict and its tools work by keyboard alone', async ({ page }) => {
+  const keys = createInputMethod('keys', page);
+  const press = (name: string) => keys.press(getButton(page, name));
+  const editor = page.getByLabel(editing.editor);
+  await openScenePage(page, '#/run?servers=3&at=300ms');
+  await runCommand(page, en.menus.editCode);
+  await expect(editor).toBeFocused();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.insertText(UNSAFE);
+  await page.keyboard.press('Escape');
+
+  await press(words.showMe);
+  await press(words.goToHarm);
+  await expect(page.locator('.cluster-drawing .leader-disc')).toHaveCount(2);
+  await press(words.testList);
+  await keys.press(page.getByRole('group', { name: words.testList }).getByRole('button').first());
+  await press(en.scenePlayback.toOwnRun);
+
+  await press(editing.file);
+  const download = page.waitForEvent('download');
+  await press(en.dialogs.share.save);
+  expect(readFileSync(await (await download).path(), 'utf8')).toBe(UNSAFE);
+
+  await press(editing.read);
+  await expect(page.locator('.code-view')).toBeFocused();
+  await press(editing.file);
+  await press(en.menus.work);
+  await keys.press(page.locator('.work-open').first());
+  await expect(editor).toBeFocused();
+
+  await page.keyboard.press('Escape');
+  await press(editing.provided);
+  await keys.press(page.locator('.program-provided').first());
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Tab');
+  await expect(editor).toBeFocused();
+
+  await page.keyboard.press('Escape');
+  await press(editing.restoreAll);
+  await expect(page.locator('.code-verdict')).toBeHidden();
+});
+
 test('the typed line stays in sight on a phone when its error appears', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await openProgram(page, `${RAFT_CODE}\n`);
@@ -72,6 +117,11 @@ test('the typed line stays in sight on a phone when its error appears', async ({
   await page.keyboard.type('def unfinished(');
   await expect(page.locator('.program-problem')).not.toBeEmpty();
   await expect(page.locator('.cm-line', { hasText: 'unfinished' })).toBeInViewport({ ratio: 0.9 });
+
+  // An on-screen keyboard leaves about this much of the window.
+  await page.setViewportSize({ width: 360, height: 420 });
+  await page.keyboard.type('first');
+  await expect(page.locator('.cm-line', { hasText: 'unfinished(first' })).toBeInViewport({ ratio: 0.9 });
 });
 
 test('many lines that arrive as typed input leave the rest of the text as it is', async ({ page }) => {
@@ -94,7 +144,7 @@ test('random use in two tabs loses nothing that was typed', async ({ page, conte
   ];
   for (const tab of [page, other]) await openScenePage(tab, '#/run?at=100ms');
 
-  let seed = 11;
+  let seed = firstSeed(11);
   const pick = <T>(items: readonly T[]): T => {
     seed = (seed * 48_271) % 2_147_483_647;
     return items[seed % items.length] as T;
@@ -107,7 +157,7 @@ test('random use in two tabs loses nothing that was typed', async ({ page, conte
     (tab) => tab.getByRole('link', { name: en.topbar.home }).click(),
   ];
 
-  const notes = Array.from({ length: 12 }, (_, round) => `note ${round}.`);
+  const notes = Array.from({ length: sampleSize(12, 40) }, (_, round) => `note ${round}.`);
   for (const note of notes) {
     const tab = pick([page, other]);
     await tab.bringToFront();
@@ -123,10 +173,11 @@ test('random use in two tabs loses nothing that was typed', async ({ page, conte
   const stored = await page.evaluate(() => localStorage.getItem('raftlight.programs'));
   for (const note of notes) expect(stored).toContain(note);
 
+  const lastNote = notes.at(-1) ?? '';
   await runCommand(page, en.menus.work);
-  await page.getByRole('dialog').getByText('note 11.').click();
+  await page.getByRole('dialog').getByText(lastNote).click();
   await page.getByLabel(editing.editor).press('Control+Home');
-  await expect(page.locator('.cm-line').first()).toHaveText('# note 11.');
+  await expect(page.locator('.cm-line').first()).toHaveText(`# ${lastNote}`);
 });
 
 test('a scene that interrupts a lecture leads back to it', async ({ page }) => {

@@ -1,6 +1,7 @@
 import './program-editor.css';
 import { EditorView } from '@codemirror/view';
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { Button } from '#page/controls/button.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
@@ -135,7 +136,7 @@ function EditorTools({ view, provided }: { readonly view: EditorView; readonly p
           if (key === 'Enter') selectMatch(view, currentTarget.value, view.state.selection.main.to);
         }}
       />
-      <Button className="code-mode" onClick={closeCodeEditor}>
+      <Button className="code-mode" onClick={switchToReading}>
         {editing.read}
       </Button>
       <PopoverMenu label={editing.provided} button={{ children: editing.provided }} width={460}>
@@ -148,6 +149,12 @@ function EditorTools({ view, provided }: { readonly view: EditorView; readonly p
       <ProgramTools />
     </div>
   );
+}
+
+/** The button disappears with the editor, so the reading view takes over its focus. */
+function switchToReading(): void {
+  flushSync(closeCodeEditor);
+  document.querySelector<HTMLElement>('.code-view')?.focus({ preventScroll: true });
 }
 
 function insertName(view: EditorView, name: string): void {

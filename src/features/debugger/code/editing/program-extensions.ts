@@ -83,6 +83,15 @@ function insertSeveralLines({ inputType, data, cancelable }: InputEvent, view: E
   return true;
 }
 
+/**
+ * Tab indents, so the editor would trap a user who tabs through the page. After Escape, Tab moves the focus instead,
+ * until the user types or clicks in the editor. CodeMirror ends the mode on a key press only if it has a duration.
+ */
+function leaveAndReleaseTab(view: EditorView): boolean {
+  view.setTabFocusMode(Infinity);
+  return leaveEditor(view);
+}
+
 /** Returns the word or the sign at a position, or the next one in its row. */
 export function findRange(doc: Text, { line, column }: Position): Pick<Diagnostic, 'from' | 'to'> {
   const row = doc.line(clamp(line, 1, doc.lines));
@@ -108,8 +117,9 @@ export function createProgramExtensions(provided: readonly ProvidedNames[], text
     }),
     keymap.of([
       { key: 'Tab', run: acceptFirstCompletion },
-      { key: 'Escape', run: leaveEditor },
+      { key: 'Escape', run: leaveAndReleaseTab },
     ]),
+    EditorView.domEventObservers({ mousedown: (_, view) => view.setTabFocusMode(false) }),
     pythonIndentation,
     EditorView.domEventHandlers({ beforeinput: insertSeveralLines }),
     keymap.of([...EDITING_KEYS, ...historyKeymap]),
