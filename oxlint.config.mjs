@@ -3,7 +3,7 @@
  * docs/contributing/architecture.md.
  */
 const pureLayers = [
-  'src/{base,raft,engine,code,scenario,timeline,analysis,listing,story,script}/**',
+  'src/{base,raft,engine,code,scenario,timeline,analysis,code-paths,story,script}/**',
   'src/features/*/model/**',
   'plugins/*/src/model/**',
 ];

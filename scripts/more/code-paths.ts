@@ -1,9 +1,9 @@
 // npm run more -- code-paths: how many of the servers' events have a path through the listing, and how long a line
 // breakpoint takes to search a million events. With --presets, it stops after the presets.
 import { runToCompletion } from '#base/work.ts';
-import { LineScan } from '#listing/path/line-scan.ts';
-import { canHavePaths, traceEvent } from '#listing/path/path.ts';
-import { type HandledInput, replayInputs } from '#listing/path/replay.ts';
+import { LineScan } from '#code-paths/line-scan.ts';
+import { canHavePaths, traceEvent } from '#code-paths/path.ts';
+import { type HandledInput, replayInputs } from '#code-paths/replay.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES } from '#raft/switches.ts';
 import { PRESETS } from '#scenario/presets.ts';
 import { compileIfValid, replayScript } from '#script/transcription/transcribe.ts';

@@ -1,6 +1,6 @@
 /** What `#scenario/code.ts` loads on demand. Code that every visit downloads must reach this layer only through it. */
 
-export { findActionGap, formatGap, listFixedSwitchChanges, listGaps } from './coverage.ts';
+export { findActionGap, formatGap, listFixedSwitchChanges, listGaps } from './gaps.ts';
 export { formatChangedLines, getListing } from './listing.ts';
 export { packCode, unpackCode } from './packing/packed-code.ts';
 export { compileProgram } from './program.ts';

@@ -4,6 +4,7 @@ import { weakMemoize } from '#base/memoize.ts';
 import { type ClusterEngine, createEngine } from '#engine/cluster/cluster.ts';
 import { listNewlyHeldSends } from '#engine/cluster/held-sends.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
+import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import {
   type ClusterRun,
   type ClusterSpec,
@@ -35,8 +36,7 @@ export class RaftTwin {
 
   /** Returns null for a run that has no rules other than Raft's. */
   static of(spec: ClusterSpec, getStart: () => World): RaftTwin | null {
-    const isRaft = spec.broken.length === 0 && spec.rules === undefined && spec.code === undefined;
-    return isRaft || spec.recorded !== undefined ? null : new RaftTwin(spec, getStart());
+    return hasUnchangedRules(spec) || spec.recorded !== undefined ? null : new RaftTwin(spec, getStart());
   }
 
   /** Must be called after every step, in order. Returns whether Raft would have ended the step in another state. */

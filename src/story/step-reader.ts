@@ -3,6 +3,7 @@ import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { listNewlyHeldSends } from '#engine/cluster/held-sends.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterEnvelope, ClusterRun, ClusterStep, Fact } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
@@ -132,7 +133,7 @@ export class StepReader {
 
   private isFromNonLeader({ from, message, sentStep }: ClusterEnvelope): boolean {
     const { spec, laneChanges } = this.timeline;
-    if (spec.code === undefined || message.type !== 'AppendEntriesRequest') return false;
+    if (hasKnownHandlers(spec) || message.type !== 'AppendEntriesRequest') return false;
     return !laneChanges.some(
       ({ address, role, term, step }) =>
         address === from && role === 'leader' && term === message.term && step <= sentStep,

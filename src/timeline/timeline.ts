@@ -7,6 +7,7 @@ import {
   isWorthCheckpointing,
 } from '#engine/cluster/cluster.ts';
 import { highestTerm } from '#engine/cluster/leader.ts';
+import { canFailAtRunTime } from '#engine/cluster/run-traits.ts';
 import type {
   ClusterAction,
   ClusterPlacedAction,
@@ -203,7 +204,7 @@ export class Timeline {
       this.recordStep();
       step++;
     }
-    if (this.spec.code !== undefined) this.isFull = exceedsRunLimits(this.frontier);
+    if (canFailAtRunTime(this.spec)) this.isFull = exceedsRunLimits(this.frontier);
     return step - first;
   }
 

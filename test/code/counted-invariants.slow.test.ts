@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { scenarioToSpec } from '#scenario/spec.ts';
+import { getRandomSpec } from '../code-paths/random-inputs.ts';
 import { sampleSeeds } from '../level.ts';
-import { getRandomSpec } from '../listing/random-inputs.ts';
 import { runTimeline } from '../run-timeline.ts';
 import { CORRECT_VARIATIONS, editCode, RAFT_CODE, withCode } from './programs.ts';
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { compileProgram } from '#code/program.ts';
+import { findPathAt } from '#code-paths/path.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
-import { findPathAt } from '#listing/path/path.ts';
+import { getRandomSpec } from '../code-paths/random-inputs.ts';
 import { firstSeed, sampleCases, sampleSize } from '../level.ts';
-import { getRandomSpec } from '../listing/random-inputs.ts';
 import { runTimeline } from '../run-timeline.ts';
 import { IDIOMATIC_CODE, listSmallEdits, withCode } from './programs.ts';
 

@@ -1,9 +1,9 @@
 import { beforeAll, expect, it } from 'vitest';
 import { quoteValue } from '#code/language/values.ts';
 import type { Memory } from '#code/runtime/server-turn.ts';
+import { findLineHits } from '#code-paths/line-scan.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ServerMember, TraceEvent } from '#engine/cluster/types.ts';
-import { findLineHits } from '#listing/path/line-scan.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../run-timeline.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { haveSameState } from '#analysis/broken-rules/broken-rule-effects.ts';
 import { runToCompletion } from '#base/work.ts';
-import { listGaps } from '#code/coverage.ts';
+import { listGaps } from '#code/gaps.ts';
 import { BUG_PATCHES } from '#code/source/bugs.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { encodeWorld } from '#engine/cluster/encode.ts';
@@ -12,8 +12,8 @@ import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { compileIfValid } from '#script/transcription/transcribe.ts';
+import { getRandomSpec } from '../code-paths/random-inputs.ts';
 import { sampleSeeds, sampleSize } from '../level.ts';
-import { getRandomSpec } from '../listing/random-inputs.ts';
 import { ALL_SCENES } from '../scenes/answer-keys.ts';
 import { withCode } from './programs.ts';
 

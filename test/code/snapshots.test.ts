@@ -1,12 +1,12 @@
 import { beforeAll, expect, it } from 'vitest';
-import { listGaps } from '#code/coverage.ts';
+import { listGaps } from '#code/gaps.ts';
+import { traceEvent } from '#code-paths/path.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
-import { traceEvent } from '#listing/path/path.ts';
 import { checkCode } from '#scenario/checks/check-code.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { PRESETS } from '#scenario/presets.ts';
-import { listInputs } from '../listing/random-inputs.ts';
+import { listInputs } from '../code-paths/random-inputs.ts';
 import { runTimeline } from '../run-timeline.ts';
 import { editCode, editSnapshotCode, RAFT_CODE } from './programs.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
-import { listGaps } from '#code/coverage.ts';
+import { listGaps } from '#code/gaps.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { getProgramText } from '#features/debugger/model/text-edits.ts';
 import { loadInterpreter } from '#scenario/code.ts';
@@ -67,7 +67,10 @@ it('keeps the code in a draft that has no valid line', () => {
 const SCRIPTS = TRANSCRIPT_FILES.flatMap(({ path }) => readCases(path)).map(({ script }) => script);
 
 it('plays the same actions under the unchanged listing', () => {
-  for (const text of sampleCases(SCRIPTS, 16, 'release')) {
+  const sample = sampleCases(SCRIPTS, 16, 'release');
+  let compared = 0;
+
+  for (const text of sample) {
     const { scenario } = compile(text) ?? {};
     if (scenario === undefined || scenario.broken !== undefined || listGaps(scenarioToSpec(scenario)).length > 0)
       continue;
@@ -77,7 +80,10 @@ it('plays the same actions under the unchanged listing', () => {
     expect
       .soft(compile(text, getProgramText(scenarioToSpec(scenario)))?.scenario.actions, text)
       .toEqual(scenario.actions);
+    compared++;
   }
+
+  expect(compared).toBeGreaterThan(sample.length / 4);
 });
 
 const TOUR = `servers: A B C

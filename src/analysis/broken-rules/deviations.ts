@@ -1,5 +1,6 @@
 import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { getServerRaftConfig } from '#engine/cluster/cluster.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type ClusterSpec, isEditOrder, type TraceEvent, type World } from '#engine/cluster/types.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { listOverruledSteps } from '#timeline/editing/edit.ts';
@@ -24,7 +25,7 @@ export function getGuaranteeCaveatsAt(
 ): RaftGuaranteeCaveats | null {
   const { spec, violations, tamperingActions } = timeline;
   const fallen = violations.filter((violation) => violation.step <= step).map(({ invariant }) => invariant);
-  if (spec.code !== undefined) return { ...CODE_CAVEATS, fallen };
+  if (!hasKnownHandlers(spec)) return { ...CODE_CAVEATS, fallen };
 
   const isByLease = fact.type === 'LeaseChecked' || (fact.type === 'ReadServed' && fact.mode === 'lease');
   const isRaft =

@@ -27,7 +27,7 @@ export interface ServerStep {
   /** The message that the server handles, and its sender. Without a message, `peer` is 0. */
   readonly received: WireMessage | null;
   readonly peer: Address;
-  /** The messages that this step creates, including those that wait for a write. */
+  /** The messages that this step createsMessage, including those that wait for a write. */
   readonly created: readonly Send[];
   /** The messages that leave in this step, including those that have waited for a write. */
   readonly released: readonly Send[];
@@ -99,7 +99,7 @@ export function isAccepted({ reply }: ServerStep): boolean {
   return reply !== null && 'voteGranted' in reply && reply.voteGranted;
 }
 
-export function creates({ created }: ServerStep, type: WireMessage['type']): boolean {
+export function createsMessage({ created }: ServerStep, type: WireMessage['type']): boolean {
   return created.some(({ message }) => message.type === type);
 }
 
@@ -113,5 +113,5 @@ export function startsElection(step: ServerStep): boolean {
   const { was, is, isTimeout } = step;
   const hasNewTerm = is.currentTerm > was.currentTerm;
   if (isTimeout && hasNewTerm) return true;
-  return is.role === 'candidate' && was.role !== 'candidate' && !creates(step, 'PreVoteRequest');
+  return is.role === 'candidate' && was.role !== 'candidate' && !createsMessage(step, 'PreVoteRequest');
 }

@@ -3,6 +3,7 @@ import { assert, at } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterEngine } from '#engine/cluster/cluster.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
+import { canFailAtRunTime, hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -119,7 +120,7 @@ export class ScriptDriver extends RunDriver {
     this.trials = parentTrials ?? new TrialBudget();
     this.isTrial = parentTrials !== null;
     this.since = world.step;
-    this.hasLeftRaft = engine.spec.code !== undefined;
+    this.hasLeftRaft = !hasKnownHandlers(engine.spec);
     for (const { role, currentTerm, log } of listRaftStates(world)) {
       this.ledTerms.add(log.lastTerm);
       if (role === 'leader') this.ledTerms.add(currentTerm);
@@ -419,7 +420,7 @@ export class ScriptDriver extends RunDriver {
   /** Fires a timer without letting time pass. */
   fireTimer(server: ServerId, timer: number): void {
     // Firing a timer that edited code has not started would hide that mistake.
-    if (this.engine.spec.code !== undefined && this.isRunning(server) && !this.isTimerSet(server, timer))
+    if (!hasKnownHandlers(this.engine.spec) && this.isRunning(server) && !this.isTimerSet(server, timer))
       throw new Refusal({ key: timer === ELECTION_TIMER ? 'noElectionTimer' : 'noHeartbeatTimer', server });
 
     this.perform({ do: 'fireTimer', server, timer });
@@ -465,7 +466,7 @@ export class ScriptDriver extends RunDriver {
 
   unfreeze(server: ServerId): void {
     // Edited code can crash a server whose timer is still frozen.
-    const hasFailed = this.engine.spec.code !== undefined && !this.run.host(server).up;
+    const hasFailed = canFailAtRunTime(this.engine.spec) && !this.run.host(server).up;
     if (!hasFailed && this.frozen.delete(server)) this.perform({ do: 'unfreezeTimer', server, timer: ELECTION_TIMER });
   }
 

@@ -2,6 +2,7 @@ import { runToCompletion, type Work } from '#base/work.ts';
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isQuorum, type ServerId, votersOf } from '#raft/configuration.ts';
@@ -67,7 +68,7 @@ export function judgeEntry(survey: LogSurvey, entry: EntryId): EntryVerdict {
 
 /** Edited code may erase an entry without saving its log, and then a restart brings it back. */
 function isLeftOnDisk({ spec, world }: LogMoment, { index, term }: EntryId): boolean {
-  return spec.code !== undefined && world.hosts.some(({ disk }) => disk?.log.termAt(index) === term);
+  return !hasKnownHandlers(spec) && world.hosts.some(({ disk }) => disk?.log.termAt(index) === term);
 }
 
 /** `log` has the entry. */

@@ -1,5 +1,6 @@
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { parseAddressOrThrow } from '#engine/cluster/names.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Leader } from '#raft/server.ts';
 import type { FocusJson } from '#scenario/types.ts';
@@ -53,7 +54,7 @@ export function findMajorities(timeline: Timeline, step: number, options: Majori
 function chooseTallies(timeline: Timeline, step: number, options: MajorityOptions): Majorities {
   const { spec } = timeline;
   // The logs of a real cluster do not say whom each server has counted, and edited code counts as it likes.
-  if (spec.smallProtocol !== undefined || spec.recorded !== undefined || spec.code !== undefined) return NO_MAJORITIES;
+  if (spec.smallProtocol !== undefined || spec.recorded !== undefined || !hasKnownHandlers(spec)) return NO_MAJORITIES;
 
   const { sinceStep, requested, hidden, candidate, omitsCopies = false, omitsPossible = false } = options;
   const moment = { timeline, step, sinceStep, view: new ClusterView(spec, timeline.worldAt(step)) };

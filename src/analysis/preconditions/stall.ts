@@ -2,6 +2,7 @@ import type { TaggedUnion } from '#base/variants.ts';
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import {
@@ -90,7 +91,7 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
     if (!isQuorum(configuration, [id, ...answers]) && redefinesQuorum(spec)) return 'outnumbered';
     if (!isQuorum(configuration, [id, ...answers])) return answers.length === 0 ? 'alone' : 'minority';
     // Edited code may have heard of a newer term, and carry on.
-    if (spec.code !== undefined) return 'followed';
+    if (!hasKnownHandlers(spec)) return 'followed';
     const willing = answers.filter((other) => (view.server(other)?.currentTerm ?? 0) <= currentTerm);
     return isQuorum(configuration, [id, ...willing]) ? 'followed' : 'replaced';
   };

@@ -1,5 +1,6 @@
 import { type Block, listKept, listStatements } from '../language/lines.ts';
 import {
+  type AssignmentTarget,
   type Expression,
   listAssignedPlaces,
   listCalls,
@@ -7,7 +8,6 @@ import {
   listScopedExpressions,
   type Place,
   type Statement,
-  type Target,
 } from '../language/syntax.ts';
 import type { ProblemList } from './problem-list.ts';
 
@@ -78,7 +78,7 @@ function listNewCopies(statement: Statement): [string, string | null][] {
   return listPlaces(target).map(({ name }) => [name, findSource(value)]);
 }
 
-function matchCopies(target: Target, value: Expression | undefined): [string, string][] {
+function matchCopies(target: AssignmentTarget, value: Expression | undefined): [string, string][] {
   if ('parts' in target)
     return target.parts.flatMap((part, index) =>
       matchCopies(part, value?.kind === 'collection' ? value.items[index] : value),

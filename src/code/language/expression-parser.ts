@@ -3,6 +3,7 @@ import { LIMITS } from './limits.ts';
 import { MUTATORS } from './mutators.ts';
 import { CodeError } from './problems.ts';
 import {
+  type AssignmentTarget,
   type Call,
   type Clause,
   type Comparison,
@@ -12,7 +13,6 @@ import {
   type Identifier,
   NONE,
   type Operator,
-  type Target,
   toPlace,
 } from './syntax.ts';
 import { TokenReader } from './token-reader.ts';
@@ -60,8 +60,8 @@ export class ExpressionParser extends TokenReader {
   }
 
   /** Parses the variables after `for`. */
-  protected parseLoopTarget(): Target {
-    const parsePart = (): Target => {
+  protected parseLoopTarget(): AssignmentTarget {
+    const parsePart = (): AssignmentTarget => {
       if (!this.accept('(')) return { ...this.parseName(), keys: [] };
       const inner = this.parseNested(() => this.parseLoopTarget());
       this.expect(')');

@@ -11,6 +11,7 @@ import { orderArguments } from './signatures.ts';
 import {
   type Arithmetic,
   type Assignment,
+  type AssignmentTarget,
   type Call,
   type Clause,
   type Comparison,
@@ -19,7 +20,6 @@ import {
   isAlternative,
   listPlaces,
   type Place,
-  type Target,
 } from './syntax.ts';
 import { type Detail, getItems, hasType, isList, quoteValue, type Value, type Variables } from './values.ts';
 
@@ -196,7 +196,7 @@ export class Interpreter {
     return 'done';
   }
 
-  private runFor(block: Block, target: Target, value: Expression, visit: Visit | undefined): Completion {
+  private runFor(block: Block, target: AssignmentTarget, value: Expression, visit: Visit | undefined): Completion {
     const items = asList(this.evaluate(value, visit), 'in …');
     this.environment.budget.spend(items.length);
 
@@ -219,13 +219,13 @@ export class Interpreter {
     this.store(name, keys, this.operate(operator, before, this.evaluate(value, visit), visit), visit);
   }
 
-  private unpack(target: Target, value: Expression, visit: Visit | undefined): void {
+  private unpack(target: AssignmentTarget, value: Expression, visit: Visit | undefined): void {
     // `a, b = x, y` builds no tuple, so that it can also assign a log.
     const isParallel = value.kind === 'collection' && value.type === 'tuple';
     this.bind(target, isParallel ? this.evaluateAll(value.items, visit) : this.evaluate(value, visit), visit);
   }
 
-  private bind(target: Target, value: Value, visit: Visit | undefined): void {
+  private bind(target: AssignmentTarget, value: Value, visit: Visit | undefined): void {
     if (!('parts' in target)) return this.bindPlace(target, value, visit);
 
     const items = getItems(value);

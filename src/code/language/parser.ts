@@ -7,6 +7,7 @@ import { CodeError } from './problems.ts';
 import {
   type Arithmetic,
   type Assignment,
+  type AssignmentTarget,
   type Expression,
   type Identifier,
   listCalls,
@@ -14,7 +15,6 @@ import {
   SECTIONS,
   type Section,
   type Statement,
-  type Target,
   toPlace,
 } from './syntax.ts';
 import { getBracketChange, isString, type Token } from './tokens.ts';
@@ -229,7 +229,7 @@ class StatementParser extends ExpressionParser {
     return { kind: 'assignment', ...this.toAssignedPlace(left), operator, value };
   }
 
-  private toTarget(left: Expression): Target {
+  private toTarget(left: Expression): AssignmentTarget {
     const isSequence = left.kind === 'collection' && (left.type === 'tuple' || left.type === 'list');
     return isSequence ? { parts: left.items.map((item) => this.toTarget(item)) } : this.toAssignedPlace(left);
   }

@@ -5,7 +5,7 @@ import { type CodeProblem, createProblem, type ProblemKind } from './problems.ts
 import { getBracketChange, type Token, tokenize } from './tokens.ts';
 
 /** A row of a program's text that holds code. */
-export interface Row {
+export interface SourceRow {
   readonly number: number;
   readonly indent: string;
   readonly code: string;
@@ -30,9 +30,9 @@ function isFence(row: string): boolean {
   return row.trimStart().startsWith('```');
 }
 
-export function readRows(text: string): Result<Row[], CodeProblem> {
+export function readRows(text: string): Result<SourceRow[], CodeProblem> {
   const texts = text.split(/\r\n?|\n/).map(normalizeSpaces);
-  const rows: Row[] = [];
+  const rows: SourceRow[] = [];
   let isOutsideFence = texts.filter(isFence).length >= 2;
   const hasFences = isOutsideFence;
 
@@ -64,7 +64,7 @@ export function readRows(text: string): Result<Row[], CodeProblem> {
   return ok(rows);
 }
 
-function parseRow(text: string, number: number, isOutsideFence: boolean): Row {
+function parseRow(text: string, number: number, isOutsideFence: boolean): SourceRow {
   const [beforeComment = '', ...commentParts] = text.split('#');
   const indented = beforeComment.replace(/;\s*$/, '').trimEnd();
   const code = indented.trimStart();
@@ -83,13 +83,13 @@ function parseRow(text: string, number: number, isOutsideFence: boolean): Row {
 }
 
 /** Returns the one cause of a text's errors if it was pasted with line numbers, as a diff or with prose around it. */
-export function findPasteProblem(rows: readonly Row[], errors: readonly CodeProblem[]): CodeProblem | null {
+export function findPasteProblem(rows: readonly SourceRow[], errors: readonly CodeProblem[]): CodeProblem | null {
   const failedLines = new Set(errors.map(({ line }) => line));
   const failed = rows.filter(({ number }) => failedLines.has(number));
-  const blame = (kind: ProblemKind, row: Row | undefined): CodeProblem | null =>
+  const blame = (kind: ProblemKind, row: SourceRow | undefined): CodeProblem | null =>
     row === undefined ? null : createProblem(kind, {}, at(row.tokens, 0));
 
-  const isNumbered = ({ code }: Row): boolean => /^\d/.test(code);
+  const isNumbered = ({ code }: SourceRow): boolean => /^\d/.test(code);
   if (2 * rows.filter(isNumbered).length >= rows.length) return blame('lineNumbers', failed.find(isNumbered));
 
   const prose = failed.find(({ isOutsideFence }) => isOutsideFence);

@@ -3,7 +3,7 @@ import { LIMITS } from './limits.ts';
 import { parseStatement } from './parser.ts';
 import { type CodeProblem, createProblem, type ProblemKind, type ProblemValues } from './problems.ts';
 import { createPlaceholder, listPossiblyDefinedNames } from './recovery.ts';
-import { findPasteProblem, type Row, readRows } from './rows.ts';
+import { findPasteProblem, readRows, type SourceRow } from './rows.ts';
 import type { Section, Statement } from './syntax.ts';
 import { BLOCK_KEYWORDS, DEFINITION_KEYWORDS, getBracketChange, type Token } from './tokens.ts';
 
@@ -59,8 +59,8 @@ export function getSection(depth: number, previous: { readonly statement: Statem
 }
 
 /** Groups the rows by statement, and drops docstrings. */
-function groupRows(rows: readonly Row[]): Row[][] {
-  const groups: Row[][] = [];
+function groupRows(rows: readonly SourceRow[]): SourceRow[][] {
+  const groups: SourceRow[][] = [];
 
   for (let start = 0; start < rows.length; ) {
     const end = findLastRow(rows, start) + 1;
@@ -71,7 +71,7 @@ function groupRows(rows: readonly Row[]): Row[][] {
 }
 
 /** If a bracket is never closed, only a comma or a bracket continues a row, so that the error is reported there. */
-function findLastRow(rows: readonly Row[], start: number): number {
+function findLastRow(rows: readonly SourceRow[], start: number): number {
   let openBrackets = 0;
   for (let index = start; index < rows.length; index++) {
     const { code, bracketChange } = at(rows, index);
@@ -100,7 +100,7 @@ function countHeaderTokens(tokens: readonly Token[]): number {
 }
 
 /** Returns the text of the rows from the token `first` on, and before the token `end`. */
-function sliceCode(rows: readonly Row[], first: Token, end: Token | undefined): string {
+function sliceCode(rows: readonly SourceRow[], first: Token, end: Token | undefined): string {
   const pieces: string[] = [];
 
   for (const { number, indent, code } of rows) {
@@ -124,7 +124,7 @@ class TextParser implements ParsedText {
   private maxIndentLength = Infinity;
 
   /** Adds the statement on these rows, and the one after its colon. */
-  add(rows: readonly Row[]): void {
+  add(rows: readonly SourceRow[]): void {
     const first = at(rows, 0);
     if (first.indent.length > this.maxIndentLength) return;
     this.maxIndentLength = Infinity;
@@ -199,7 +199,7 @@ class TextParser implements ParsedText {
   }
 
   /** Updates the indentations of the open blocks, and returns the row's depth. */
-  private enterIndent({ indent, tokens }: Row): number {
+  private enterIndent({ indent, tokens }: SourceRow): number {
     const { indents, wrongIndents } = this;
     const first = at(tokens, 0);
     if (indents.length === 0) indents.push(indent);

@@ -17,7 +17,7 @@ export interface Place extends Identifier {
 }
 
 /** What a value is assigned to. With `parts`, the value is unpacked. */
-export type Target = Place | { readonly parts: readonly Target[] };
+export type AssignmentTarget = Place | { readonly parts: readonly AssignmentTarget[] };
 
 /** A method call such as `table.values()` is a call of `.values` with the table as its first argument. */
 export interface Call extends Identifier {
@@ -31,7 +31,7 @@ export interface Call extends Identifier {
 
 /** One `for` of a comprehension, with the `if`s after it. */
 export interface Clause {
-  readonly target: Target;
+  readonly target: AssignmentTarget;
   readonly source: Expression;
   readonly conditions: readonly Expression[];
 }
@@ -101,7 +101,7 @@ export type Statement =
   | Assignment
   | { readonly kind: 'if'; readonly value: Expression; readonly isElif: boolean }
   | { readonly kind: 'while' | 'call'; readonly value: Expression }
-  | { readonly kind: 'for' | 'unpacking'; readonly target: Target; readonly value: Expression }
+  | { readonly kind: 'for' | 'unpacking'; readonly target: AssignmentTarget; readonly value: Expression }
   | { readonly kind: 'return'; readonly value: Expression | null }
   | { readonly kind: 'else' | 'break' | 'continue' | 'pass' };
 
@@ -120,7 +120,7 @@ export function toPlace(expression: Expression): Place | null {
   return outer === null ? null : { ...outer, keys: [...outer.keys, expression.key] };
 }
 
-export function listPlaces(target: Target): Place[] {
+export function listPlaces(target: AssignmentTarget): Place[] {
   return 'parts' in target ? target.parts.flatMap(listPlaces) : [target];
 }
 

@@ -20,6 +20,7 @@ import { stepForcedServer, withLastingOrders } from './forced-step.ts';
 import { createBlankDisk, createInitialWorld } from './initial-world.ts';
 import { findCurrentLeader } from './leader.ts';
 import { createServerMember, stepServer } from './member.ts';
+import { canFailAtRunTime } from './run-traits.ts';
 import { createServerContext } from './server-context.ts';
 import {
   type ClientMember,
@@ -254,7 +255,7 @@ export interface ClusterEngine {
 export function createEngine(spec: ClusterSpec, plan = getActionPlan(spec.actions)): ClusterEngine {
   const protocol = selectProtocol(spec);
   const settings = toSimSettings(spec);
-  const Run = spec.code === undefined ? Simulation : LimitedRun;
+  const Run = canFailAtRunTime(spec) ? LimitedRun : Simulation;
   const open = (world: World | null, explain: boolean): ClusterRun => {
     const from = world ?? createInitialWorld(spec);
     const run = spec.recorded?.open(protocol, settings, plan, from) ?? new Run(protocol, settings, plan, from);
@@ -359,7 +360,7 @@ export function exceedsRunLimits(run: ClusterRun): boolean {
 
 /** Returns whether edited code has ended its run by sending too many messages. */
 export function isFlooded(spec: ClusterSpec, run: ClusterRun): boolean {
-  return spec.code !== undefined && countInFlight(run) > MAX_IN_FLIGHT;
+  return canFailAtRunTime(spec) && countInFlight(run) > MAX_IN_FLIGHT;
 }
 
 /** Large worlds are checkpointed less often, so that memory grows linearly with the run instead of quadratically. */

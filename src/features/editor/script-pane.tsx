@@ -24,8 +24,8 @@ import { whileBusy } from '#scheduler/busy.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { EMPTY_SCRIPT, EXAMPLE_SCRIPTS, type ExampleName } from '#script/writing/examples.ts';
 import { listPossibleLines } from '#script/writing/next-lines.ts';
-import { CodeEditor } from './code-editor.tsx';
 import { listLineExamples } from './model/completion.ts';
+import { ScriptEditor } from './script-editor.tsx';
 import { getEditorTexts } from './texts/index.ts';
 import { useNotes } from './use-notes.ts';
 
@@ -117,7 +117,7 @@ function CompiledPane({ text }: { readonly text: string }) {
       </header>
       {sheet === 'examples' && <Examples onChosen={() => setSheet(null)} />}
       {sheet === 'help' && <LineHelp names={getMoment(text, 0).writtenNames} />}
-      <CodeEditor text={text} notes={notes} names={names} currentLine={currentLine} onTyping={setTypedLine} />
+      <ScriptEditor text={text} notes={notes} names={names} currentLine={currentLine} onTyping={setTypedLine} />
       <p className="visually-hidden" role="status">
         {spoken &&
           [

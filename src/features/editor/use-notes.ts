@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { checkStateReachability, type ReachabilityResult } from '#analysis/reachability/reachability.ts';
 import type { Work } from '#base/work.ts';
+import { allowsRuleChanges } from '#engine/cluster/run-traits.ts';
 import { editScript, findFirstDepartedLine, openStepsToLogs, returnToScript } from '#page/script/editing.ts';
 import { findOutdatedLine } from '#page/script/outdated.ts';
 import { getFeatures } from '#page/store/feature.ts';
@@ -163,8 +164,7 @@ function useOverrides(text: string): readonly Override[] {
 
   useEffect(() => {
     const { script } = getDraft(text);
-    // Edited code allows neither broken rules nor overrides.
-    if (script?.lines.at(-1)?.status !== 'refused' || script.scenario.code !== undefined) return;
+    if (script?.lines.at(-1)?.status !== 'refused' || !allowsRuleChanges(script.scenario)) return;
 
     const controller = new AbortController();
     const search = async (): Promise<void> => {

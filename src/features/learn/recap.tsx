@@ -1,5 +1,5 @@
 import './recap.css';
-import { CLAUSES, type ClauseId } from '#listing/clauses.ts';
+import { CLAUSES, type ClauseId } from '#code-paths/clauses.ts';
 import { Button } from '#page/controls/button.tsx';
 import { openSceneByRef } from '#page/scene/playlist.ts';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { allowsRuleChanges } from '#engine/cluster/run-traits.ts';
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import { Button } from '#page/controls/button.tsx';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
@@ -59,7 +60,7 @@ export const rulesFeature: Feature = {
       ...(store.scenario.lesson === undefined ? CUSTOM_RULE_NAMES : []).map((name) =>
         createCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name), {
           palette: 'broken',
-          reasonIfNot: store.scenario.code === undefined ? null : why.notInCode,
+          reasonIfNot: allowsRuleChanges(store.scenario) ? null : why.notInCode,
         }),
       ),
     ];

@@ -11,6 +11,7 @@ import { US_PER_SECOND } from '#base/time.ts';
 import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from '#package/cli/io.ts';
@@ -124,7 +125,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   const asked = question.value;
   if (asked.kind === 'lose' || asked.kind === 'winners')
     return printPlainAnswer(answerProspect(moment, asked, name), world, args, io);
-  if (spec.code !== undefined) return printPlainAnswer([words.editedCode], world, args, io);
+  if (!hasKnownHandlers(spec)) return printPlainAnswer([words.editedCode], world, args, io);
 
   const isAsked = ({ client, request }: AppliedRequest): boolean =>
     asked.kind === 'answer' && client === asked.client && request === asked.request;

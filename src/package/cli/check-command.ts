@@ -1,6 +1,7 @@
 import { joinLines } from '#base/escape-controls.ts';
 import { formatFixedMs } from '#base/time.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { canFailAtRunTime } from '#engine/cluster/run-traits.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
 import { healAndCheckRecovery, RECOVERY_LIMIT_IN_TIMEOUTS, type RecoveryResult } from '#engine/safety/healing.ts';
 import { INVARIANTS, type Violation } from '#engine/safety/invariants.ts';
@@ -140,7 +141,7 @@ function runWithFaults(spec: ClusterSpec, seed: number): SeedOutcome {
 
 /** Replays a run with trace events, which alone name a failing line. */
 function findCodeFailure(spec: ClusterSpec, steps: number): CodeFailure | undefined {
-  if (spec.code === undefined) return undefined;
+  if (!canFailAtRunTime(spec)) return undefined;
 
   const run = openClusterRun(spec, null, true);
   do {

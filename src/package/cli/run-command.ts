@@ -4,6 +4,7 @@ import { formatFixedMs } from '#base/time.ts';
 import type { DecideOrder } from '#engine/broken-rules/forced-answer.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '#engine/cluster/encode.ts';
+import { canFailAtRunTime } from '#engine/cluster/run-traits.ts';
 import {
   type ClusterAction,
   type ClusterHost,
@@ -117,7 +118,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
   const recorders = openRecorders(args.trace, args.shiviz, io);
   if (recorders === null) return ExitCode.badInput;
 
-  const run = openClusterRun(spec, null, recorders.length > 0 || spec.code !== undefined);
+  const run = openClusterRun(spec, null, recorders.length > 0 || canFailAtRunTime(spec));
   const codeFailures = listCodeFailures(spec, run);
   const monitor = createInvariantMonitor(spec, run.world());
   const violations: Violation[] = [...monitor.atStart];
@@ -131,7 +132,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
     actions.afterStep(run);
     for (const recorder of recorders) recorder.write(run);
     violations.push(...monitor.observe(run));
-    if (spec.code !== undefined) codeFailures.push(...listCodeFailures(spec, run));
+    if (canFailAtRunTime(spec)) codeFailures.push(...listCodeFailures(spec, run));
   }
   for (const recorder of recorders) recorder.close();
 
@@ -237,7 +238,7 @@ function buildJsonReport(
     broken,
     rules: scenario.rules,
     code: scenario.code,
-    codeFailures: scenario.code === undefined ? undefined : codeFailures.map((failure) => ({ ...failure })),
+    codeFailures: canFailAtRunTime(scenario) ? codeFailures.map((failure) => ({ ...failure })) : undefined,
     interventions: interventions.map(({ message }) => message),
     violations: violations.map(withNames),
     staleReads: staleReads.map(withNames),

@@ -2,6 +2,7 @@ import { getLeadershipStatus, type LeadershipStatus } from '#analysis/preconditi
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import type { CommittedPrefix } from '#picture/logs/log-facts.ts';
 import type { Server } from '#raft/server.ts';
@@ -27,7 +28,7 @@ export function describeSituation({ timeline, step }: TimelineStep, { texts, nam
   const { situation } = texts.narration;
   const world = timeline.worldAt(step);
   const status = getLeadershipStatus(timeline.spec, world);
-  if (timeline.spec.code !== undefined) return describeUnderCode(status, { texts, name });
+  if (!hasKnownHandlers(timeline.spec)) return describeUnderCode(status, { texts, name });
 
   const running = listServerHosts(world)
     .filter(({ up }) => up)

@@ -1,5 +1,5 @@
 import { weakMemoize } from '#base/memoize.ts';
-import { listGaps } from '#code/coverage.ts';
+import { listGaps } from '#code/gaps.ts';
 import { getFunctionName, getListing, type Listing } from '#code/listing.ts';
 import { LISTED_SWITCHES } from '#code/source/switches.ts';
 import {
@@ -8,7 +8,7 @@ import {
   LineScan,
   type LineTarget,
   type UncheckedSteps,
-} from '#listing/path/line-scan.ts';
+} from '#code-paths/line-scan.ts';
 import { describeGaps, formatCode, getLineComment } from '#texts/describe/code-lines.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import type { Timeline } from '#timeline/timeline.ts';

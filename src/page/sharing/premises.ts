@@ -7,6 +7,7 @@ import {
 } from '#analysis/questions/hidden-values.ts';
 import type { Premise, QuizItem } from '#analysis/questions/quiz-item.ts';
 import { groupBy } from '#base/arrays.ts';
+import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { listNotRaftReasons } from '#picture/not-raft.ts';
@@ -182,7 +183,7 @@ function describeAssumptions(
   const { premises } = texts;
   const isHealthy = view.serverIds.every((id) => view.isRunning(id)) && findPartition(view.world)?.length === 1;
   // Under an unsafe rule, only what a server has committed counts.
-  const hasRaftRules = view.spec.broken.length === 0 && view.spec.rules === undefined && view.spec.code === undefined;
+  const hasRaftRules = hasUnchangedRules(view.spec);
   const asksAboutCommitment = parts.asked.some(({ kind }) => kind === 'isCommitted' || kind === 'listCommitted');
   const asksWhoCanWin = parts.asked.some(
     (asked) => asked.kind === 'whoCanWin' || (asked.kind === 'canWin' && asked.meansOpenElection !== true),

@@ -1,7 +1,7 @@
 import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
+import type { LineTarget, UncheckedSteps } from '#code-paths/line-scan.ts';
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import type { LineTarget, UncheckedSteps } from '#listing/path/line-scan.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';

@@ -1,4 +1,5 @@
 import { groupBy } from '#base/arrays.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findPartition } from '../network.ts';
@@ -55,7 +56,7 @@ function readFault(step: StoryStep, { spec }: Timeline): Statement[] {
       const { removed } = getLogChange(step);
       if (removed === null) return readCrash(step);
       // A broken rule or edited code can also lose what was written.
-      const mayHaveWritten = step.differsFromEngine || spec.code !== undefined;
+      const mayHaveWritten = step.differsFromEngine || !hasKnownHandlers(spec);
       return [...readCrash(step), { kind: mayHaveWritten ? 'losesInCrash' : 'unwritten', entries: removed }];
     }
     case 'Restarted':

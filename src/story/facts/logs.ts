@@ -1,4 +1,5 @@
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { Operation } from '#raft/command.ts';
 import { majority } from '#raft/configuration.ts';
 import { entriesOf } from '#raft/log.ts';
@@ -152,7 +153,7 @@ function readWithheldCommit(step: StoryStep, { commitments, spec }: Timeline): S
   const { index, entryTerm: term, stored } = values;
   const entries = { log: leader.log, first: index, last: index };
   const common = { kind: 'withholdsCommit', entries, stored, term } as const;
-  if (term >= leader.currentTerm || spec.code !== undefined) return [{ ...common, cause: 'rule' }];
+  if (term >= leader.currentTerm || !hasKnownHandlers(spec)) return [{ ...common, cause: 'rule' }];
 
   const isCommitted = isCoveredByCommitPoint(commitments.getActualCommitPoint(spec, step), index, term);
   return [{ ...common, cause: isCommitted ? 'cannotKnow' : 'oldTerm' }];

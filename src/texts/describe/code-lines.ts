@@ -1,4 +1,4 @@
-import type { Gap } from '#code/coverage.ts';
+import type { Gap } from '#code/gaps.ts';
 import type { Line } from '#code/language/lines.ts';
 import { getListing, type Listing } from '#code/listing.ts';
 import { RULE_PLACEHOLDER } from '#code/source/custom-rules.ts';

@@ -1,10 +1,10 @@
 import { beforeAll, expect, it } from 'vitest';
 import { DeviationChecker } from '#analysis/deviations/checker.ts';
 import type { DeviationKind } from '#analysis/deviations/kinds.ts';
+import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { createTestRun, listCodeTests } from '#features/find-run/model/code/tests.ts';
-import { findDeviationLine } from '#listing/deviation-line.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';

@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view';
 import { act, render, renderHook } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import { CodeEditor } from '#features/editor/code-editor.tsx';
+import { ScriptEditor } from '#features/editor/script-editor.tsx';
 import { useNotes } from '#features/editor/use-notes.ts';
 import { openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
@@ -23,7 +23,7 @@ it('shows the run of a pasted script that has as many lines as the old one, and 
   const pasted = 'S2 wins\nS4 crashes';
   openText(old);
   const { container } = render(
-    <CodeEditor text={old} onTyping={() => undefined} currentLine={2} notes={[]} names={[]} />,
+    <ScriptEditor text={old} onTyping={() => undefined} currentLine={2} notes={[]} names={[]} />,
   );
 
   act(() => {

@@ -15,7 +15,7 @@ import { createScenarioPatch } from '#scenario/links/link-screen.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { editCode, listSmallEdits, RAFT_CODE } from '../../code/programs.ts';
-import { EDITABLE_FLAGS } from '../../listing/random-inputs.ts';
+import { EDITABLE_FLAGS } from '../../code-paths/random-inputs.ts';
 
 const PLAIN = defaultScenario;
 const EDITED = { ...PLAIN, code: editCode({ 'vote.persist': '# 不保存\npass' }) };

@@ -2,7 +2,14 @@ import { isQuorum } from '#raft/configuration.ts';
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import type { Check, Report } from '../check.ts';
 import type { RunHistory } from '../history.ts';
-import { creates, hearsLeader, isAccepted, isLeaderRequest, type ServerStep, startsElection } from '../server-step.ts';
+import {
+  createsMessage,
+  hearsLeader,
+  isAccepted,
+  isLeaderRequest,
+  type ServerStep,
+  startsElection,
+} from '../server-step.ts';
 
 /** Figure 2: the RequestVote RPC, and the rules for candidates (§5.2, §5.4.1). */
 export const ELECTION_CHECKS: readonly Check[] = [
@@ -26,7 +33,7 @@ function checkElectionStart(step: ServerStep, _: RunHistory, report: Report): vo
     if (is.role === 'follower' || is.role === 'pre-candidate') report.note('staysFollower', values);
     if (is.role === 'candidate' && is.configuration.voters.length > 1) report.owe('neverAsks', values);
   }
-  if (creates(step, 'RequestVoteRequest')) report.settle('neverAsks');
+  if (createsMessage(step, 'RequestVoteRequest')) report.settle('neverAsks');
 }
 
 /** A vote request names the candidate's last entry. */

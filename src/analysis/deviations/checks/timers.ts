@@ -4,7 +4,14 @@ import type { ServerId } from '#raft/configuration.ts';
 import { peersOf } from '#raft/server.ts';
 import type { Check, Report } from '../check.ts';
 import type { RunHistory } from '../history.ts';
-import { creates, hearsLeader, isAccepted, isLeaderRequest, type ServerStep, startsElection } from '../server-step.ts';
+import {
+  createsMessage,
+  hearsLeader,
+  isAccepted,
+  isLeaderRequest,
+  type ServerStep,
+  startsElection,
+} from '../server-step.ts';
 
 /** Figure 2: election timeouts and heartbeats (§5.2). A program may use either timer for either, or count ticks. */
 export const TIMER_CHECKS: readonly Check[] = [
@@ -41,7 +48,7 @@ function checkElectionTimeout(step: ServerStep, history: RunHistory, report: Rep
   const { spec, run, is, isTimeout } = step;
   const { leaderContact, waitingSinceUs } = history.of(is);
   const { lowUs } = spec.electionTimeout;
-  const campaigns = startsElection(step) || creates(step, 'PreVoteRequest');
+  const campaigns = startsElection(step) || createsMessage(step, 'PreVoteRequest');
 
   if (campaigns || hearsLeader(step) || isAccepted(step)) report.settle('ignoresTimeout');
   else if (isTimeout && is.role !== 'leader' && run.nowUs - waitingSinceUs >= lowUs) report.owe('ignoresTimeout');

@@ -1,3 +1,4 @@
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClientMember, ClusterOrder } from '#engine/cluster/types.ts';
 import type { Operation } from '#raft/command.ts';
 import { type ConfigurationChange, membersOf, newVoters, type ServerId, union } from '#raft/configuration.ts';
@@ -129,7 +130,7 @@ export function findRequiredOwnIndex(driver: ScriptDriver, leader: Leader, entry
 /** An entry's term comes before the number of its copies, because more copies would not help. */
 export function explainUncommitted(driver: ScriptDriver, leader: Leader, entry: KnownEntry): Remark[] {
   // The conditions are those of Raft's commit rule.
-  if (driver.engine.spec.code !== undefined)
+  if (!hasKnownHandlers(driver.engine.spec))
     return [{ key: 'commitIndexIs', server: leader.id, value: leader.commitIndex }];
 
   const condition = listCommitConditions(driver, leader, entry).find(({ holds }) => !holds);

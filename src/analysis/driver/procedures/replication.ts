@@ -1,4 +1,5 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
@@ -335,7 +336,7 @@ export function explainInstallations({ events }: ScriptDriver): Remark[] {
 
 export function hasInstalled(driver: ScriptDriver, receiver: ServerId): boolean {
   const facts = driver.events.filter(({ server }) => server === receiver).map(({ fact }) => fact);
-  if (driver.engine.spec.code === undefined) return facts.some(({ type }) => type === 'SnapshotInstalled');
+  if (hasKnownHandlers(driver.engine.spec)) return facts.some(({ type }) => type === 'SnapshotInstalled');
 
   // Edited code that installs a snapshot in its own way has none of Raft's events.
   const lastIndex = driver.state(receiver).snapshot?.lastIndex;

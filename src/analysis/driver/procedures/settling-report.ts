@@ -1,5 +1,6 @@
 import type { Work } from '#base/work.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, type ClusterRun, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
 import { isQuorum, isVoter, membersOf, type ServerId } from '#raft/configuration.ts';
@@ -15,24 +16,27 @@ import { explainLostEntries } from './replication.ts';
 import { isInNewerTerm, listLeaders, listListeners, listReachableFollowers } from './settle.ts';
 
 /**
- * The verdict of `time passes`: the state that its fixed rules have reached, and what they have left out. That is found
- * by letting copies of the cluster run by themselves, from before the line and from after it.
+ * Builds the verdict of the script line `time passes`.
+ *
+ * That line settles the cluster by fixed rules (settle.ts), which skip some events, such as elections that would fail.
+ * The verdict describes the settled state, and warns where real timers would have withLeader to a different one. To find out,
+ * it uses free runs: copies of the cluster that run on their own timers, from before the line and from after it.
  */
 
 /** Long enough for a leader to lose its quorum, and for a server to time out twice. */
-const OPTIONS = { quietTimeouts: 3, releasesDelayed: false };
+const FREE_RUN_OPTIONS = { quietTimeouts: 3, releasesDelayed: false };
 
-/** Records who starts elections in a free run, and whom that disturbs. */
+/** Records who starts elections in a free run, and which leaders lose their role. */
 class ElectionObserver implements FreeRunObserver {
   readonly candidates = new Set<ServerId>();
   /** The servers that win, or that raise the term of a leader or its follower. */
   readonly disruptors = new Set<ServerId>();
   readonly deposed = new Set<ServerId>();
   electionsWon = 0;
-  private readonly led: readonly ServerId[];
+  private readonly withLeader: readonly ServerId[];
 
-  constructor(led: readonly ServerId[]) {
-    this.led = led;
+  constructor(withLeader: readonly ServerId[]) {
+    this.withLeader = withLeader;
   }
 
   observe(run: ClusterRun): boolean {
@@ -49,8 +53,8 @@ class ElectionObserver implements FreeRunObserver {
     if (role !== 'leader' && before.role === 'leader') this.deposed.add(id);
 
     const sender = run.record.envelope?.from;
-    const isDisturbed = this.led.includes(id) && after.currentTerm > before.currentTerm;
-    if (isDisturbed && sender !== undefined && !this.led.includes(sender)) this.disruptors.add(sender);
+    const isDisturbed = this.withLeader.includes(id) && after.currentTerm > before.currentTerm;
+    if (isDisturbed && sender !== undefined && !this.withLeader.includes(sender)) this.disruptors.add(sender);
     return false;
   }
 }
@@ -60,7 +64,7 @@ function listFollowers(driver: ScriptDriver, leader: Leader): ServerId[] {
 }
 
 /** Lists the leaders and the servers that accept their heartbeats. */
-function listLedServers(driver: ScriptDriver): ServerId[] {
+function listServersWithLeader(driver: ScriptDriver): ServerId[] {
   return listLeaders(driver).flatMap((leader) => [
     leader.id,
     ...listFollowers(driver, leader),
@@ -69,8 +73,8 @@ function listLedServers(driver: ScriptDriver): ServerId[] {
 }
 
 function observeElections(driver: ScriptDriver): Work<FreeRun<ElectionObserver>[]> {
-  const led = listLedServers(driver);
-  return runFreely(driver, OPTIONS, () => new ElectionObserver(led));
+  const withLeader = listServersWithLeader(driver);
+  return runFreely(driver, FREE_RUN_OPTIONS, () => new ElectionObserver(withLeader));
 }
 
 function isVoteRequest({ message }: ClusterEnvelope): boolean {
@@ -78,7 +82,7 @@ function isVoteRequest({ message }: ClusterEnvelope): boolean {
 }
 
 /** Returns a copy without the vote requests that a script keeps in flight. */
-function copyWithoutRequests(driver: ScriptDriver): ScriptDriver {
+function copyWithoutVoteRequests(driver: ScriptDriver): ScriptDriver {
   const copy = driver.copy();
   for (const request of copy.listDeliverable().filter(isVoteRequest))
     copy.perform({ do: 'drop', message: toMessageRef(request) });
@@ -89,11 +93,11 @@ function copyWithoutRequests(driver: ScriptDriver): ScriptDriver {
 export function* reportSettling(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
   const remarks = listLeaders(driver).flatMap((leader) => describeLeader(driver, leader));
 
-  const later = yield* observeElections(copyWithoutRequests(driver));
-  remarks.push(...describeLeaderless(driver, later));
+  const freeRuns = yield* observeElections(copyWithoutVoteRequests(driver));
+  remarks.push(...describeLeaderless(driver, freeRuns));
 
-  const isCalm = later.every(({ observer }) => observer.disruptors.size + observer.deposed.size === 0);
-  if (isCalm) remarks.push(...(yield* describeOtherOutcome(before, driver)));
+  const isStable = freeRuns.every(({ observer }) => observer.disruptors.size + observer.deposed.size === 0);
+  if (isStable) remarks.push(...(yield* compareWithFreeRuns(before, driver)));
   else if (!remarks.some(({ key }) => key === 'disrupts')) remarks.push({ key: 'unsettled' });
   return remarks;
 }
@@ -112,12 +116,13 @@ function isNewLeader(driver: ScriptDriver, server: ServerId): boolean {
   return driver.remarks.some((remark) => remark.key === 'wins' && remark.server === server);
 }
 
+/** Says who has the leader's log, how far it has committed, and what keeps it from committing more. */
 function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
   const { id: server, log, commitIndex, currentTerm } = leader;
   const followers = listFollowers(driver, leader);
   const listeners = listListeners(driver, leader);
-  const led = [...followers, ...listeners].sort((a, b) => a - b);
-  const upToDate = led.filter((other) => hasAllEntries(driver, other, log));
+  const receivers = [...followers, ...listeners].sort((a, b) => a - b);
+  const upToDate = receivers.filter((other) => hasAllEntries(driver, other, log));
   const behind = [...listReachableFollowers(driver, leader), ...listeners].filter((other) => !upToDate.includes(other));
 
   const remarks: Remark[] = [];
@@ -141,16 +146,20 @@ type LeaderlessReason =
   | 'withoutReason'
   | 'withoutVote';
 
-function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<ElectionObserver>[]): Remark[] {
-  const timedOut = new Set(later.flatMap((run) => [...run.timedOut]));
-  const candidates = new Set(later.flatMap(({ observer }) => [...observer.candidates]));
-  const disruptors = new Set(later.flatMap(({ observer }) => [...observer.disruptors]));
+/**
+ * Explains why the remaining servers have no leader, grouped by reason. It also records in the driver whose elections
+ * were skipped, for `reportSkippedElections`.
+ */
+function describeLeaderless(driver: ScriptDriver, freeRuns: readonly FreeRun<ElectionObserver>[]): Remark[] {
+  const timedOut = new Set(freeRuns.flatMap((run) => [...run.timedOut]));
+  const candidates = new Set(freeRuns.flatMap(({ observer }) => [...observer.candidates]));
+  const disruptors = new Set(freeRuns.flatMap(({ observer }) => [...observer.disruptors]));
 
   const findReason = (server: ServerId): LeaderlessReason => {
     const state = driver.state(server);
     const reachable = driver.listCountedPeers(state).filter((other) => driver.reaches(server, other));
     if (disruptors.has(server)) return 'disrupts';
-    if (driver.engine.spec.code !== undefined) return 'withoutReason';
+    if (!hasKnownHandlers(driver.engine.spec)) return 'withoutReason';
     if (!timedOut.has(server)) return 'withoutVote';
     if (!isQuorum(driver.configurationOf(state), [server, ...reachable])) return 'withoutMajority';
 
@@ -158,14 +167,14 @@ function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<Electi
     return ignoresTimeout && driver.engine.spec.broken.length > 0 ? 'withoutRetry' : 'withoutVotes';
   };
 
-  const led = listLedServers(driver);
-  // A server that waits to be added has nothing to settle.
+  const withLeader = listServersWithLeader(driver);
+  // A server that has not been added to the cluster yet is not expected to have a leader.
   const takesPart = (server: ServerId): boolean =>
     membersOf(driver.state(server).configuration).includes(server) || timedOut.has(server);
   const leaderless = driver.servers.filter(
-    (server) => driver.isRunning(server) && !led.includes(server) && takesPart(server),
+    (server) => driver.isRunning(server) && !withLeader.includes(server) && takesPart(server),
   );
-  if (leaderless.length + led.length === 0) return [{ key: 'nobodyRuns' }];
+  if (leaderless.length + withLeader.length === 0) return [{ key: 'nobodyRuns' }];
 
   const reasons = new Map<LeaderlessReason, ServerId[]>();
   for (const server of leaderless) {
@@ -175,17 +184,18 @@ function describeLeaderless(driver: ScriptDriver, later: readonly FreeRun<Electi
   const remarks = [...reasons].map(([key, others]): Remark => ({ key, others }));
 
   const skipped = leaderless.filter((server) => candidates.has(server));
-  const asking = leaderless.filter(
-    (server) => !skipped.includes(server) && later.some(({ run }) => isPreCandidate(run, server)),
+  const preCandidates = leaderless.filter(
+    (server) => !skipped.includes(server) && freeRuns.some(({ run }) => isPreCandidate(run, server)),
   );
   if (skipped.length > 0) remarks.push({ key: 'skipsElections', others: skipped }, ...adviseTimeout(driver, skipped));
-  if (asking.length > 0) remarks.push({ key: 'keepsAskingPreVotes', others: asking });
+  if (preCandidates.length > 0) remarks.push({ key: 'keepsAskingPreVotes', others: preCandidates });
 
-  for (const server of led) driver.skippedCandidates.delete(server);
+  for (const server of withLeader) driver.skippedCandidates.delete(server);
   for (const server of skipped) driver.skippedCandidates.add(server);
   return remarks;
 }
 
+/** Suggests a `times out` line for the first candidate for which that line would succeed. */
 function adviseTimeout(driver: ScriptDriver, candidates: readonly ServerId[]): Remark[] {
   const canTimeOut = (server: ServerId): boolean =>
     playsAll(driver.copy(new TrialBudget()), [{ kind: 'campaign', server, term: null, stage: 'timeout' }]);
@@ -211,8 +221,8 @@ function listDivergentServers(driver: ScriptDriver, runs: readonly FreeRun<unkno
   const endStates = runs.flatMap(({ run }) => listRaftStates(run.world()));
   const divergent = endStates.filter(({ id, log, currentTerm }) => {
     const settled = driver.state(id);
-    const isTermOpen = hasElection || driver.skippedCandidates.has(id);
-    return log.lastIndex !== settled.log.lastIndex || (!isTermOpen && currentTerm !== settled.currentTerm);
+    const termDependsOnSeed = hasElection || driver.skippedCandidates.has(id);
+    return log.lastIndex !== settled.log.lastIndex || (!termDependsOnSeed && currentTerm !== settled.currentTerm);
   });
   return driver.servers.filter((server) => divergent.some(({ id }) => id === server));
 }
@@ -226,25 +236,34 @@ function hasFurtherElections(driver: ScriptDriver, runs: readonly FreeRun<Electi
   return runs.some(({ observer }) => observer.electionsWon > played);
 }
 
-/** Says what the line has held back, if the cluster would have had another leader, other logs or other terms without that. */
-function* describeOtherOutcome(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
+/**
+ * Compares the settled state with free runs from before the line. If those end with different leaders, logs or terms,
+ * says so, and names the vote requests or the timeout that the line has skipped.
+ */
+function* compareWithFreeRuns(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
   const runs = yield* observeElections(before);
   const leaders = listLeaderIds(driver.run);
-  const staying = leaders.filter((server) => !isNewLeader(driver, server));
-  const possible = driver.remarks.flatMap((remark) => (remark.key === 'couldHaveWon' ? (remark.others ?? []) : []));
+  const incumbents = leaders.filter((server) => !isNewLeader(driver, server));
+  const otherPossibleWinners = driver.remarks.flatMap((remark) =>
+    remark.key === 'couldHaveWon' ? (remark.others ?? []) : [],
+  );
 
-  const deposed = staying.find((server) => runs.some(({ observer }) => observer.deposed.has(server)));
+  const deposed = incumbents.find((server) => runs.some(({ observer }) => observer.deposed.has(server)));
   const winners = driver.servers.filter((server) => runs.some(({ run }) => listLeaderIds(run).includes(server)));
-  const unnamed = winners.filter((server) => !leaders.includes(server) && !possible.includes(server));
-  const isReached = leaders.every((server) => winners.includes(server));
+  const unexpectedWinners = winners.filter(
+    (server) => !leaders.includes(server) && !otherPossibleWinners.includes(server),
+  );
+  const areLeadersConfirmed = leaders.every((server) => winners.includes(server));
+  const hasSameLeaders = deposed === undefined && unexpectedWinners.length === 0 && areLeadersConfirmed;
+
   const requests = before.listDeliverable().filter(isVoteRequest);
   const requesters = before.servers.filter(
-    (server) => !staying.includes(server) && requests.some(({ from }) => from === server),
+    (server) => !incumbents.includes(server) && requests.some(({ from }) => from === server),
   );
   const skipsRequests: Remark = { key: 'skipsRequests', others: requesters };
 
-  if (deposed === undefined && unnamed.length === 0 && isReached) {
-    if (possible.length > 0) return hasFurtherElections(driver, runs) ? [{ key: 'wouldChangeAgain' }] : [];
+  if (hasSameLeaders) {
+    if (otherPossibleWinners.length > 0) return hasFurtherElections(driver, runs) ? [{ key: 'wouldChangeAgain' }] : [];
 
     const divergent = listDivergentServers(driver, runs);
     if (divergent.length === 0) return [];
@@ -255,8 +274,8 @@ function* describeOtherOutcome(before: ScriptDriver, driver: ScriptDriver): Work
     deposed === undefined ? { key: 'wouldLead', others: winners } : { key: 'wouldBeDeposed', server: deposed };
   if (requesters.length > 0) return [skipsRequests, outcome];
 
-  const [first] = runs.find(({ observer }) => observer.deposed.has(deposed ?? 0))?.timedOut ?? [];
-  return first === undefined ? [outcome] : [{ key: 'skipsTimeout', server: first }, outcome];
+  const [firstToTimeOut] = runs.find(({ observer }) => observer.deposed.has(deposed ?? 0))?.timedOut ?? [];
+  return firstToTimeOut === undefined ? [outcome] : [{ key: 'skipsTimeout', server: firstToTimeOut }, outcome];
 }
 
 /**
@@ -282,6 +301,7 @@ export function* reportSkippedElections(before: ScriptDriver, driver: ScriptDriv
   return remarks;
 }
 
+/** Whether the leader is deposed in every free run, once the server has timed out often enough to have a newer term. */
 function* wouldDepose(driver: ScriptDriver, server: ServerId, leader: Leader): Work<boolean> {
   const { role, configuration } = driver.state(server);
   if (role === 'leader' || !isVoter(configuration, server) || isInNewerTerm(driver, server, leader)) return false;
@@ -291,6 +311,6 @@ function* wouldDepose(driver: ScriptDriver, server: ServerId, leader: Leader): W
     trial.fireTimer(server, ELECTION_TIMER);
     trial.dropLeftovers();
   }
-  const runs = yield* observeElections(copyWithoutRequests(trial));
+  const runs = yield* observeElections(copyWithoutVoteRequests(trial));
   return runs.every(({ observer }) => observer.deposed.has(leader.id));
 }

@@ -1,4 +1,5 @@
 import type { Server } from '#raft/server.ts';
+import { hasKnownHandlers } from '../../cluster/run-traits.ts';
 import { hasLostEntries, hasWonElection } from '../change.ts';
 import { type ElectedLeaders, logHoldsEntry } from '../facts/elections.ts';
 import { entriesEqual, type RequiredEntries, type RequiredEntry } from '../facts/entries.ts';
@@ -106,7 +107,7 @@ export const COMMIT_INVARIANTS = {
       // A read that did not go through the log acknowledges no entry.
       if (message.read !== undefined) return;
       const { index, term: entryTerm } = message;
-      const mayAnswerLater = sessions === 'scanLog' || spec.code !== undefined;
+      const mayAnswerLater = sessions === 'scanLog' || !hasKnownHandlers(spec);
       const sinceTerm = mayAnswerLater ? Math.max(sender.state.raft.currentTerm, entryTerm) : entryTerm;
       if (!acknowledged.add(index, entryTerm, sinceTerm)) return;
       checkLaterLeaders(leaders, from, { index, entryTerm, sinceTerm }, 'acknowledgedInTerm', report);

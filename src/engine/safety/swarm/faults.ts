@@ -3,6 +3,7 @@ import type { Operation, ReadMode } from '#raft/command.ts';
 import { type ConfigurationChange, membersOf, type ServerId } from '#raft/configuration.ts';
 import { getSpecLink } from '../../cluster/cluster.ts';
 import { getRaftState } from '../../cluster/hosts.ts';
+import { allowsDirectReads } from '../../cluster/run-traits.ts';
 import {
   type ClusterAction,
   type ClusterHost,
@@ -246,8 +247,8 @@ export function sampleClientCommand(run: ClusterRun, spec: ClusterSpec, random: 
   const [leader] = pickMatching(run.hosts.slice(0, spec.servers), random, isLeader);
   const server = leader !== undefined && random.chance(50) ? leader.address : null;
   const address = CLIENT_ADDRESS_BASE + random.between(1, spec.clients);
-  // Edited code reads only through the log.
-  if (operation.kind !== 'get' || spec.code !== undefined) return { do: 'tell', address, order: { operation, server } };
+  if (operation.kind !== 'get' || !allowsDirectReads(spec))
+    return { do: 'tell', address, order: { operation, server } };
 
   // Most reads use the configured mode. A local read may be stale without being a violation.
   const read = random.weighted<ReadMode | undefined>([

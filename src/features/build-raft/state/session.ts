@@ -1,11 +1,11 @@
 import { at } from '#base/assert.ts';
 import { omit } from '#base/omit.ts';
 import { compileProgram } from '#code/program.ts';
+import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import { saveProgram, setDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { cancelPendingRun } from '#features/debugger/code/editing/run-code.ts';
 import { isFlawless, type Judgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { adoptAsExercise, type Example, openExample } from '#features/find-run/state/example-run.ts';
-import { findDeviationLine } from '#listing/deviation-line.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { waitForSeekToFinish } from '#page/sharing/share.ts';
 import { beginNavigation } from '#page/store/navigation.ts';

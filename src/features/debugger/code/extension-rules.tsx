@@ -1,4 +1,4 @@
-import { CLAUSE_IDS, CLAUSES, type ClauseId, EXTENSION_BOXES } from '#listing/clauses.ts';
+import { CLAUSE_IDS, CLAUSES, type ClauseId, EXTENSION_BOXES } from '#code-paths/clauses.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { getSummaryTexts } from '#texts/summary.ts';

@@ -2,7 +2,7 @@ import { createWeakCache } from '#base/memoize.ts';
 import type { Line } from '#code/language/lines.ts';
 import { getFunctionName, type Listing } from '#code/listing.ts';
 import { LISTED_SWITCHES, type ListedSwitch } from '#code/source/switches.ts';
-import { CLAUSES, findClauseForRule } from '#listing/clauses.ts';
+import { CLAUSES, findClauseForRule } from '#code-paths/clauses.ts';
 import { SearchIndex } from '#page/search/search-index.ts';
 import type { SearchDocument } from '#page/store/search-entry.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';

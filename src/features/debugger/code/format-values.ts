@@ -1,7 +1,7 @@
 import type { Pass, Visit } from '#code/language/interpreter.ts';
 import { type Detail, formatItems, hasType, isList, type Value } from '#code/language/values.ts';
+import type { HandledInput } from '#code-paths/replay.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
-import type { HandledInput } from '#listing/path/replay.ts';
 import { relabelHost } from '#texts/host-namer.ts';
 import type { ListingTexts } from '#texts/listing.ts';
 import type { HostNamer } from '#texts/types.ts';

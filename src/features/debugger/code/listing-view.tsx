@@ -1,5 +1,5 @@
 import { getFunctionName } from '#code/listing.ts';
-import type { HandlerPath } from '#listing/path/path.ts';
+import type { HandlerPath } from '#code-paths/path.ts';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getListingTexts } from '#texts/listing.ts';

@@ -2,6 +2,7 @@ import './code.css';
 import './presented-code.css';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { allowsRuleChanges } from '#engine/cluster/run-traits.ts';
 import { describeOutcome, flipDecision } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
@@ -82,7 +83,7 @@ function LargeCode() {
           {showsExcerpt && <DecidingLines paths={paths} />}
         </CodeContext>
       </section>
-      {paths.length > 0 && canEdit && timeline.spec.code === undefined && <OppositeDecisionButton />}
+      {paths.length > 0 && canEdit && allowsRuleChanges(timeline.spec) && <OppositeDecisionButton />}
       {canEdit && <FeatureSlot at="codeVerdict" />}
       <div className="text-buttons code-tools">
         <input

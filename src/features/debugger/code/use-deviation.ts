@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { findDeviationLine } from '#listing/deviation-line.ts';
+import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { findDeviationAt } from '#page/listing/deviations.ts';
 import { findConcealment } from '#page/listing/line-trigger.ts';

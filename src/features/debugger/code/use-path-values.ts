@@ -1,5 +1,5 @@
 import type { Visit } from '#code/language/interpreter.ts';
-import type { HandlerPath } from '#listing/path/path.ts';
+import type { HandlerPath } from '#code-paths/path.ts';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { getListing } from '#code/listing.ts';
-import { findPathAt } from '#listing/path/path.ts';
+import { findPathAt } from '#code-paths/path.ts';
 import { findConcealment } from '#page/listing/line-trigger.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';

@@ -1,3 +1,4 @@
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import './handler.css';
 import { type ReactNode, useMemo, useState } from 'react';
@@ -53,7 +54,7 @@ export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Prop
   );
   // Under edited code the sentence must show, since it names the difference from Raft.
   const arrival =
-    hidesAnswer || timeline.spec.code !== undefined ? '' : describeUnusualArrival(timeline, step, texts, name);
+    hidesAnswer || !hasKnownHandlers(timeline.spec) ? '' : describeUnusualArrival(timeline, step, texts, name);
   const showsSentence = !hidesAnswer && (isSentenceWanted || (!hasCheck && arrival === ''));
 
   return (

@@ -4,6 +4,7 @@ import { assertNever } from '#base/assert.ts';
 import { runToCompletion } from '#base/work.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterHost } from '#engine/cluster/types.ts';
 import { HistoryList } from '#page/cards/history-list.tsx';
 import { Button } from '#page/controls/button.tsx';
@@ -96,7 +97,7 @@ function EntryPanel({ index, term }: { readonly index: number; readonly term: nu
   const { spec, commitments: history } = useCurrentTimeline();
   const moment = { spec, world, committed: history.getActualCommitPoint(spec, world) };
   const commitment = judgeCommitment(moment, runToCompletion(surveyStartingLogs(spec)), { index, term });
-  const yes = spec.code === undefined ? inspector.committed : inspector.committedByCode;
+  const yes = hasKnownHandlers(spec) ? inspector.committed : inspector.committedByCode;
   const commitments = { yes, no: inspector.uncommitted, unknown: inspector.mayBeCommitted };
 
   const servers = listServerHosts(world);

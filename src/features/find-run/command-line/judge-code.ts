@@ -1,6 +1,6 @@
 import { joinLines } from '#base/escape-controls.ts';
 import { omit } from '#base/omit.ts';
-import { findDeviationLine } from '#listing/deviation-line.ts';
+import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';

@@ -1,5 +1,6 @@
 import { at } from '#base/assert.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
+import { allowsDirectReads } from '#engine/cluster/run-traits.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -93,7 +94,7 @@ export class RandomEventWalk {
     const weights = { ...EVENT_WEIGHTS, command: dice.pick([8, 24]), timer: dice.pick([3, 14]) };
     this.weights = kinds.map((kind) => [weights[kind], kind]);
     this.readWeight = dice.pick([4, 20]);
-    this.readMode = spec.code === undefined ? dice.pick(READ_MODES) : 'log';
+    this.readMode = allowsDirectReads(spec) ? dice.pick(READ_MODES) : 'log';
     this.anyAgePercent = dice.pick([5, 20, 60]);
     this.latestPercent = dice.pick([0, 40, 80]);
     this.prefersSoonest = dice.chance(40);

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { PanelQuestion, WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { formatMs } from '#base/time.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
@@ -24,7 +25,7 @@ export default function WhyNotPanel({ question }: { readonly question: PanelQues
 
   if (question.kind === 'lose') return <FateAnswer entry={question} />;
   if (question.kind === 'winners') return <WinnersAnswer />;
-  if (spec.code !== undefined)
+  if (!hasKnownHandlers(spec))
     return <AnswerFrame title={whyNot.title} sentences={[whyNot.editedCode]} isBusy={false} />;
   return <Explanation question={question} />;
 }

@@ -1,4 +1,5 @@
 import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { listNotes } from '#story/facts/notes.ts';
 import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
@@ -50,7 +51,7 @@ export function describeHeadline(fact: StoryFact, context: StoryTextContext): He
 const FACTS_ASSUMING_RAFT: ReadonlySet<StoryFact['kind']> = new Set(['campaigns', 'wins', 'stores', 'commits']);
 
 function shortenUnderCode(fact: StoryFact, context: StoryTextContext): HeadlineText | null {
-  if (context.timeline.spec.code === undefined || !FACTS_ASSUMING_RAFT.has(fact.kind)) return null;
+  if (hasKnownHandlers(context.timeline.spec) || !FACTS_ASSUMING_RAFT.has(fact.kind)) return null;
   return { main: describeFact(fact.kind === 'commits' ? { ...fact, count: null } : fact, context) };
 }
 
@@ -181,7 +182,7 @@ function shortenOtherFact(fact: StoryFact, context: StoryTextContext): HeadlineT
       return { main: title + texts.fullStop, reason: describeCodeProblem(fact.event.failure, texts) };
     }
     case 'event': {
-      const caveats = context.timeline.spec.code === undefined ? null : CODE_CAVEATS;
+      const caveats = hasKnownHandlers(context.timeline.spec) ? null : CODE_CAVEATS;
       const { title, sentence } = describeEvent(
         { server: fact.hosts[0] ?? null, fact: fact.event },
         name,

@@ -2,6 +2,7 @@ import { groupBy } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import { US_PER_MS, US_PER_SECOND } from '#base/time.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { isTurningFact } from '#story/facts/importance.ts';
 import { getContentKey } from '#story/facts/merge.ts';
 import { listNotes } from '#story/facts/notes.ts';
@@ -117,7 +118,7 @@ function describeFold({ reason, rows }: StoryFold, context: StoryTextContext): s
   switch (reason) {
     case 'retries':
       // Edited code may retry without going back.
-      if (context.timeline.spec.code !== undefined) return fillTemplate(folds.exchanges, { size: rows.length });
+      if (!hasKnownHandlers(context.timeline.spec)) return fillTemplate(folds.exchanges, { size: rows.length });
       return fillTemplate(folds.retries, nameHosts(listRetryingLeaders(rows), context));
     case 'elections':
       return describeElections(rows, context);

@@ -1,6 +1,6 @@
 import { omit } from '#base/omit.ts';
 import { withAuthorship } from '#code/authorship.ts';
-import { listGaps } from '#code/coverage.ts';
+import { listGaps } from '#code/gaps.ts';
 import type { Change } from '#code/language/lines.ts';
 import { getListing } from '#code/listing.ts';
 import { compileProgram } from '#code/program.ts';

@@ -1,4 +1,4 @@
-import { listGaps } from '#code/coverage.ts';
+import { listGaps } from '#code/gaps.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { findConcealment } from '#page/listing/line-trigger.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';

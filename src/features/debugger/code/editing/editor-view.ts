@@ -2,7 +2,7 @@ import { isolateHistory } from '@codemirror/commands';
 import { type Diagnostic, linter } from '@codemirror/lint';
 import { EditorState, StateEffect } from '@codemirror/state';
 import { EditorView, type ViewUpdate } from '@codemirror/view';
-import { listGaps } from '#code/coverage.ts';
+import { listGaps } from '#code/gaps.ts';
 import type { Position } from '#code/language/problems.ts';
 import { compileProgram } from '#code/program.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';

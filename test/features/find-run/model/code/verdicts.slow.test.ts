@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { omit } from '#base/omit.ts';
 import { runToCompletion } from '#base/work.ts';
-import { listGaps } from '#code/coverage.ts';
+import { listGaps } from '#code/gaps.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { findFailure } from '#features/find-run/model/code/monitored-run.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { findStoryStep } from '#story/rows.ts';
 import { editCode, listSmallEdits, withCode } from '../../../../code/programs.ts';
+import { getRandomSpec } from '../../../../code-paths/random-inputs.ts';
 import { sampleCases, sampleSeeds } from '../../../../level.ts';
-import { getRandomSpec } from '../../../../listing/random-inputs.ts';
 import { runTimeline } from '../../../../run-timeline.ts';
 import { findProblemsUnderCode, ODD_EDITS } from './edited-code.ts';
 

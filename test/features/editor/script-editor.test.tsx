@@ -2,7 +2,7 @@ import { EditorView } from '@codemirror/view';
 import { act, render } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
 import { EDITING_KEYS } from '#features/debugger/code/editing/editor-setup.ts';
-import { CodeEditor } from '#features/editor/code-editor.tsx';
+import { ScriptEditor } from '#features/editor/script-editor.tsx';
 import { appStore } from '#page/store/store.ts';
 import { loadTexts } from '#texts/index.ts';
 import { en } from '../../english.ts';
@@ -20,7 +20,7 @@ it.each([en.scriptEditor.completions, en.scriptEditor.selectionDeleted, en.scrip
     act(() => appStore.setState({ language: 'zh-Hans' }));
     onTestFinished(() => appStore.setState({ language: 'en' }));
     const { container } = render(
-      <CodeEditor text="" onTyping={() => undefined} currentLine={null} notes={[]} names={[]} />,
+      <ScriptEditor text="" onTyping={() => undefined} currentLine={null} notes={[]} names={[]} />,
     );
     expect(EditorView.findFromDOM(container)?.state.phrase(phrase)).toMatch(/^\p{Script=Han}+$/u);
   },

@@ -3,7 +3,7 @@ import type { Visit } from '#code/language/interpreter.ts';
 import type { Line } from '#code/language/lines.ts';
 import { getListing } from '#code/listing.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findPathAt } from './path/path.ts';
+import { findPathAt } from './path.ts';
 
 /** Recognises the execution of a line that carries out a deviation. */
 type Matcher = (visit: Visit, deviation: Deviation) => boolean;

@@ -185,7 +185,7 @@ interface Props extends Annotations {
 }
 
 /** CodeMirror, connected to the store. */
-export function CodeEditor({ text, onTyping, ...annotations }: Props) {
+export function ScriptEditor({ text, onTyping, ...annotations }: Props) {
   const texts = useFeatureTexts(getEditorTexts);
   const [box, { height }] = useElementSize<HTMLDivElement>();
   const editor = useRef<EditorView>(null);

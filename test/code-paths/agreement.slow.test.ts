@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import type { Line } from '#code/language/lines.ts';
 import { assembleListing, getListing } from '#code/listing.ts';
 import { BUG_PATCHES, BUG_PATCHES_WITH_SNAPSHOTS } from '#code/source/bugs.ts';
+import { traceInput } from '#code-paths/path.ts';
+import type { HandledInput } from '#code-paths/replay.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
-import { traceInput } from '#listing/path/path.ts';
-import type { HandledInput } from '#listing/path/replay.ts';
 import { firstSeed, sampleSeeds, sampleSize } from '../level.ts';
 import { createRandomRun, listInputs, sampleExtensions } from './random-inputs.ts';
 
