@@ -1,18 +1,21 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { getSolution } from '#features/build-raft/model/solution.ts';
 import type { Page } from '@playwright/test';
 import type { createGifEncoder } from '#features/export/gif.ts';
 import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
 import { bundleForAnyEngine } from '../../scripts/lib/bundle.mjs';
 import { en } from '../english.ts';
-import { MAKES_PICTURES } from './doc-picture.ts';
+import { MAKES_PICTURES, saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { openPage } from './raftlight.ts';
 
-/** Plays what the README's moving pictures show. With PICTURES set, also records them. */
+/** Plays what the pictures of the README and the code guide show. With PICTURES set, also records them. */
 
 const PARTITION_RECORDING = 'docs/images/partition.gif';
 const EDIT_RECORDING = 'docs/images/edit.gif';
+const LAB_PICTURE = 'docs/images/lab.webp';
 const SIZE = { width: 1200, height: 660 };
 /** The encoder's frame rate. */
 const FRAME_MS = 100;
@@ -104,7 +107,7 @@ test.describe('a removed line', { tag: '@release' }, () => {
 
   test('gets its verdict, and Show me leads to two leaders', async ({ page }) => {
     test.setTimeout(180_000);
-    expect(readFileSync('README.md', 'utf8')).toContain(EDIT_RECORDING);
+    expect(readFileSync('docs/guides/code.md', 'utf8')).toContain(basename(EDIT_RECORDING));
     const screenshots: Buffer[] = [];
     const hold = async (ms: number): Promise<void> => {
       await waitUntilIdle(page);
@@ -131,4 +134,17 @@ test.describe('a removed line', { tag: '@release' }, () => {
     await hold(3500);
     if (MAKES_PICTURES) await saveRecording(page, EDIT_RECORDING, screenshots);
   });
+});
+
+test('the lab shows a second vote at its line', { tag: '@release' }, async ({ page }) => {
+  expect(readFileSync('README.md', 'utf8')).toContain(LAB_PICTURE);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('./#/build/2');
+  await page.getByLabel(en.listing.editing.editor).press('Control+a');
+  await page.keyboard.insertText(getSolution(2).replace(' or votedFor not in (none, candidateId)', ''));
+  await page.getByRole('button', { name: codeVerdict.showMe, exact: true }).click();
+
+  await expect(page.locator('.program-fault')).toContainText('§5.2');
+  await waitUntilIdle(page);
+  await saveDocScreenshot(page, LAB_PICTURE);
 });
