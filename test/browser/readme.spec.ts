@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { getSolution } from '#features/build-raft/model/solution.ts';
 import type { Page } from '@playwright/test';
+import { getSolution } from '#features/build-raft/model/solution.ts';
 import type { createGifEncoder } from '#features/export/gif.ts';
 import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
 import { bundleForAnyEngine } from '../../scripts/lib/bundle.mjs';

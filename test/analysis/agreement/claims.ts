@@ -22,7 +22,7 @@ export interface Findings {
 const SEEDS = [1, 2, 3];
 /** A forecast can miss a rare order of timeouts, as the manual says. These seeds tell whether an exception is rare. */
 const MORE_SEEDS = Array.from({ length: 100 }, (_, index) => 4 + index);
-/** For one forecast. `agreement.test.ts` bounds how many forecasts may have any exception. */
+/** For one forecast. `agreement.slow.test.ts` bounds how many forecasts may have any exception. */
 const MAX_RARE_EXCEPTIONS = 5;
 /** A free run lasts this many of the longest election timeout. */
 const FREE_TIMEOUTS = 14;

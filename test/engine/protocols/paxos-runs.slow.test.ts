@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { simulateRandomPaxos } from '../../../engine/protocols/paxos-runs.ts';
-import { sampleSize } from '../../../level.ts';
+import { sampleSize } from '../../level.ts';
+import { simulateRandomPaxos } from './paxos-runs.ts';
 
 it('Paxos chooses one value at most, whatever happens', () => {
   let chosen = 0;
