@@ -32,7 +32,7 @@ export default function TeachPage({ part }: FeatureSlotProps['teach']) {
         <FeatureSlot at="newScene" />
         <FeatureSlot at="forLecturers" />
         <RouteCard title={teach.homework} about={teach.aboutHomework}>
-          <PopoverMenu label={teach.homework} button={{ className: 'place-link', children: teach.choosePart }}>
+          <PopoverMenu label={teach.homework} button={{ className: 'place-link', children: teach.chooseHomework }}>
             {COURSE_PARTS.map(({ playlist }) => (
               <span key={playlist}>
                 {teach.parts[playlist]}

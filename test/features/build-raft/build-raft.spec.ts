@@ -99,3 +99,11 @@ test('a fault of the student’s own names the later step that deals with its ha
     await runCommand(page, query);
   await expect(page.getByText(build.laterStep(4, build.steps.remember.title))).toBeVisible();
 });
+
+test('the task leaves room for the typed line in a low window', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 420 });
+  await page.goto('./#/build/6');
+  await paste(page, 'def unfinished(');
+  await expect(page.locator('.program-problem')).not.toBeEmpty();
+  await expect(page.locator('.cm-line', { hasText: 'unfinished' })).toBeInViewport({ ratio: 0.9 });
+});

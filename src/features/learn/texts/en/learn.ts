@@ -33,9 +33,9 @@ export const teach = {
   example: 'Your own example',
   aboutExample: 'Type logs and steps, such as “S1 crashes”, and Raftlight plays them.',
   writeScript: 'Write a script',
-  choosePart: 'Choose a part…',
+  chooseHomework: 'Choose…',
   homework: 'Homework',
-  aboutHomework: 'The course’s scenes as links, a handout or a Moodle quiz.',
+  aboutHomework: 'The course as a handout or quiz, the lab, or your own exercise.',
   parts: { course: 'Part one:', 'course-2': 'Part two:' },
   courses: { course: 'Course scenes as homework', 'course-2': 'Scenes of part two as homework' },
 };

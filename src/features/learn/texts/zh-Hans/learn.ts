@@ -32,9 +32,9 @@ export const teach: typeof englishTeach = {
   example: '您自己的例子',
   aboutExample: '输入日志和步骤，例如“S1 crashes”，Raftlight 会把它们演示出来。',
   writeScript: '编写脚本',
-  choosePart: '选择一个部分…',
+  chooseHomework: '选择…',
   homework: '作业',
-  aboutHomework: '把课程的场景做成链接、讲义或 Moodle 测验。',
+  aboutHomework: '课程的讲义或测验、编程实验，或您自己的练习。',
   parts: { course: '第一部分：', 'course-2': '第二部分：' },
   courses: { course: '课程中的场景，可用作作业', 'course-2': '把第二部分的场景布置为作业' },
 };
