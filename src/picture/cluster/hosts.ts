@@ -321,7 +321,8 @@ function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMa
   const circle = (radius: number, style: ShapeStyle): FigureMark => circleMark(radius * scale, style);
   const edge: ColourToken = `edge-${term}`;
   const pattern = getTermPatternStyle(term);
-  const filled = { fill: edge, ...pattern } as const;
+  // Every role has the term's own hue. The darker edge only adds contrast: alone, it would turn yellow into olive.
+  const filled = { fill: hue, stroke: edge, ...pattern } as const;
   const hollow = { fill: 'paper' } as const;
 
   const thickness = Math.max(MIN_RING_THICKNESS, RING_THICKNESS * scale);
@@ -331,7 +332,8 @@ function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMa
   const dashUnit = (2 * Math.PI * middle * scale) / RING_DASH_COUNT;
   const brokenRing = (style: ShapeStyle): FigureMark[] => [
     circle(SERVER_RADIUS, { fill: 'paper' }),
-    circle(middle, { ...style, stroke: edge, thickness }),
+    circle(middle, { ...style, stroke: edge, thickness: thickness + 1 }),
+    circle(middle, { ...style, stroke: hue, thickness: thickness - 0.5 }),
   ];
 
   switch (disc) {
@@ -343,10 +345,7 @@ function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMa
       return [circle(SERVER_RADIUS, { fill: 'paper', pattern: 'hatch', stroke: 'line-strong', thickness: 1.5 })];
     case 'leader':
       // Text needs a plain background, so a pattern shows only at the edge.
-      return [
-        circle(SERVER_RADIUS, { fill: hue, stroke: edge, ...pattern }),
-        ...('pattern' in pattern ? [circle(inner - 2, { fill: hue })] : []),
-      ];
+      return [circle(SERVER_RADIUS, filled), ...('pattern' in pattern ? [circle(inner - 2, { fill: hue })] : [])];
     case 'follower':
       return [circle(SERVER_RADIUS, filled), circle(inner, hollow)];
     case 'learner':

@@ -1,16 +1,19 @@
 import type { Address } from '#engine/simulation/types.ts';
-import type { Box } from '../layout/point.ts';
+import { type Box, ORIGIN } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import { drawEntryCell, type EntryCell, layOutEntry } from './entry-cell.ts';
-import { MIN_TWO_LINE_CELL_HEIGHT, MONO_LETTER_WIDTH } from './log-grid.ts';
+import { MONO_LETTER_WIDTH } from './log-grid.ts';
 import { drawEmptyLogCell } from './log-row.ts';
 
 export const MIN_COMMAND_LETTERS = 3;
 const REPLACED_CELL_HEIGHT = 20;
-/** Below a new entry, the old one takes half of the cell, up to this height. */
-const MAX_LOWER_HEIGHT = 15;
+/** The height of an old entry below a new one, and the least that it must leave to the new one. */
+const LOWER_HEIGHT = 13;
+const MIN_UPPER_HEIGHT = 22;
+/** An old entry behind or below a new one sticks out of the cell by this much. */
+const OVERHANG = { x: 2, y: 3 };
 const SHARED_CELL_GAP = 2;
 const SHARED_CELL_PADDING = 4;
 
@@ -33,30 +36,49 @@ function getCellMeaning({ server, index, term, command, look, isUnwritten, isCon
   return { kind: isUnwritten === true ? 'unwrittenEntry' : `${look}Entry`, also, server, index, term, detail: command };
 }
 
-/** An entry stands to the right of or above the one that it has replaced, if it loses none of its text by that. */
+/**
+ * Draws a cell. A replaced entry stands to the left of the new one or below it, if the new one stays whole. Otherwise
+ * it lies behind the new one, and only its outline shows.
+ */
 export function drawLogCell(cell: ReplacingCell): FigureMark[] {
-  const { server, index, width, height, replacedTerm, replacedCommand = '' } = cell;
+  const { server, index, width, replacedTerm, replacedCommand = '' } = cell;
   const meaning = getCellMeaning(cell);
   if (cell.term === 0) return withMeaning(meaning, drawEmptyLogCell(cell));
+  if (replacedTerm === undefined) return withMeaning(meaning, drawEntryCell(cell));
 
-  const sharings = replacedTerm === undefined ? [] : listSharings(cell, replacedTerm);
-  const sharing = sharings.find(({ current }) => readLabels(current) === readLabels(cell));
-  if (sharing === undefined) return withMeaning(meaning, drawEntryCell(cell));
-
-  const { old, current } = sharing;
+  const sharing = listSharings(cell, replacedTerm).find(({ current }) => staysWhole(current, cell));
+  const current = sharing?.current ?? cell;
   return [
-    groupAt({ x: 0, y: height - old.height }, drawEntryCell(old), {
+    groupAt(ORIGIN, [drawReplacedEntry(cell, sharing?.old)], {
       className: 'replaced-entry',
-      meaning: { kind: 'removedEntry', server, index, term: old.term, detail: replacedCommand },
+      meaning: { kind: 'removedEntry', server, index, term: replacedTerm, detail: replacedCommand },
     }),
     groupAt({ x: width - current.width, y: 0 }, drawEntryCell(current), { meaning }),
   ];
 }
 
-function readLabels(cell: EntryCell): string {
-  return layOutEntry(cell)
-    .labels.map(({ text }) => text)
-    .join(' ');
+/** `old` is the part of the cell that the replaced entry gets, if any. */
+function drawReplacedEntry(cell: EntryCell, old: EntryCell | undefined): FigureMark {
+  const marks = drawEntryCell(old ?? { ...cell, look: 'removed' });
+  const outline = marks.filter(({ kind }) => kind === 'rect');
+  if (old === undefined) return groupAt(OVERHANG, outline);
+
+  const y = cell.height - old.height;
+  if (old.width < cell.width) return groupAt({ x: 0, y }, marks);
+
+  // In the low strip below the new entry, the outline's dots would run into the letters.
+  const struckText = marks.filter((mark) => !outline.includes(mark));
+  return groupAt({ x: 0, y: y + OVERHANG.y }, struckText);
+}
+
+/** Whether an entry in a part of its cell keeps all of its text, its tab's side, and some padding. */
+function staysWhole(part: EntryCell, whole: EntryCell): boolean {
+  const describeLayout = (cell: EntryCell): string => {
+    const { tab, labels } = layOutEntry(cell);
+    return [tab.width === cell.width, ...labels.map(({ text }) => text)].join();
+  };
+  const padding = part.width < whole.width ? SHARED_CELL_PADDING : 0;
+  return describeLayout({ ...part, width: part.width - 2 * padding }) === describeLayout(whole);
 }
 
 interface Sharing {
@@ -76,13 +98,12 @@ function listSharings(cell: ReplacingCell, term: number): Sharing[] {
     old: { ...removed, width: oldWidth, height: Math.min(height, REPLACED_CELL_HEIGHT), isCommandOnly },
     current: { ...cell, width: width - oldWidth - SHARED_CELL_GAP },
   });
-  const lowerHeight = Math.min(MAX_LOWER_HEIGHT, height / 2);
   const below: Sharing = {
-    old: { ...removed, width, height: lowerHeight },
-    current: { ...cell, height: height - lowerHeight },
+    old: { ...removed, width, height: LOWER_HEIGHT },
+    current: { ...cell, height: height + OVERHANG.y - LOWER_HEIGHT },
   };
 
-  const sharings = height >= MIN_TWO_LINE_CELL_HEIGHT ? [below] : [];
+  const sharings = below.current.height >= MIN_UPPER_HEIGHT ? [below] : [];
   if (command !== '') sharings.push(beside(commandWidth, true));
   sharings.push(beside(termWidth, false));
   return sharings.filter(({ current }) => current.width >= termWidth);

@@ -9,7 +9,7 @@ import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { type FigureMark, withMeaning } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { drawCellSign, getSignPosition, MIN_SIGNED_CELL_WIDTH } from './cell-sign.ts';
+import { drawCellSign, placeCellSign } from './cell-sign.ts';
 import type { LogRowData } from './log-facts.ts';
 import { getLogCellBox, getRowMiddleY, type LogGrid, NARROW_TABLE_WIDTH } from './log-grid.ts';
 import { describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
@@ -195,8 +195,8 @@ export function drawSkippedEntries(grid: LogGrid, rows: readonly LogRowData[], v
     const row = rows.findIndex(({ address }) => address === skipped.address);
     if (!isIndexShown(grid, skipped.index) || rows[row]?.member.raft.log.entryAt(skipped.index) === undefined) continue;
 
-    const sign = drawCellSign('skipped', getSignPosition(getLogCellBox(grid, row, skipped.index)));
-    const scale = Math.min(1, grid.minColumnWidth / MIN_SIGNED_CELL_WIDTH);
+    const { scale, ...middle } = placeCellSign(grid, row, skipped.index);
+    const sign = drawCellSign('skipped', middle);
     const meaning: Meaning = { kind: 'skipped', server: skipped.address, index: skipped.index };
     marks.push(describeMarks([{ ...sign, scale, meaning }], 'skipped-entry', describe(skipped)));
     if (skipped.index === lastApplied) latest ??= skipped;

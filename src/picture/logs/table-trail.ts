@@ -7,7 +7,7 @@ import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt, labelAt, withMeaning } from '../marks/mark.ts';
 import { inGeneral, type Meaning } from '../marks/meaning.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
-import { drawCellSign, getSignPosition, MIN_SIGNED_CELL_WIDTH } from './cell-sign.ts';
+import { drawCellSign, MIN_SIGNED_CELL_WIDTH, placeCellSign } from './cell-sign.ts';
 import { drawEntryCell } from './entry-cell.ts';
 import type { LogRowData } from './log-facts.ts';
 import { getColumnEndX, getLogCellBox, type LogGrid } from './log-grid.ts';
@@ -37,17 +37,17 @@ export function drawSearch(
   const rejections = texts.trail.rejected(follower, rejected.join(texts.common.signs.name));
   const label = matched === null || matched === 0 ? rejections : texts.trail.matched(rejections, matched);
 
-  const scale = Math.min(1, grid.minColumnWidth / MIN_SIGNED_CELL_WIDTH);
-  const points = indexes.map((index) => getSignPosition(getLogCellBox(grid, row, index)));
+  const points = indexes.map((index) => placeCellSign(grid, row, index));
   const marks = points.flatMap((point, position) => {
     const index = at(indexes, position);
     const outcome = index === matched ? 'matched' : 'rejected';
     const meaning: Meaning = { kind: `${outcome}Index`, server: search.follower, index };
     const arrow = withMeaning(inGeneral('rejectedIndex'), drawStepBack(points[position - 1], point));
-    return [...arrow, { ...drawCellSign(outcome, point), scale, meaning }];
+    return [...arrow, { ...drawCellSign(outcome, point), scale: point.scale, meaning }];
   });
   // Between narrow cells, the signs alone do not show which row they belong to.
-  if (scale < 1) marks.unshift(outlineCells(grid, row, Math.min(...indexes), Math.max(...indexes)));
+  if (grid.minColumnWidth < MIN_SIGNED_CELL_WIDTH)
+    marks.unshift(outlineCells(grid, row, Math.min(...indexes), Math.max(...indexes)));
 
   // A single rejection leaves the line below the logs to its reason.
   return { marks: [describeMarks(marks, 'trail-search', label)], caption: rejected.length > 1 ? label : undefined };

@@ -3,15 +3,20 @@ import type { Address } from '#engine/simulation/types.ts';
 import { findPartition } from '#story/network.ts';
 import { getLaneState, type LaneChange } from '#timeline/changes.ts';
 import { verticalLine } from '../figure-input.ts';
-import { type ColourToken, type FigureMark, withMeaning } from '../marks/mark.ts';
+import { type FigureMark, type ShapeStyle, withMeaning } from '../marks/mark.ts';
 import { getLaneMeaning } from '../space-time/lane-meaning.ts';
 import { getLaneX, type StoryLayout } from './layout.ts';
 
 type Partition = ReturnType<typeof findPartition>;
 
 const THICKNESS = { follower: 1.5, 'pre-candidate': 3, candidate: 4, leader: 6 } as const;
-/** Colour means term, so the groups of a partition get neutral tints. */
-const GROUP_TINTS: readonly ColourToken[] = ['lit', 'line', 'region'];
+/** Colour means term and violet means selection, so the groups of a partition are grey. */
+const GROUP_STYLES: readonly ShapeStyle[] = [
+  { fill: 'region' },
+  { fill: 'line' },
+  { fill: 'region', stroke: 'line-strong' },
+  { fill: 'line', stroke: 'line-strong' },
+];
 
 export type LaneLook = Pick<LaneChange, 'state' | 'role' | 'term'>;
 
@@ -98,7 +103,7 @@ export class LanePainter {
     if (walls.length > 0) return;
     const width = this.layout.laneWidth - 2;
     for (const [index, group] of groups.filter(({ length }) => length > 1).entries()) {
-      const band = { kind: 'rect', y: since, width, height: y - since, fill: GROUP_TINTS[index] ?? 'region' } as const;
+      const band = { kind: 'rect', y: since, width, height: y - since, ...GROUP_STYLES[index] } as const;
       this.tints.push(...group.map((server) => ({ ...band, x: getLaneX(this.layout, server) - width / 2 })));
     }
   }

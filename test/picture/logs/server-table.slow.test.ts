@@ -399,7 +399,7 @@ it('exports the entries that have just been overwritten, struck out', async () =
 it.each([
   [70, ['2', 'x=2', '3', 'x=3']],
   [52, ['2', 'x=2', '3', 'x=3']],
-  [30, ['3', 'x=3']],
+  [30, ['2', '3', 'x=3']],
   [18, ['2', '3']],
 ])('shows as much of an overwritten entry as the new one leaves of a cell of %i px', (width, texts) => {
   const cell = { width, height: 36, term: 3, command: 'x=3', look: 'uncommitted' } as const;
