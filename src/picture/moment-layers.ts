@@ -18,6 +18,8 @@ import { createEvidencePredicate, createRangeNote, listOutlinedRanges } from './
 import { createHistoryLayer } from './logs/history-layer.ts';
 import { compareLastEntries, findLogComparison, type LogComparison } from './logs/log-facts.ts';
 import { createComparisonLayer } from './logs/log-relation.ts';
+import { findNamedEntries } from './logs/named-entries.ts';
+import { findFirstActiveTerm } from './logs/settled.ts';
 import type { TableLayers } from './logs/table-types.ts';
 import { createTallyLayer } from './logs/tallies.ts';
 import { getMessageAppearance } from './messages/message-appearance.ts';
@@ -141,15 +143,27 @@ export function createTableLayers(view: MomentView, options: TableLayerOptions):
   const { timeline, step, hidden, subject } = view;
   const { name, texts, reservedColumns = 0, isLimited = false, isHurried } = options;
   const comparison = findRequestedComparison(view, options) ?? findSubjectComparison(view, options);
+  const history = createHistoryLayer({ timeline, step, hidden, name, texts }, view.trail, isHurried);
+  const subjectIndex = subject === null ? undefined : getSubjectIndex(subject);
+  const named = findNamedEntries(view, options);
+  const markedIndexes = [
+    subjectIndex,
+    comparison?.own.index,
+    comparison?.theirs.index,
+    ...view.majorities.tallies.map((tally) => tally.subject?.index),
+    ...history.markedIndexes,
+  ].filter((index) => index !== undefined);
 
   return {
     tallies: createTallyLayer(view.majorities, { name, texts, hidden, reserved: reservedColumns, isLimited }),
-    history: createHistoryLayer({ timeline, step, hidden, name, texts }, view.trail, isHurried),
+    history,
     comparison: createComparisonLayer(comparison),
     ranges: listOutlinedRanges(view),
     drawRangeNote: createRangeNote(view, options),
     isEvidence: createEvidencePredicate(view, comparison),
-    subjectIndex: subject === null ? undefined : getSubjectIndex(subject),
+    firstActiveTerm: findFirstActiveTerm(view, markedIndexes, named),
+    isNamed: (index) => named.ranges.some(({ first, last }) => first <= index && index <= last),
+    subjectIndex,
     violatedIndex: findViolatedIndex(view),
     broken: timeline.violations.filter((violation) => violation.step === step),
   };

@@ -59,7 +59,7 @@ function listRecentEntries({ log, commitIndex }: Server): Extract<Mention, { rea
  * A run of the characters that names and command labels consist of. A possessive stays part of it, and so stays plain.
  * So does a set in braces, such as a configuration.
  */
-const WORD = /(\{[^{}]*\}|[\p{Script=Latin}\d_](?:[\p{Script=Latin}\d_=+→-]|[:.’'](?=[\p{Script=Latin}\d]))*)/u;
+export const WORD = /(\{[^{}]*\}|[\p{Script=Latin}\d_](?:[\p{Script=Latin}\d_=+→-]|[:.’'](?=[\p{Script=Latin}\d]))*)/u;
 
 /** Splits a text into plain parts and mentions. Joined again, their texts give the original. */
 export function splitMentions(text: string, mentions: ReadonlyMap<string, Mention>): (string | Mention)[] {

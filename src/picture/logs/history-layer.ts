@@ -32,6 +32,12 @@ export function createHistoryLayer(subject: Moment & TextContext, trail: Trail, 
 
   return {
     erased: trail.erased,
+    markedIndexes: [
+      ...trail.erased.map(({ fromIndex }) => fromIndex),
+      ...trail.searches.flatMap(({ rejected, matched }) => matched ?? rejected),
+      ...trail.snapshots.map(({ oldLog }) => oldLog.lastIndex + 1),
+      ...history.skipped.map(({ index, originalIndex }) => originalIndex ?? index),
+    ],
     measureSessions: (tableWidth) => (hasSessions ? measureSessionColumn(spec, tableWidth) : 0),
     formatCommandNumber: (entry) => formatCommandNumber(entry, view),
     getCardGrid: (grid, address) => getCardGrid(catchUp, grid, address),

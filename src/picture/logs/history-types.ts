@@ -8,6 +8,8 @@ import type { TableNote } from './table-note.ts';
 export interface HistoryLayer {
   /** These stay in view, struck out. */
   readonly erased: readonly ErasedEntries[];
+  /** The index at which each of the layer's marks begins. */
+  readonly markedIndexes: readonly number[];
   readonly measureSessions: (tableWidth: number) => number;
   readonly formatCommandNumber: (entry: Entry) => string | null;
   readonly getCardGrid: (grid: LogGrid, address: number) => LogGrid;

@@ -16,6 +16,28 @@ export function isRowDimmed({ focus }: LogViewOptions, { address }: LogRowData):
   return focus !== undefined && focus.servers.length > 0 && !focus.servers.includes(address);
 }
 
+/** An answer's evidence decides first, then a stop's focus on servers or entries. Otherwise, settled entries recede. */
+function isAside(options: LogViewOptions, rowData: LogRowData, index: number, term: number): boolean {
+  const { isEvidence, focus, isNeutral, firstActiveTerm = 0 } = options;
+  if (isEvidence !== undefined) return !isEvidence(rowData.member.raft, index);
+
+  const { servers = [], entries = [] } = focus ?? {};
+  if (servers.length > 0) return isRowDimmed(options, rowData);
+  if (entries.length > 0) return !entries.some((entry) => entry.index === index && (entry.term ?? term) === term);
+
+  // Neutral cells make no claim about commitment.
+  return isNeutral !== true && term < firstActiveTerm;
+}
+
+/** A focus or an answer may single out some copies of an entry that the text names, but may not dim all of them. */
+function isCellDimmed(table: TableContext, rowData: LogRowData, index: number, term: number): boolean {
+  if (!isAside(table, rowData, index, term)) return false;
+  if (table.isNamed?.(index) !== true) return true;
+  return table.rows.some(
+    (row) => row.member.raft.log.entryAt(index) !== undefined && !isAside(table, row, index, term),
+  );
+}
+
 /** Returns a cell's label. If tallies show the members, a configuration shows only its change, such as `+S4`. */
 export function labelEntry(
   { timeline, tallies, history, columns, name, texts }: LogViewOptions,
@@ -45,14 +67,6 @@ export function listCells(
   const { log, commitIndex } = raft;
   const removed = listErased(table).filter(({ address }) => address === rowData.address);
 
-  // A stop that names only entries dims all other cells. One that names servers dims the other rows.
-  const entries = table.focus?.servers.length === 0 ? table.focus.entries : [];
-  const isDimmed = (index: number, term: number): boolean => {
-    if (table.isEvidence !== undefined) return !table.isEvidence(raft, index);
-    const isNamed = entries.some((entry) => entry.index === index && (entry.term ?? term) === term);
-    return isRowDimmed(table, rowData) || (entries.length > 0 && !isNamed);
-  };
-
   const getLook = (index: number): EntryLook => {
     if (index > log.lastIndex) return 'removed';
     if (hidden.commitment || isNeutral) return 'neutral';
@@ -79,7 +93,7 @@ export function listCells(
         letters: getLetters(index),
         look: getLook(index),
         isUnwritten: index <= log.lastIndex && index > disk.baseIndex && disk.termAt(index) !== term,
-        isDimmed: isDimmed(index, term),
+        isDimmed: isCellDimmed(table, rowData, index, term),
       };
 
       if (erased === undefined || erased.term === term) return cell;

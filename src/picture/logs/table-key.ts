@@ -12,10 +12,10 @@ const KEY_ITEM_GAP = 12;
 const KEY_SYMBOL_WIDTH = 27;
 
 /** Draws the key's sample of a committed cell, in the colour of the last visible committed entry. */
-function drawCommittedSymbol({ counts, rows }: TableContext): FigureMark {
+function drawCommittedSymbol({ counts, rows }: TableContext, isDimmed: boolean): FigureMark {
   const commitIndex = Math.max(0, ...rows.filter(({ isUp }) => isUp).map(({ member }) => member.raft.commitIndex));
   const term = (counts.findLast(({ index }) => index <= commitIndex) ?? counts[0])?.term ?? 0;
-  const cell = drawEntryCell({ width: 16, height: 12, term, command: '', look: 'committed' });
+  const cell = drawEntryCell({ width: 16, height: 12, term, command: '', look: 'committed', isDimmed });
   return groupAt(
     { x: -8, y: -6 },
     cell.filter(({ kind }) => kind !== 'text'),
@@ -30,8 +30,10 @@ export function drawKey(table: TableContext, drawnRows: LogsDrawing['rows'], lin
   if (counts.length === 0 || table.omitsKey || isAdvanced) return [];
 
   const shown: { symbol: FigureMark; label: string }[] = [];
-  if (drawnRows.some(({ cells }) => cells.some(({ look }) => look === 'committed')))
-    shown.push({ symbol: drawCommittedSymbol(table), label: texts.table.key.tinted });
+  const committed = drawnRows.flatMap(({ cells }) => cells).filter(({ look }) => look === 'committed');
+  const areAllDimmed = committed.every(({ isDimmed }) => isDimmed);
+  if (committed.length > 0)
+    shown.push({ symbol: drawCommittedSymbol(table, areAllDimmed), label: texts.table.key.tinted });
   if (counts.some(({ isLocked }) => isLocked))
     shown.push({ symbol: drawLock(0, 0, 'text-2'), label: describeLock(table) });
 

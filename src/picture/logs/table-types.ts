@@ -43,6 +43,10 @@ export interface TableLayers {
   readonly drawRangeNote?: ((grid: LogGrid, y: number) => FigureMark[]) | undefined;
   /** Whether a question's answer depends on this entry. If set, all other entries are dimmed. */
   readonly isEvidence?: ((server: Server, index: number) => boolean) | undefined;
+  /** Whether the moment's text names an entry at this index. */
+  readonly isNamed?: (index: number) => boolean;
+  /** Entries of earlier terms are settled, and are dimmed unless a focus or `isEvidence` decides otherwise. */
+  readonly firstActiveTerm?: number;
   /** The log index that the headline is about. */
   readonly subjectIndex?: number | undefined;
   /** The log index of the violation that the headline reports. */

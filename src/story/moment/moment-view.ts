@@ -31,6 +31,8 @@ export interface MomentViewInput {
 /** What a moment shows besides the state. The page, the article and the exports all draw this. */
 export interface MomentView extends Pick<MomentViewInput, 'timeline' | 'step' | 'hidden'> {
   readonly topic: Topic;
+  /** The text tells of the steps after this one. */
+  readonly sinceStep: number;
   readonly isMoving: boolean;
   /** What the scene asks for. An open question has none of it, since it could give the answer away. */
   readonly emphasis: EmphasisJson;
@@ -53,6 +55,7 @@ export function deriveMomentView(input: MomentViewInput): MomentView {
     step,
     hidden,
     topic,
+    sinceStep: recent.sinceStep,
     isMoving,
     subject,
     emphasis: hidden.outcomes ? {} : getEmphasis(topic),

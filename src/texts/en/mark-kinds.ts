@@ -161,7 +161,7 @@ export const markKinds = {
   removedEntry: {
     name: 'Removed entry',
     title: 'Entry {index} (term {term}) at {server}',
-    sentence: 'Struck out: {server} had this entry, and it is gone from that log.',
+    sentence: 'Struck out, or behind its replacement: {server} had this entry, and it is gone from that log.',
   },
   configurationEntry: { name: 'Configuration entry', sentence: 'A round entry changes the members of the cluster.' },
   emptyCell: {
@@ -341,7 +341,11 @@ export const markKinds = {
 
   subject: { name: 'Subject', sentence: 'Violet marks what this moment is about.' },
   selected: { name: 'Selected', sentence: 'A server that you select is highlighted in every view.' },
-  faded: { name: 'Faded', sentence: 'Faded servers and entries are not the subject of this stop.' },
+  faded: {
+    name: 'Faded',
+    sentence:
+      'Faded servers and entries are not the subject now. An old term fades once all members have its committed entries.',
+  },
   remark: { name: 'Remark', sentence: 'It says what has happened here, or what follows from it.' },
   arrived: {
     name: 'Earlier message',

@@ -119,7 +119,7 @@ export const markKinds = {
   removedEntry: {
     name: '已移除的条目',
     title: '{server} 的条目 {index}，任期 {term}',
-    sentence: '划掉：{server} 曾有这个条目，现在它已不在那份日志中。',
+    sentence: '被划掉或被新条目遮住：{server} 曾有这个条目，现在它已不在那份日志中。',
   },
   configurationEntry: { name: '配置条目', sentence: '圆角的条目变更集群的成员。' },
   emptyCell: {
@@ -251,7 +251,10 @@ export const markKinds = {
 
   subject: { name: '主题', sentence: '紫色标出此刻所讲的内容。' },
   selected: { name: '已选中', sentence: '您选中的服务器在每个视图中都会突出显示。' },
-  faded: { name: '变淡', sentence: '变淡的服务器和条目不是这一站要讲的内容。' },
+  faded: {
+    name: '变淡',
+    sentence: '变淡的服务器和条目不是当前要讲的内容。旧任期的条目都已提交且每个成员都有之后，就会变淡。',
+  },
   remark: { name: '说明', sentence: '它说明这里发生了什么，或由此得出什么。' },
   arrived: {
     name: '先前的消息',
