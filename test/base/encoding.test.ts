@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson, type Json } from '#base/canonical.ts';
-import { hash64, sha1Low32Bits } from '#base/hash.ts';
+import { hash64 } from '#base/hash.ts';
+import { sha1Low32Bits } from '#base/sha1.ts';
 
 /** A reference implementation of 64-bit FNV-1a over UTF-8 bytes, following its specification. */
 function fnv1a(text: string): string {

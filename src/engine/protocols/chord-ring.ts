@@ -1,4 +1,4 @@
-import { sha1Low32Bits } from '#base/hash.ts';
+import { sha1Low32Bits } from '#base/sha1.ts';
 import type { Address } from '../simulation/types.ts';
 import {
   allProcesses,
