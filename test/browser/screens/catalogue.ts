@@ -28,9 +28,10 @@ export const SIZES = {
   tablet: { viewport: { width: 768, height: 1024 }, hasTouch: true },
   largeTablet: { viewport: { width: 820, height: 1180 }, hasTouch: true },
   projector: { viewport: { width: 1024, height: 768 }, hasTouch: false },
-  // These three are what a browser's toolbars leave of common screens.
+  // These four are what a browser's toolbars leave of common screens.
   smallLaptop: { viewport: { width: 1280, height: 600 }, hasTouch: false },
   lowLaptop: { viewport: { width: 1366, height: 650 }, hasTouch: false },
+  tallLaptop: { viewport: { width: 1440, height: 790 }, hasTouch: false },
   desktop: { viewport: { width: 1920, height: 950 }, hasTouch: false },
   laptop: { viewport: { width: 1366, height: 768 }, hasTouch: false },
   wide: { viewport: { width: 1920, height: 1080 }, hasTouch: false },
@@ -473,7 +474,11 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.action-bar',
     sizes: PRESENTED,
   },
-  speaker: { open: visit('#/scene/old-term-trap?m=speaker&stop=4'), shows: '.headline', sizes: ['laptop', 'wide'] },
+  speaker: {
+    open: visit('#/scene/old-term-trap?m=speaker&stop=4'),
+    shows: '.headline',
+    sizes: ['lowLaptop', 'laptop', 'wide'],
+  },
   embedded: { open: visit('#/scene/split-vote?m=embed&stop=2'), shows: '.frame-bar', sizes: [...TOUCH, 'projector'] },
 
   // Menus and dialogs
