@@ -70,6 +70,8 @@ export interface Layout {
   readonly screen: ScreenSize;
   /** What stands to the left of the picture. Null if the words are above and below it. */
   readonly column: 'reading' | 'debugger' | 'code' | null;
+  /** Whether the reading column stays through the whole scene, so that a question moves nothing. */
+  readonly isOneFrame: boolean;
   /** The tabs of the debugger's column, or null without that column. */
   readonly tabs: PaneSlot | null;
   /** Whether two runs side by side take the place of the picture. */
@@ -183,11 +185,13 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const needs = toolColumn === null && !isCodeAlone ? scene.needs : null;
   const stage = needs && arrangeStage(needs, activePanes, screen, scene.showsQuestion);
   const readingColumn = hasReadingColumn(inputs) && beside.length <= 1 ? 'reading' : null;
+  const column = toolColumn ?? readingColumn;
 
   return {
     shell: chooseShell(inputs),
     screen,
-    column: toolColumn ?? readingColumn,
+    column,
+    isOneFrame: column === 'reading' && keepsOneFrame(inputs),
     tabs: hasDebugger ? arrangeDebuggerTabs(inputs) : null,
     isComparison: scene.isComparing,
     main: mainSlot,
@@ -200,7 +204,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     isEnlarged: isPresenting,
     hasPaneControls: !isPresenting,
     ...describeFoot(inputs),
-    foldsActions: isQuiz(inputs) && !hasDebugger && !view.areActionsUnfolded,
+    foldsActions: !hasDebugger && shouldFoldActions(inputs),
     hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
     table: describeTable(toolColumn !== null || open.includes('logs'), inputs),
   };
@@ -224,14 +228,32 @@ function hasRoomForColumn({ screen, isPresenting, isFrame }: Inputs): boolean {
   return (screen === 'laptop' || screen === 'wide') && !isPresenting && !isFrame;
 }
 
-/** An ordinary stop has a sentence or two, which is not worth a column. */
+/** In a low window, the column makes the ring small, which is not worth it for the sentence of an ordinary stop. */
+export function hasRoomForOneFrame({ view: { mode } }: Pick<ViewState, 'view'>, { isSpacious }: Viewport): boolean {
+  return isSpacious && mode !== 'presentation' && mode !== 'speaker' && mode !== 'embed';
+}
+
+function keepsOneFrame(inputs: Inputs): boolean {
+  return isQuiz(inputs) && hasRoomForOneFrame(inputs.view, inputs);
+}
+
 function hasReadingColumn(inputs: Inputs): boolean {
+  if (keepsOneFrame(inputs)) return true;
   return hasRoomForColumn(inputs) && (inputs.scene.showsQuestion || inputs.scene.isExercise);
 }
 
 /** Whether a reader goes through a scene with questions on a large screen. */
 function isQuiz(inputs: Inputs): boolean {
   return hasRoomForColumn(inputs) && inputs.scene.needs?.hasQuestions === true;
+}
+
+/** In a scene with questions, the actions would compete with "Continue". */
+function shouldFoldActions(inputs: Inputs): boolean {
+  const { view, scene, choice, isSmall, isPresenting, isFrame } = inputs;
+  if (view.areActionsUnfolded || choice.isDebuggerOpen) return false;
+
+  const readsOnPhone = isSmall && !isPresenting && !isFrame && !scene.isScriptOpen;
+  return readsOnPhone ? scene.needs?.hasQuestions === true : isQuiz(inputs);
 }
 
 function placePremiseNote(main: PaneSlot, { scene, screen }: Inputs): Layout['premiseNote'] {

@@ -9,7 +9,7 @@ export interface StageNeeds {
   readonly entries: number;
   /** The number of narrow columns that the table needs besides its logs and its standard columns. */
   readonly extraColumns: number;
-  /** The most columns of seats at the displayed question, or else at any ordinary stop. */
+  /** The most columns of seats at any stop that has the current frame. */
   readonly tallyColumns: number;
   readonly hasQuestions: boolean;
 }
@@ -18,7 +18,7 @@ export interface StageNeeds {
 export interface Stage {
   readonly subject: SceneSubject;
   readonly hasLongLogs: boolean;
-  readonly hasTallies: boolean;
+  readonly tallyColumns: number;
   /** The table's share of the width beside the cluster, in percent. */
   readonly tableShare: number;
   /** The width that the table needs, in px. With more, it is scaled up. */
@@ -52,7 +52,7 @@ export function arrangeStage(
   return {
     subject,
     hasLongLogs: entries > LONG_LOG_ENTRIES,
-    hasTallies: tallyColumns > 0,
+    tallyColumns,
     tableShare: Math.min(MAX_TABLE_SHARE, TABLE_SHARES[subject] + extraColumns * EXTRA_COLUMN_SHARE),
     tableWidth: SIDE_WIDTHS[subject] + (entries + extraColumns) * COLUMN_WIDTH,
     answers: showsQuestion ? placeAnswers(subject, panes, screen) : null,

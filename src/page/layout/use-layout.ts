@@ -22,7 +22,7 @@ import { resizeViewport } from '../store/view/page-actions.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
 import type { Layout, SceneFacts } from './layout.ts';
-import { computeLayout, PANES_BY_LINK_NAME } from './layout.ts';
+import { computeLayout, hasRoomForOneFrame, PANES_BY_LINK_NAME } from './layout.ts';
 import { getProtocolPanes } from './protocol-panes.ts';
 import type { StageNeeds } from './stage.ts';
 
@@ -46,11 +46,12 @@ const EXTRA_COLUMNS: readonly TableColumn[] = ['lastApplied', 'disk', 'progress'
 function getStageNeeds(survey: SceneSurvey, state: AppState): StageNeeds {
   const { subject, entries, stops } = survey;
   const columns = stops.flatMap(({ focus }) => focus?.columns ?? []).concat(state.scenario.view?.columns ?? []);
+  const isOneFrame = hasRoomForOneFrame(state, state.viewport);
   return {
     subject,
     entries,
     extraColumns: new Set(columns.filter((column) => EXTRA_COLUMNS.includes(column))).size,
-    tallyColumns: narrator.peek()?.countSceneTallyColumns(survey, state) ?? 0,
+    tallyColumns: narrator.peek()?.countSceneTallyColumns(survey, state, isOneFrame) ?? 0,
     hasQuestions: stops.some(({ question }) => question !== undefined),
   };
 }
@@ -135,6 +136,10 @@ function measureScreen(): ScreenSize {
 export function measureViewport(): void {
   const isTall = matches('(min-height: 600px)');
   const isVeryTall = matches('(min-height: 900px)');
-  const viewport = { screen: measureScreen(), isTall, isVeryTall };
+  // Beside a column of words, the ring needs the height to stand above the table, or the width to stand next to it.
+  const isSpacious = matches(
+    '(min-width: 1200px) and (min-height: 780px), (min-width: 1500px) and (min-height: 720px)',
+  );
+  const viewport = { screen: measureScreen(), isTall, isVeryTall, isSpacious };
   if (!shallow(viewport, appStore.getState().viewport)) resizeViewport(viewport);
 }

@@ -142,7 +142,7 @@ const SCENE_HEIGHTS = {
 
 function getZoom({ width, height }: Size, rows: number, { table, stage, screen, main }: Layout): number {
   if (!table.canScale) return 1;
-  const withoutLogs = stage?.hasTallies === true ? SCENE_HEIGHTS.tallies : SCENE_HEIGHTS.cluster;
+  const withoutLogs = stage !== null && stage.tallyColumns > 0 ? SCENE_HEIGHTS.tallies : SCENE_HEIGHTS.cluster;
   const { row, margins } = stage?.subject === 'cluster' ? withoutLogs : SCENE_HEIGHTS.logs;
   const needed = stage === null ? FREE_PLAY_SIZE : { width: stage.tableWidth, height: rows * row + margins };
   const maxZoom = screen === 'laptop' && main.active === 'cluster' ? MAX_ZOOM_BESIDE_RING : MAX_ZOOM;

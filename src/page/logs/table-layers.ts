@@ -2,13 +2,12 @@ import type { TableLayers } from '#picture/logs/table-types.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { getTopic, narrator } from '../scene/narration.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
-import { getSceneSurvey } from '../scene/survey.ts';
 import type { AppState } from '../store/types.ts';
 
 /** Returns what the moment adds to the server table, or undefined until that code has loaded. */
 export function getShownTableLayers(state: AppState): TableLayers | undefined {
-  const survey = getLayout(state).stage === null ? null : getSceneSurvey(state);
-  return narrator.peek()?.getTableLayers(state, getTopic(state), survey);
+  const reservedColumns = getLayout(state).stage?.tallyColumns ?? null;
+  return narrator.peek()?.getTableLayers(state, getTopic(state), reservedColumns);
 }
 
 /** Whether the ring can do without its lists of members. A question keeps them, since they may be its premises. */

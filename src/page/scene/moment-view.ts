@@ -29,11 +29,14 @@ const MAX_UNHURRIED_SPEED = 1;
 
 const cacheColumns = createWeakCache<SceneSurvey, number>();
 
-/** Returns the most columns of seats from the displayed question to its answer, or else at any ordinary stop. */
-export function countSceneTallyColumns(survey: SceneSurvey, state: AppState): number {
+/**
+ * Returns the most columns of seats in the current frame. That lasts through the whole scene, or from the displayed
+ * question to its answer, or else covers the ordinary stops.
+ */
+export function countSceneTallyColumns(survey: SceneSurvey, state: AppState, isOneFrame: boolean): number {
   const { run, stops, positions } = survey;
   const { view } = state.scenario;
-  const questionIndex = getDisplayedQuestion(state)?.stopIndex ?? -1;
+  const questionIndex = isOneFrame ? -1 : (getDisplayedQuestion(state)?.stopIndex ?? -1);
   const countAt = (step: number | undefined, outcomes: boolean, topic?: Topic): number => {
     if (step === undefined) return 0;
     const hidden = { ...NOTHING_HIDDEN, outcomes };
@@ -43,14 +46,15 @@ export function countSceneTallyColumns(survey: SceneSurvey, state: AppState): nu
     );
   };
 
-  return cacheColumns(survey, [questionIndex], () => {
-    const { asked, decided } = positions[questionIndex] ?? {};
+  return cacheColumns(survey, [questionIndex, isOneFrame], () => {
+    const frameEnd = positions[questionIndex]?.decided?.step ?? Infinity;
     const counts = stops.flatMap((stop, index) => {
-      if (index === questionIndex)
+      const { asked, decided } = positions[index] ?? {};
+      if (isOneFrame ? stop.question !== undefined : index === questionIndex)
         return [countAt(asked?.step, true), countAt(decided?.step, false, { kind: 'answer', stop })];
 
-      const step = positions[index]?.asked?.step ?? Infinity;
-      const isInFrame = index > questionIndex && step < (decided?.step ?? Infinity);
+      const step = asked?.step ?? Infinity;
+      const isInFrame = index > questionIndex && step < frameEnd;
       return isInFrame && stop.question === undefined ? countAt(step, false, { kind: 'stop', stop }) : [];
     });
     return Math.max(0, ...counts);
@@ -91,14 +95,14 @@ export function getRingLayer(state: AppState, topic: Topic): RingLayer | undefin
 
 const cacheTableLayers = createWeakCache<MomentView, TableLayers>();
 
-/** `survey` is set if the table keeps its layout through a scene. */
-export function getTableLayers(state: AppState, topic: Topic, survey: SceneSurvey | null): TableLayers {
+/** `reservedColumns` is set if the table keeps its layout through a scene. */
+export function getTableLayers(state: AppState, topic: Topic, reservedColumns: number | null): TableLayers {
   const view = getMomentView(state, topic);
   const options = {
     name: getCurrentNamer(state),
     texts: getTexts(state.language),
-    reservedColumns: survey === null ? 0 : countSceneTallyColumns(survey, state),
-    isLimited: survey !== null && hasStops(state) && view.isMoving && topic.kind === 'nothing',
+    reservedColumns: reservedColumns ?? 0,
+    isLimited: reservedColumns !== null && hasStops(state) && view.isMoving && topic.kind === 'nothing',
     isHurried: state.playing && (getFixedSpeed(state) ?? 0) > MAX_UNHURRIED_SPEED,
   };
   return cacheTableLayers(view, Object.values(options), () => createTableLayers(view, options));

@@ -48,12 +48,12 @@ function listParts(root: Element, selector: string): Part[] {
 interface Props {
   readonly root: RefObject<HTMLElement | null>;
   readonly scene: SceneSurvey | null;
-  /** What the picture shares the screen with. A number is the index of a question's stop. */
-  readonly frame: 'stop' | 'whatIf' | number;
+  /** A key for what decides the picture's place: the words around it or, if those keep their column, its panes. */
+  readonly frame: string | number;
 }
 
 /**
- * Eases the picture into its new place when a question or a what-if begins or ends. The style sheets decide on both
+ * Eases the picture into its new place when its frame changes, as at a question. The style sheets decide on both
  * places, so they are measured. Only a class component can do that right before React changes the DOM.
  */
 export class FrameMotion extends Component<Props> {

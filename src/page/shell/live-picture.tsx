@@ -63,7 +63,7 @@ function RunWithCode({ layout }: { readonly layout: Layout }) {
 
 /** One run in one of the two frames. The footer and the announcer stay mounted when the frame changes. */
 function Run({ layout }: { readonly layout: Layout }) {
-  const { screen, column, stage, beside } = layout;
+  const { screen, column, stage, main, beside, isOneFrame } = layout;
   const root = useRef<HTMLDivElement>(null);
   const rows = useAppState((state) => countTableRows(getWorldAtCursor(state)));
   const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
@@ -77,9 +77,13 @@ function Run({ layout }: { readonly layout: Layout }) {
   // On a phone in landscape, all text is beside the picture and cannot move it.
   const hasSpacers = !isFramed && survey !== null && stage !== null && screen !== 'sideways';
 
+  const words = isWhatIf ? 'whatIf' : (questionIndex ?? 'stop');
+  const panes = [main.active, beside[0]?.active, showsLogAnswer].join();
+
   const framed = {
     className: `live live-${screen} frame`,
     'data-column': column,
+    'data-one-frame': isOneFrame || undefined,
     'data-debugging': layout.isDebugging,
   };
   const stacked = {
@@ -101,7 +105,7 @@ function Run({ layout }: { readonly layout: Layout }) {
         {hasSpacers && <HeadlineSpacer survey={survey} questionIndex={questionIndex} />}
         {hasSpacers && stage.answers !== null && <AnswersSpacer survey={survey} questionIndex={questionIndex} />}
       </ErrorBoundary>
-      <FrameMotion root={root} scene={stage && survey} frame={isWhatIf ? 'whatIf' : (questionIndex ?? 'stop')} />
+      <FrameMotion root={root} scene={stage && survey} frame={isOneFrame ? panes : words} />
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
 import { atLevel, sampleSize, thinCases } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
@@ -26,6 +27,17 @@ test('a contested election, a command and a regrouping play without a jump', asy
   expect(frames.at(-1)?.['server 4']).not.toEqual(frames[0]?.['server 4']);
 });
 
+/** Goes on through a scene until the page has `count` groups of answers, and the picture has settled. */
+async function filmUntilAnswers(page: Page, count: number): Promise<Frame[]> {
+  const frames: Frame[] = [];
+  while ((await page.locator('.answers').count()) !== count) {
+    if (!(await getCursorPosition(page)).playing) await page.keyboard.press('PageDown');
+    frames.push(...(await filmFrames(page, FRAMES_PER_SECOND)));
+  }
+  frames.push(...(await filmFrames(page, FRAMES_PER_SECOND / 2)));
+  return frames;
+}
+
 for (const [name, viewport, query] of [
   ['laptop', LAPTOP, ''],
   ['phone', PHONE, ''],
@@ -40,16 +52,26 @@ for (const [name, viewport, query] of [
 
     for (const answers of [1, 0]) {
       const before = frames.at(-1)?.['server 2'];
-      while ((await page.locator('.answers').count()) !== answers) {
-        if (!(await getCursorPosition(page)).playing) await page.keyboard.press('PageDown');
-        frames.push(...(await filmFrames(page, FRAMES_PER_SECOND)));
-      }
-      frames.push(...(await filmFrames(page, FRAMES_PER_SECOND / 2)));
+      frames.push(...(await filmUntilAnswers(page, answers)));
       expect(frames.at(-1)?.['server 2']).not.toEqual(before);
     }
     expect(listJumps(frames)).toEqual([]);
   });
 }
+
+test('in a tall window, no server or entry moves in any frame of a question', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  await openPage(page, '#/scene/consistency-check?stop=2');
+  await stopClock(page);
+  const frames = await filmFrames(page, 2);
+
+  for (const answers of [1, 0]) frames.push(...(await filmUntilAnswers(page, answers)));
+
+  for (const mark of ['server 1', 'server 2', 'cell 0,1 1']) {
+    expect(frames[0]?.[mark], mark).toBeDefined();
+    expect(new Set(frames.map((frame) => JSON.stringify(frame[mark]))).size, mark).toBe(1);
+  }
+});
 
 test('the arrow keys play a step in both directions', async ({ page }) => {
   await openPage(page, '#/run?at=157ms');

@@ -1,6 +1,8 @@
+import { LIBRARY } from 'virtual:library';
 import type { Page } from '@playwright/test';
 import { at } from '#base/assert.ts';
 import { labels as exportLabels } from '#features/export/texts/en/labels.ts';
+import type { Point } from '#picture/layout/point.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -14,30 +16,32 @@ import { auditScreen } from './audit.ts';
 import { SIZES } from './catalogue.ts';
 import { keepPointerAwake, measure } from './still-page.ts';
 
-/** Goes through every stop, question and answer of the course and the lectures, and checks what moves. */
+/** Goes through every stop, question and answer of the scenes, and checks what moves. */
 
 const TOLERANCE_PX = 2;
 const MAX_MOMENTS = 60;
+/** From this size up, not even a question may move the picture. */
+const ONE_FRAME_WINDOW = { width: 1200, height: 780 };
 
 const LECTURES = [NAMED_PLAYLISTS.lecture, NAMED_PLAYLISTS['short-lecture'], NAMED_PLAYLISTS['short-lecture-2']];
-const ALL_SCENES = new Set([
+const TAUGHT_SCENES = new Set([
   ...COURSE_CHAPTERS.flatMap(({ scene, sequel = scene }) => [scene, sequel]),
   ...LECTURES.flat().map(({ id }) => id),
 ]);
 
-/** The two tightest stages show every scene, and the other three share the scenes between them. */
+/** The two tightest stages show every scene, and the other two a third each. */
 const STAGES = [
   { size: 'smallLaptop', query: '', stride: 1, sample: ['old-term-trap'] },
   { size: 'lowLaptop', query: '', stride: 3, sample: ['shared-voter'] },
-  { size: 'desktop', query: '', stride: 3, sample: ['asked-twice'] },
   { size: 'wide', query: '?m=stage', stride: 3, sample: ['voting-from-a-snapshot', 'up-to-date-log'] },
   { size: 'phone', query: '', stride: 1, sample: ['old-and-new', 'asked-twice'] },
 ] as const;
 
 interface Moment {
   readonly headline: string;
-  /** What may move things: the members, their order around a partition, a stop's view, and a question's frame. */
+  /** What may move things: the members, their order around a partition, and a stop's view. */
   readonly causes: string;
+  readonly hasQuestion: boolean;
   readonly places: Readonly<Record<string, readonly number[]>>;
   readonly isAsking: boolean;
   readonly isLast: boolean;
@@ -60,11 +64,17 @@ async function observe(): Promise<Moment> {
   const [, stop = 0, count = -1] = /(?:stop|第) (\d+) (?:of|\/) (\d+)/i.exec(position)?.map(Number) ?? [];
   const scenario = window.raftlight.scenario() as Scenario;
   const { view, table } = scenario.beats?.[stop - 1]?.focus ?? {};
+  // In one frame, a stop's view counts only if it brings another pane or table, or the two-line heading of nextIndex.
+  const parts = [
+    ...document.querySelectorAll('[data-one-frame] :is(.region, .log-answer, .file-systems, .heading-nextIndex)'),
+  ];
+  const shown = parts.length > 0 ? parts.map(({ classList }) => classList.value) : [view, table];
   const isAsking = document.documentElement.hasAttribute('data-asking');
-  const hasQuestion = isAsking || document.querySelector('.answers, .reading-column, [data-answers]') !== null;
+  const hasQuestion = isAsking || document.querySelector('.answers, .asked-question, [data-answers]') !== null;
   return {
     headline: document.querySelector('.headline')?.textContent ?? '',
-    causes: [view, table, hasQuestion, servers.map(({ dataset }) => dataset['server'])].join(),
+    causes: [shown, servers.map(({ dataset }) => dataset['server'])].join(),
+    hasQuestion,
     places,
     isAsking,
     isLast: stop === count && !isAsking,
@@ -92,7 +102,7 @@ function listTextsOutOfSight(): string[] {
 }
 
 function describeMove(before: Moment, after: Moment): string | null {
-  if (before.causes !== after.causes || after.isAsking) return null;
+  if (before.causes !== after.causes) return null;
   for (const [name, place] of Object.entries(before.places)) {
     const newPlace = after.places[name];
     if (newPlace === undefined) return `${name} vanishes at "${after.headline}"`;
@@ -115,13 +125,17 @@ async function walkScene(
   isPresented: boolean,
   visit?: (moment: Moment) => Promise<void>,
 ): Promise<(string | null)[]> {
+  const { width = 0, height = 0 } = page.viewportSize() ?? {};
+  const isOneFrame = !isPresented && width >= ONE_FRAME_WINDOW.width && height >= ONE_FRAME_WINDOW.height;
+
   const moves: (string | null)[] = [];
   let before = await page.evaluate(observe);
   while (!before.isLast) {
     expect(moves.length, `presses up to "${before.headline}"`).toBeLessThan(MAX_MOMENTS);
     await goOn(page, before, isPresented);
     const after = await page.evaluate(observe);
-    moves.push(describeMove(before, after));
+    const isReframed = before.hasQuestion !== after.hasQuestion || after.isAsking;
+    moves.push(isReframed && !isOneFrame ? null : describeMove(before, after));
     await visit?.(after);
     before = after;
   }
@@ -145,7 +159,7 @@ for (const [offset, { size, query, stride, sample }] of STAGES.entries()) {
 
       let transitions = 0;
       const faults: string[] = [];
-      for (const id of atLevel('release') ? thinCases([...ALL_SCENES], stride, offset) : sample) {
+      for (const id of atLevel('release') ? thinCases([...TAUGHT_SCENES], stride, offset) : sample) {
         const { title } = await getPageScenario(page);
         await page.goto(`./#/scene/${id}${query}`);
         await expect.poll(async () => (await getPageScenario(page)).title).not.toBe(title);
@@ -164,9 +178,52 @@ for (const [offset, { size, query, stride, sample }] of STAGES.entries()) {
   });
 }
 
+/** Runs in the page. Returns which control a click at this point would reach. */
+function findControlAt({ x, y }: Point): 'continue' | 'other' | 'none' {
+  // Boxes are compared, because new answers ignore the pointer for a moment.
+  const control = [...document.querySelectorAll('.live button')].find((button) => {
+    const { left, right, top, bottom } = button.getBoundingClientRect();
+    return x >= left && x <= right && y >= top && y <= bottom;
+  });
+  if (control === undefined) return 'none';
+  return control.matches('.headline-next') ? 'continue' : 'other';
+}
+
+const QUIZ_SCENES = LIBRARY.filter(({ questions }) => questions.length > 0).map(({ id }) => id);
+const ONE_FRAME_STAGES = [
+  { size: 'tallLaptop', sample: ['leader-leaves', 'log-consistency'] },
+  { size: 'desktop', sample: ['asked-twice'] },
+] as const;
+
+for (const { size, sample } of ONE_FRAME_STAGES) {
+  test.describe(() => {
+    test.use(SIZES[size]);
+
+    for (const id of atLevel('release') ? QUIZ_SCENES : sample) {
+      test(`${id} keeps one frame, and one place for Continue, on ${size}`, async ({ page }) => {
+        await openPage(page, `#/scene/${id}`);
+        const column = await page.locator('.reading-column').evaluate((element) => element.getBoundingClientRect());
+        const corner = { x: column.left + 30, y: column.bottom - 25 };
+
+        const moves = await walkScene(page, false, async ({ headline, isAsking, isLast }) => {
+          expect.soft(await page.evaluate(listTextsOutOfSight), headline).toEqual([]);
+          if (isLast) return;
+
+          expect.soft(await page.evaluate(findControlAt, corner), headline).toBe(isAsking ? 'none' : 'continue');
+          if (!isAsking) return;
+
+          await page.mouse.click(corner.x, corner.y);
+          expect(await page.evaluate(observe)).toMatchObject({ headline, isAsking });
+        });
+        expect(moves.filter((move) => move !== null)).toEqual([]);
+      });
+    }
+  });
+}
+
 const HOMEWORK = 'servers: A B C\nA wins\nA appends x=1\nis x=1 committed?\nA replicates x=1 to B\ncan C win?';
 
-for (const size of ['phone', 'lowLaptop'] as const) {
+for (const size of ['phone', 'lowLaptop', 'tallLaptop'] as const) {
   test.describe(() => {
     test.use(SIZES[size]);
 

@@ -27,10 +27,18 @@ type Given = Partial<ViewState> & {
   readonly scene?: Partial<SceneFacts>;
   readonly isTall?: boolean;
   readonly isVeryTall?: boolean;
+  readonly isSpacious?: boolean;
 };
 
-function layOut(screen: ScreenSize, { scene, isTall = true, isVeryTall = false, ...view }: Given): Layout {
-  return computeLayout({ ...createViewState(), ...view }, { ...SCENE, ...scene }, { screen, isTall, isVeryTall });
+function layOut(
+  screen: ScreenSize,
+  { scene, isTall = true, isVeryTall = false, isSpacious = false, ...view }: Given,
+): Layout {
+  return computeLayout(
+    { ...createViewState(), ...view },
+    { ...SCENE, ...scene },
+    { screen, isTall, isVeryTall, isSpacious },
+  );
 }
 
 /** Writes tabs as `a/*b`, where `b` is in front, and marks a pane that can be closed with `×`. */
@@ -239,4 +247,27 @@ it('on a phone, a script has the ring below it only if the screen is very tall',
 
 it('a link to Code opens it on a phone', () => {
   expect(layOut('phone', { ...DEBUGGER, tabs: ['code'] }).main.active).toBe('code');
+});
+
+describe('an ordinary stop of a scene with questions', () => {
+  const needs = { subject: 'both', entries: 2, extraColumns: 0, tallyColumns: 1, hasQuestions: true } as const;
+  const withoutQuestions = { scene: { needs: { ...needs, hasQuestions: false } } };
+
+  it.each<[string, Given, Layout['column']]>([
+    ['in a spacious window', {}, 'reading'],
+    ['in a low window', { isSpacious: false }, null],
+    ['in a presentation', PRESENTED, null],
+    ['in an embedded page', { view: { mode: 'embed' } }, null],
+    ['in the debugger', DEBUGGER, 'debugger'],
+    ['without its questions', withoutQuestions, null],
+  ])('has the right column %s', (_, given, column) => {
+    const layout = layOut('laptop', { scene: { needs }, isSpacious: true, ...given });
+    expect(layout).toMatchObject({ column, isOneFrame: column === 'reading' });
+  });
+
+  it.each(['phone', 'sideways', 'laptop'] as const)('folds the actions for a reader: %s', (screen) => {
+    expect(layOut(screen, { scene: { needs } }).foldsActions).toBe(true);
+    for (const given of [{ areActionsUnfolded: true }, DEBUGGER, PRESENTED, withoutQuestions])
+      expect(layOut(screen, { scene: { needs }, ...given }).foldsActions).toBe(false);
+  });
 });

@@ -19,7 +19,7 @@ async function ask(lines: string, screen: ScreenSize): Promise<void> {
   const { scenario } = getDraft(`servers: A B C\nA wins\nA commits k=1\n${lines}`);
   await loadScriptStops(scenario);
   app().openScenario(scenario, { kind: 'link' });
-  resizeViewport({ screen, isTall: screen !== 'sideways', isVeryTall: false });
+  resizeViewport({ screen, isTall: screen !== 'sideways', isVeryTall: false, isSpacious: false });
   goToNextStop(getRunStops(app()).length);
 
   render(<LivePicture />);

@@ -18,7 +18,7 @@ import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs, select, 
 
 function renderBar(isCompact = false): void {
   appStore.setState({
-    viewport: { screen: isCompact ? 'phone' : 'wide', isTall: true, isVeryTall: true },
+    viewport: { screen: isCompact ? 'phone' : 'wide', isTall: true, isVeryTall: true, isSpacious: false },
   });
   render(
     <>

@@ -2,6 +2,7 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import LivePicture from '#page/shell/live-picture.tsx';
+import { resizeViewport } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { goToNextStop, openSceneAt, playUntilPaused } from '../page.tsx';
 
@@ -44,7 +45,8 @@ it('shows the ring of a scene about logs only once the user wants to act', async
   expect(screen.getByRole('region', { name: en.shell.cluster })).toBeVisible();
 });
 
-it('has the column only at a question, and keeps the live region across that change', async () => {
+it('has the column only at a question in a low window, and keeps the live region across that change', async () => {
+  resizeViewport({ screen: 'laptop', isTall: true, isVeryTall: false, isSpacious: false });
   await openSceneAt('old-term-trap');
   goToNextStop(1);
   render(<LivePicture />);

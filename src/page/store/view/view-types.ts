@@ -143,6 +143,8 @@ export interface Viewport {
   readonly isTall: boolean;
   /** Whether it has the height for both of them below a script. */
   readonly isVeryTall: boolean;
+  /** Whether the ring and the table stay large beside a column of words. */
+  readonly isSpacious: boolean;
 }
 
 export type QueryKind = 'breakpoints' | 'watches' | 'properties';
