@@ -16,7 +16,7 @@ export type Mention = { readonly text: string; readonly term: number } & (
 /** Sentences are about recent entries, so only the end of each log is searched. */
 const SEARCHED_ENTRIES = 32;
 /** Scenes use these as names of servers and commands, but in a sentence they are usually ordinary words. */
-const ORDINARY_WORDS = ['a', 'A', 'I', 'add'];
+const ORDINARY_WORDS = ['I', 'add'];
 
 /** Returns the servers and entries of a world by the words that name them. A word that names two entries is left out. */
 export function listMentions({ hosts }: World, name: HostNamer, hidden: HiddenValues): ReadonlyMap<string, Mention> {
@@ -61,11 +61,28 @@ function listRecentEntries({ log, commitIndex }: Server): Extract<Mention, { rea
  */
 export const WORD = /(\{[^{}]*\}|[\p{Script=Latin}\d_](?:[\p{Script=Latin}\d_=+→-]|[:.’'](?=[\p{Script=Latin}\d]))*)/u;
 
+const SENTENCE_START = /(?:^|[.?!:] |[“(])$/;
+/** An article is followed by an English word or a number, but not by a conjunction or a verb such as "has" or "wins". */
+const NOUN_PHRASE = /^ (?!(?:and|or|can|cannot|have|\w*[^\Wsu]s)\b)[\w“]/;
+
+/** Tells the article from a server named "a", as in Figure 7, or "A", as in many scripts. In doubt, it is the article. */
+function isArticle(word: string, text: string, offset: number): boolean {
+  if (word !== 'a' && word !== 'A') return false;
+
+  const before = text.slice(0, offset);
+  const isName = word === 'A' ? !SENTENCE_START.test(before) : /(?:^|Follower |Server )$/.test(before);
+  return !isName && NOUN_PHRASE.test(text.slice(offset + 1));
+}
+
 /** Splits a text into plain parts and mentions. Joined again, their texts give the original. */
 export function splitMentions(text: string, mentions: ReadonlyMap<string, Mention>): (string | Mention)[] {
   const parts: (string | Mention)[] = [];
+  let offset = 0;
   for (const piece of text.split(WORD)) {
-    const part = mentions.get(piece) ?? piece;
+    const mention = isArticle(piece, text, offset) ? undefined : mentions.get(piece);
+    const part = mention ?? piece;
+    offset += piece.length;
+
     const last = parts.at(-1);
     if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part;
     else if (part !== '') parts.push(part);

@@ -36,6 +36,18 @@ it('leaves the members of a configuration plain', () => {
   expect(looks()).toEqual(['S1 leader', 'S3 follower']);
 });
 
+it.each([
+  ['a', 'Follower [a] missed a request, so L sends each follower a copy.'],
+  ['a', '[a] voted after a 5 ms pause, and [a] has a success, like [a] and d, or [a].'],
+  ['a', '跟随者 [a] 缺少条目。'],
+  ['A', '[A] wins term 1. A majority agreed, so [A] did not wait.'],
+])('tells a server named %s from the article: %s', (label, expected) => {
+  openDefaultRun({ servers: [{ id: 'S1', label }, { id: 'S2' }, { id: 'S3' }] });
+  const { container } = render(<Sentence>{expected.replace(/[[\]]/g, '')}</Sentence>);
+  const marked = container.innerHTML.replace(/<span class="mention[^>]*>(\w)/g, '[$1]').replace(/<[^>]*>/g, '');
+  expect(marked).toBe(expected);
+});
+
 it('highlights what the pointer is on', async () => {
   openDefaultRun({ actions }, 215);
   render(<Sentence>S2 waits for x=7.</Sentence>);
