@@ -11,7 +11,7 @@ import { describeDecision } from '#texts/describe/events/decision-labels.ts';
 import type { TextContext } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import type { RingLayer } from './cluster/cluster.ts';
-import { addSubjectMarks } from './cluster/ring-subject.ts';
+import { addSubjectMarks, withoutOvertakenArrows } from './cluster/ring-subject.ts';
 import { createRingTrail } from './cluster/ring-trail.ts';
 import { addSideCounts } from './cluster/side-counts.ts';
 import { createEvidencePredicate, createRangeNote, listOutlinedRanges } from './logs/evidence.ts';
@@ -27,9 +27,10 @@ import { getMessageAppearance } from './messages/message-appearance.ts';
 /** Turns what a moment shows into layers for the ring and the table. They are passed in, so that the first screen does not load their code. */
 
 /** A moving ring has no such layer. */
-export function createRingLayer(view: MomentView): RingLayer | undefined {
-  if (view.isMoving) return undefined;
+export function createRingLayer(momentView: MomentView): RingLayer | undefined {
+  if (momentView.isMoving) return undefined;
 
+  const view = withoutOvertakenArrows(momentView);
   const { subject, topic, messages } = view;
   // A small protocol spells out every message, which would drown the one that an answer is about.
   const isProtocolAnswer =
@@ -38,6 +39,8 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
   // Such an answer has listed all that it is about. Of the messages in flight, only the reply to its event belongs to it.
   const hasAnswerFocus = isAnswer && getAnswerFocus(topic) !== undefined;
 
+  // Only a scene's text says which messages matter. Elsewhere, all of them stay legible.
+  const isStopOrAnswer = 'stop' in topic;
   const isRaftStop = topic.kind === 'stop' && view.timeline.spec.smallProtocol === undefined;
   // What a server sends once it has won or committed belongs to the next stop.
   const omitsEffects =
@@ -57,7 +60,7 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
   const isAside = (envelope: ClusterEnvelope): boolean => {
     if (isProtocolAnswer) return !messages.some((other) => isSameBroadcast(other, envelope));
     if (hasAnswerFocus) return !isSubject(envelope);
-    if (topic.kind === 'event' || isSubject(envelope) || envelope.held) return false;
+    if (!isStopOrAnswer || isSubject(envelope) || envelope.held) return false;
 
     const isHeartbeat = getMessageAppearance(envelope.message).kind === 'heartbeat';
     const isLostOnTheSide = envelope.doomed && view.emphasis.entries !== undefined;
@@ -82,9 +85,7 @@ export function createRingLayer(view: MomentView): RingLayer | undefined {
     isAnswer,
     isStop: isRaftStop,
     namesOnlySubject:
-      (hasAnswerFocus || messages.length > 0) &&
-      topic.kind !== 'event' &&
-      view.timeline.spec.smallProtocol === undefined,
+      (hasAnswerFocus || messages.length > 0) && isStopOrAnswer && view.timeline.spec.smallProtocol === undefined,
     addMarks: (annotations, moment, context) => {
       const lines = [...addSubjectMarks(annotations, view, context), ...addTrail(annotations, moment, context)];
       // Scenes omit the counts, which could give away the answer to a question.

@@ -16,7 +16,7 @@ import {
   addDiskAnnotation,
   addFrozenAnnotation,
   addTransferBadge,
-  buildConfigurationBadge,
+  buildConfigurationBadgeVariants,
   buildTextAnnotationVariants,
   buildTruncatableVariants,
   STRONG_TEXT,
@@ -134,21 +134,43 @@ interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly omitsConfigurations?: boolean;
 }
 
-/** Builds the lines below the hosts and the annotations beside them. Those added first get the best positions. */
+interface ClusterAnnotations {
+  readonly lines: readonly FigureMark[];
+  readonly annotations: AnnotationLayout;
+}
+
+/**
+ * Builds the lines below the hosts and the annotations beside them. A paused picture makes all its notes and badges
+ * compact if that lets more annotations fit.
+ */
 export function buildClusterAnnotations(
   world: World,
   network: NetworkFigure,
   context: ClusterDrawContext,
   highlights: Highlights,
-): { readonly lines: readonly FigureMark[]; readonly annotations: AnnotationLayout } {
+): ClusterAnnotations {
+  const full = layOutAnnotations(world, network, context, highlights, false);
+  if (highlights.layer === undefined || !full.annotations.isCrowded) return full;
+
+  const compact = layOutAnnotations(world, network, context, highlights, true);
+  return compact.annotations.marks.length > full.annotations.marks.length ? compact : full;
+}
+
+/** The annotations that are added first get the best positions. */
+function layOutAnnotations(
+  world: World,
+  network: NetworkFigure,
+  context: ClusterDrawContext,
+  highlights: Highlights,
+  isCompact: boolean,
+): ClusterAnnotations {
   const { layout, spec } = context;
   const { detail } = layout.ring;
   const { layer } = highlights;
-  const annotations = new AnnotationLayout(layout, {
-    ...getOccupiedAreas(world, network, context),
-    // Labels avoid message arrows only while paused. During playback, they would jump with every message.
-    arrows: layer === undefined ? [] : listArrowPoints(world, layer, context),
-  });
+  const taken = getOccupiedAreas(world, network, context);
+  // Labels avoid message arrows only while paused. During playback, they would jump with every message.
+  const arrows = layer === undefined ? [] : listArrowPoints(world, layer, taken.cuts, context);
+  const annotations = new AnnotationLayout(layout, { ...taken, arrows }, isCompact);
   const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
   const hosts = world.hosts.filter(({ address }) => layer?.asideClients.includes(address) !== true);
 
@@ -159,7 +181,7 @@ export function buildClusterAnnotations(
   addLongNames(annotations, context);
   if (spec.raft.membership !== 'off' && highlights.omitsConfigurations !== true) {
     for (const raft of listServersWithBadge(servers, detail))
-      annotations.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft, context)], {
+      annotations.add(raft.id, 'membership-badge', buildConfigurationBadgeVariants(raft, context, isCompact), {
         kind: 'configuration',
         server: raft.id,
       });
@@ -167,7 +189,7 @@ export function buildClusterAnnotations(
   for (const server of layout.servers.filter((address) => highlights.violators.includes(address)))
     annotations.add(server, 'octagon', [VIOLATION_OCTAGON], { kind: 'violation', server });
   const { majorities = [] } = highlights;
-  addMajorityLabels(annotations, majorities);
+  addMajorityLabels(annotations, layout, majorities);
 
   for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(annotations, raft, context);
 

@@ -42,6 +42,7 @@ import {
   getLinkBetween,
   getPathBetweenHosts,
   isAreaFree,
+  isOnCut,
   type OccupiedAreas,
 } from './cluster-layout.ts';
 import type { ClusterDrawContext } from './hosts.ts';
@@ -165,6 +166,7 @@ function placeCutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAr
 export function listArrowPoints(
   world: World,
   { accented: ended = [], isAside, isAnswer }: MessageEmphasis & { readonly isAnswer: boolean },
+  cuts: readonly Point[],
   context: ClusterDrawContext,
 ): Point[] {
   const inFlight = listDrawnMessages(world, context);
@@ -174,7 +176,9 @@ export function listArrowPoints(
 
   return envelopes.flatMap((envelope) => {
     const { points } = getMessageLane(context.layout, envelope.from, envelope.to);
-    if (envelope.message.type !== 'Telling') return points;
+    const isStopped =
+      envelope.doomed && getLinkBetween(world, context.layout, envelope.from, envelope.to)?.cut === true;
+    if (envelope.message.type !== 'Telling') return isStopped ? trimAtCut(points, cuts) : points;
     // A small protocol reserves the arrows that it accents itself.
     if (ended.includes(envelope) || isAside?.(envelope) === true) return [];
     if (repeatsBroadcastName(envelope, inFlight, context)) return points;
@@ -183,6 +187,12 @@ export function listArrowPoints(
     const { width } = getGlyphHalfSize(getAppearanceOnLane(envelope, context));
     return points.flatMap(({ x, y }) => [-width, 0, width].map((offset) => ({ x: x + offset, y })));
   });
+}
+
+/** A message that is sent into a partition has no arrow beyond its line. */
+function trimAtCut(points: readonly Point[], cuts: readonly Point[]): readonly Point[] {
+  const reached = points.findIndex((point) => isOnCut({ ...point, width: 0, height: 0 }, cuts));
+  return reached < 0 ? points : points.slice(0, reached);
 }
 
 /** Draws the path of a message that an event has lost, up to a cross. */

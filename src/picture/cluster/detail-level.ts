@@ -1,3 +1,6 @@
+import { FontSize } from '../layout/font-size.ts';
+import type { Size } from '../layout/point.ts';
+
 /** What the ring shows. This is the one place where that depends on its size. */
 export interface DetailLevel {
   /** The lines of text in a server's disc: its name, then its term or role, then both. */
@@ -45,4 +48,12 @@ const MIN_UNCROWDED_HEIGHT = 220;
 /** A scene's headline says what happens, so a low ring can do without most of the words between its discs. */
 export function getSceneDetail(detail: DetailLevel, height: number): DetailLevel {
   return height < MIN_UNCROWDED_HEIGHT ? { ...detail, labelsAllMessages: false, hasCaptions: false } : detail;
+}
+
+/** A phone's ring is narrower than this. That of a presentation is lower, and is enlarged as a whole. */
+const MIN_SIZE_FOR_LARGE_NOTES = { width: 400, height: 320 };
+
+export function getNoteFontSize({ width, height }: Size): number {
+  const hasRoom = width >= MIN_SIZE_FOR_LARGE_NOTES.width && height >= MIN_SIZE_FOR_LARGE_NOTES.height;
+  return hasRoom ? FontSize.note : FontSize.label;
 }

@@ -128,9 +128,8 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
   const below = up && context.omits?.includes('terms') !== true ? [texts.cluster.term(term), String(term)] : [];
   const appearance: ServerAppearance =
     layout.ring.detail.discLines === 1 ? { disc, term, name, below: [] } : { disc, term, name, role, below };
-  // A plain ring means follower and votes mean candidate, so a small cluster is not crowded with those words.
-  const beside =
-    disc === 'follower' || disc === 'candidate' || chooseDiscLines(appearance, scale).role !== undefined ? '' : role;
+  // A plain ring means follower, so a small cluster is not crowded with that word.
+  const beside = disc === 'follower' || chooseDiscLines(appearance, scale).role !== undefined ? '' : role;
   const figure: HostFigure = {
     label: serverLabel(host, state.raft, context),
     disc,

@@ -1,8 +1,8 @@
 import type { Address } from '#engine/simulation/types.ts';
+import { interpolatePoint, type Point } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
 import { buildPolylinePath, type FigureMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { NOTE_TEXT } from '../marks/tags.ts';
 import type { ClusterLayout } from './cluster-layout.ts';
 import { buildOutlineAround } from './partition-shapes.ts';
 import { OUTER_RADIUS } from './ring.ts';
@@ -29,14 +29,33 @@ export function drawMajorityOutlines(layout: ClusterLayout, majorities: readonly
   });
 }
 
+const POINTS_PER_EDGE = 12;
+
+function listOutlinePoints(layout: ClusterLayout, servers: readonly Address[]): Point[] {
+  const corners = buildOutlineAround(layout, servers, OUTER_RADIUS * layout.ring.scale);
+  return corners.flatMap((corner, index) => {
+    const previous = corners.at(index - 1) ?? corner;
+    return Array.from({ length: POINTS_PER_EDGE }, (_, step) =>
+      interpolatePoint(previous, corner, step / POINTS_PER_EDGE),
+    );
+  });
+}
+
 /** Puts each label beside a server that belongs to no other majority, so that it is clear which outline it names. */
-export function addMajorityLabels(annotations: AnnotationLayout, majorities: readonly LabelledMajority[]): void {
+export function addMajorityLabels(
+  annotations: AnnotationLayout,
+  layout: ClusterLayout,
+  majorities: readonly LabelledMajority[],
+): void {
+  const outlines = majorities.flatMap(({ servers }) => listOutlinePoints(layout, servers));
+  const lines = [...annotations.taken.cuts, ...outlines];
+
   for (const majority of majorities) {
     const others = majorities.flatMap((other) => (other === majority ? [] : other.servers));
-    const forms = buildTextAnnotationVariants(majority.label, NOTE_TEXT);
+    const forms = buildTextAnnotationVariants(majority.label, annotations.noteStyle);
     const meaning: Meaning = { kind: 'majority', value: majority.label };
-    majority.servers.some(
-      (server) => !others.includes(server) && annotations.add(server, 'majority-label', forms, meaning),
-    );
+    const owners = majority.servers.filter((server) => !others.includes(server));
+    const isPlaced = owners.some((server) => annotations.addClearOf(lines, server, 'majority-label', forms, meaning));
+    if (!isPlaced) owners.some((server) => annotations.add(server, 'majority-label', forms, meaning));
   }
 }

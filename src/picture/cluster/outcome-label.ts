@@ -3,7 +3,7 @@ import { angleTo, type Point, polarToPoint } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
 import type { FigureMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { NOTE_TEXT, toTag } from '../marks/tags.ts';
+import { toTag } from '../marks/tags.ts';
 import { type ClusterLayout, getHostPosition } from './cluster-layout.ts';
 import { OUTER_RADIUS, SERVER_RADIUS } from './ring.ts';
 
@@ -20,7 +20,7 @@ export function addOutcomeLabel(
   meaning: Meaning,
   layout: ClusterLayout,
 ): FigureMark[] {
-  const variants = buildTextAnnotationVariants(outcome, NOTE_TEXT);
+  const variants = buildTextAnnotationVariants(outcome, annotations.noteStyle);
   // Of two forms with as many lines, the narrower one has the more even breaks.
   const forms = variants.toSorted((a, b) => a.height - b.height || a.width - b.width).map((form) => toTag(form));
   const centre = getHostPosition(layout, server);

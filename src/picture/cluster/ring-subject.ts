@@ -2,8 +2,10 @@ import { findRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { isClient } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
+import { isWithinScript } from '#timeline/source-map.ts';
 import { expandBox } from '../layout/point.ts';
 import { findSubjectRange } from '../logs/evidence.ts';
 import { formatStateMachine } from '../logs/log-facts.ts';
@@ -22,6 +24,9 @@ import { clientBox, OUTER_RADIUS } from './ring.ts';
 const HIGHLIGHT_MARGIN = 5;
 /** A longer state is left to the table. */
 const MAX_STATE_LENGTH = 12;
+const REASON_ARROW = { thickness: 2.6 };
+/** Once free play has moved on, the arrow must not outweigh the messages in flight. */
+const PAST_REASON_ARROW = { thickness: 1.4, isStrong: false };
 
 /** Draws a moment's subject in the cluster: who has acted, and the messages that have decided it or were lost in it. */
 export function addSubjectMarks(
@@ -102,9 +107,10 @@ function addArrows(
   const [deciding] = envelopes;
   if (deciding === undefined) return [];
 
+  const style = hasFreePlayMovedOn(view) ? PAST_REASON_ARROW : REASON_ARROW;
   const { message, from, to } = deciding;
   const add = (name: string): FigureMark[] =>
-    addMessageTrail(annotations, { name, envelopes, className: 'road-arrived' }, context);
+    addMessageTrail(annotations, { ...style, name, envelopes, className: 'road-arrived' }, context);
 
   // A monotonic read waits because of two numbers that the picture has nowhere else.
   const applied = findRaftState(view.timeline.worldAt(view.step), to)?.lastApplied ?? 0;
@@ -118,8 +124,24 @@ function addArrows(
 
   const kind = getMessageName(message, texts);
   const name = label ?? (events.some(isRefusal) ? texts.trail.refused(kind, context.name(to)) : kind);
-  const isPast = view.timeline.index.atUs(view.subject?.step ?? 0) < view.timeline.index.atUs(view.step);
-  return add(isPast ? texts.trail.earlier(name) : name);
+  return add(isSubjectPast(view) ? texts.trail.earlier(name) : name);
+}
+
+function isSubjectPast({ timeline: { index }, subject, step }: MomentView): boolean {
+  return index.atUs(subject?.step ?? 0) < index.atUs(step);
+}
+
+function hasFreePlayMovedOn(view: MomentView): boolean {
+  return view.topic.kind === 'story' && !isWithinScript(view.timeline.spec, view.step) && isSubjectPast(view);
+}
+
+/** In free play, the subject's arrows give way to later messages on their lanes, which their label would seem to name. */
+export function withoutOvertakenArrows(view: MomentView): MomentView {
+  if (!hasFreePlayMovedOn(view)) return view;
+
+  const isOnArrow = (later: ClusterEnvelope): boolean =>
+    view.messages.some(({ from, to }) => from === later.from && to === later.to);
+  return messagesInFlight(view.timeline.worldAt(view.step)).some(isOnArrow) ? { ...view, messages: [] } : view;
 }
 
 function isRefusal({ fact }: TraceEvent): boolean {

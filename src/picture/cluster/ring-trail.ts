@@ -6,7 +6,6 @@ import { describeMarks } from '../logs/table-note.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants, buildTextLines } from '../marks/annotations.ts';
 import { type FigureMark, withMeaning } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { NOTE_TEXT } from '../marks/tags.ts';
 import { addMessageTrail } from '../messages/message-trail.ts';
 import type { ClusterOverlay } from './cluster.ts';
 import { getHostPosition } from './cluster-layout.ts';
@@ -28,9 +27,14 @@ export function createRingTrail({ deposal, snapshots, timerResets, wiped }: Trai
     if (isCrowded) return [];
 
     for (const id of wiped)
-      annotations.add(id, 'trail-name', buildTextAnnotationVariants(context.texts.memory.newDisk, NOTE_TEXT), {
-        kind: 'remark',
-      });
+      annotations.add(
+        id,
+        'trail-name',
+        buildTextAnnotationVariants(context.texts.memory.newDisk, annotations.noteStyle),
+        {
+          kind: 'remark',
+        },
+      );
 
     const envelopes = snapshots.map(({ envelope }) => envelope);
     // A scripted timer can be longer than the full circle, and then has no place on it.
@@ -63,7 +67,7 @@ function addDeposal(annotations: AnnotationLayout, deposal: Deposal | null, cont
   annotations.add(
     address,
     'trail-name',
-    buildTextAnnotationVariants(texts.trail.steppedDown(name(address)), NOTE_TEXT),
+    buildTextAnnotationVariants(texts.trail.steppedDown(name(address)), annotations.noteStyle),
     {
       kind: 'remark',
     },
@@ -72,7 +76,7 @@ function addDeposal(annotations: AnnotationLayout, deposal: Deposal | null, cont
     annotations.add(
       outsider,
       'trail-name',
-      buildTextAnnotationVariants(texts.trail.outsider(name(address)), NOTE_TEXT),
+      buildTextAnnotationVariants(texts.trail.outsider(name(address)), annotations.noteStyle),
       {
         kind: 'remark',
       },
@@ -119,7 +123,7 @@ function addTimerReset(
     annotations.add(
       address,
       'trail-name',
-      [buildTextLines(lines, NOTE_TEXT), ...buildTextAnnotationVariants(cause, NOTE_TEXT)],
+      [buildTextLines(lines, annotations.noteStyle), ...buildTextAnnotationVariants(cause, annotations.noteStyle)],
       meaning,
     );
   }

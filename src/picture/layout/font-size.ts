@@ -8,4 +8,6 @@ export const FontSize = {
   body: 14,
   /** The name of a lane or a row. */
   name: 15,
+  /** What has decided a moment, in a ring that has the space. */
+  note: 16,
 } as const;

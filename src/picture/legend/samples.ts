@@ -117,7 +117,7 @@ export const SAMPLES_BY_SECTION = {
     timer: [TIMER],
     frozenTimer: [TIMER, PAUSE],
     votes: box({ stroke: 'line' }, '2/5'),
-    configuration: drawConfigurationBadge('123', 'committed').marks,
+    configuration: drawConfigurationBadge(['123'], 'committed').marks,
     transfer: [strokedPathMark('M-5 -7h10l-10 14h10z', { thickness: 1.5 })],
     pendingWrite: [strokedPathMark(DISK_ICON_PATH, { thickness: 1.5 })],
     client: box({ stroke: 'text', thickness: 1.3 }, 'C1'),

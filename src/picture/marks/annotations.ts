@@ -12,7 +12,9 @@ import {
   isOnCut,
   type OccupiedAreas,
 } from '../cluster/cluster-layout.ts';
+import { getNoteFontSize } from '../cluster/detail-level.ts';
 import { type ClusterDrawContext, describePendingOperations, type TimeGauge } from '../cluster/hosts.ts';
+import { nameJointPhase } from '../cluster/joint-phase.ts';
 import { clientBox, getOutwardAngle } from '../cluster/ring.ts';
 import { FontSize } from '../layout/font-size.ts';
 import {
@@ -41,7 +43,7 @@ import {
   type TextMark,
 } from './mark.ts';
 import type { MarkRole, Meaning } from './meaning.ts';
-import { type Annotation, isClearOfLanes, listClientTagPositions, type TagOption, toTag } from './tags.ts';
+import { type Annotation, isClearOfLanes, listClientTagPositions, NOTE_TEXT, type TagOption, toTag } from './tags.ts';
 
 const POINT_OWNER_RADIUS = 4;
 const RIVAL_MARGIN = 4;
@@ -65,11 +67,16 @@ export class AnnotationLayout {
   readonly backdrop: FigureMark[] = [];
   readonly gauges: TimeGauge[] = [];
   readonly taken: OccupiedAreas;
+  /** The style of the notes that say what has decided the moment. They have one size in a picture. */
+  readonly noteStyle: Partial<TextMark>;
+  /** Whether an annotation has found no place at an owner. */
+  isCrowded = false;
   private readonly layout: ClusterLayout;
 
-  constructor(layout: ClusterLayout, taken: OccupiedAreas) {
+  constructor(layout: ClusterLayout, taken: OccupiedAreas, isCompact = false) {
     this.layout = layout;
     this.taken = taken;
+    this.noteStyle = { ...NOTE_TEXT, size: isCompact ? FONT_SIZE : getNoteFontSize(layout.ring) };
   }
 
   /**
@@ -77,10 +84,11 @@ export class AnnotationLayout {
    */
   add(owner: Address | Point, className: string, forms: readonly Annotation[], meaning: MarkRole): Point | null {
     // Overlap a cut line only as a last resort.
-    return (
+    const middle =
       this.addClearOf(this.taken.cuts, owner, className, forms, meaning) ??
-      this.addClearOf([], owner, className, forms, meaning)
-    );
+      this.addClearOf([], owner, className, forms, meaning);
+    if (middle === null && forms.length > 0) this.isCrowded = true;
+    return middle;
   }
 
   /** Like `add`, but the annotation never touches these points of cut lines. */
@@ -176,7 +184,7 @@ export class AnnotationLayout {
 export const STRONG_TEXT = { ink: 'text', isStrong: true } as const;
 
 const FONT_SIZE = FontSize.label;
-const LINE_HEIGHT = 15;
+const LINE_GAP = 2;
 /** The position after a comma, except inside a list of names such as "P3, P4, P5". */
 const PHRASE_BOUNDARY = /(?<=, |，)(?![A-Z]\d+(?:,|$))/;
 
@@ -201,12 +209,14 @@ export function buildTruncatableVariants(content: string, style: Partial<TextMar
 }
 
 export function buildTextLines(lines: readonly string[], style: Partial<TextMark>): Annotation {
+  const { size = FONT_SIZE } = style;
+  const lineHeight = size + LINE_GAP;
   return {
-    width: Math.max(...lines.map((line) => estimateTextWidth(line.trim(), FONT_SIZE))),
-    height: lines.length * LINE_HEIGHT,
+    width: Math.max(...lines.map((line) => estimateTextWidth(line.trim(), size))),
+    height: lines.length * lineHeight,
     marks: lines.map((line, index) => {
-      const position = { x: 0, y: (index - (lines.length - 1) / 2) * LINE_HEIGHT };
-      return labelAt(position, line, FONT_SIZE, { ink: 'text-2', isStrong: false, hasHalo: true, ...style });
+      const position = { x: 0, y: (index - (lines.length - 1) / 2) * lineHeight };
+      return labelAt(position, line, size, { ink: 'text-2', isStrong: false, hasHalo: true, ...style });
     }),
   };
 }
@@ -309,14 +319,21 @@ export function addFrozenAnnotation(
 
 /**
  * Shows a server's configuration: `123`, joint `123|345`, or with learners `123+4`. Dashed until known to be committed.
+ * During a joint change, the preferred variant has the entry's name above the members.
  */
-export function buildConfigurationBadge(
-  { configuration, configurationIndex, commitIndex }: Server,
-  { name, hidden }: ClusterDrawContext,
-): Annotation {
-  const label = formatConfigurationLabel(configuration, name).replace('C ', '');
-  if (hidden.commitment) return drawConfigurationBadge(label, 'neutral');
-  return drawConfigurationBadge(label, configurationIndex <= commitIndex ? 'committed' : 'uncommitted');
+export function buildConfigurationBadgeVariants(
+  { configuration, configurationIndex, commitIndex, log }: Server,
+  context: ClusterDrawContext,
+  isCompact: boolean,
+): Annotation[] {
+  const { name, hidden } = context;
+  const members = formatConfigurationLabel(configuration, name).replace('C ', '');
+  const commitment = configurationIndex <= commitIndex ? 'committed' : 'uncommitted';
+  const look = hidden.commitment ? 'neutral' : commitment;
+
+  const phase = nameJointPhase(configuration, log, configurationIndex, context);
+  const plain = drawConfigurationBadge([members], look);
+  return phase === null || isCompact ? [plain] : [drawConfigurationBadge([phase, members], look), plain];
 }
 
 /** The three looks of an entry, without a term. */
@@ -326,10 +343,11 @@ const BADGE_STYLES = {
   neutral: { fill: 'paper', stroke: 'line-strong' },
 } as const;
 
-export function drawConfigurationBadge(label: string, look: keyof typeof BADGE_STYLES): Annotation {
-  const box = boxAround(ORIGIN, { width: estimateTextWidth(label, FontSize.caption) / 2 + 6, height: 9 });
+export function drawConfigurationBadge(lines: readonly string[], look: keyof typeof BADGE_STYLES): Annotation {
+  const text = buildTextLines(lines, { ...STRONG_TEXT, size: FontSize.caption, hasHalo: false });
+  const box = boxAround(ORIGIN, { width: text.width / 2 + 6, height: text.height / 2 + 2 });
   const frame = { kind: 'rect', ...box, radius: 9, ...BADGE_STYLES[look], className: 'configuration' } as const;
-  return { ...box, marks: [frame, labelAt(ORIGIN, label, FontSize.caption)] };
+  return { ...box, marks: [frame, ...text.marks] };
 }
 
 /** Adds an hourglass with the target of a leadership transfer. */

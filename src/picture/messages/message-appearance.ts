@@ -9,6 +9,7 @@ import type { AppendEntriesRequest } from '#raft/messages.ts';
 import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { TextContext } from '#texts/types.ts';
+import { nameJointPhase } from '../cluster/joint-phase.ts';
 import { truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { isTermOnlyEntry } from '../logs/entry-label.ts';
 import type { Meaning } from '../marks/meaning.ts';
@@ -82,8 +83,11 @@ export function getPayloadAppearance(
   if (entry === undefined) return appearance;
   if (isTermOnlyEntry(spec, message.entries.first, entry)) return { ...appearance, label: String(entry.term) };
   if (entry.command.kind !== 'configuration') return appearance;
+
+  const { log, first } = message.entries;
+  const phase = nameJointPhase(entry.command.configuration, log, first, { spec, texts });
+  const label = phase ?? formatCommandLabel(entry.command, name);
   // A truncated configuration would name the wrong servers.
-  const label = formatCommandLabel(entry.command, name);
   return { ...appearance, label: label.length > MAX_PAYLOAD_LETTERS ? 'C' : label };
 }
 

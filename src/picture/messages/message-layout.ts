@@ -194,8 +194,11 @@ function dropCoveredLabels(messages: readonly PlacedMessage[]): PlacedMessage[] 
   const above: PlacedMessage[] = [];
   for (const message of messages) {
     const words = expandBox(getGlyphBox(message), -4);
-    const isCovered = above.some((other) => boxesOverlap(words, getGlyphBox(other)));
-    above.push(isCovered ? { ...message, look: withoutLabel(message.look) } : message);
+    // A label that repeats another also gives way to the messages below it.
+    const isRepeated = above.some(({ look }) => look.label === message.look.label);
+    const obstacles = isRepeated ? messages.filter((other) => other !== message && other.look.label === '') : [];
+    const overlaps = [...above, ...obstacles].some((other) => boxesOverlap(words, getGlyphBox(other)));
+    above.push(overlaps ? { ...message, look: withoutLabel(message.look) } : message);
   }
   return above;
 }

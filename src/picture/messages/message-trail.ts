@@ -6,7 +6,7 @@ import { type Box, boxAround, distanceToBox, type Point, polarToPoint, type Size
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
 import type { FigureMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { NOTE_TEXT } from '../marks/tags.ts';
+import type { Annotation } from '../marks/tags.ts';
 import { getMessageLane } from './message-lane.ts';
 import { drawArrowhead } from './message-marks.ts';
 import { formatTravelledPath, getDirectionOnPath, getPointOnPath, type MessagePath } from './message-path.ts';
@@ -32,6 +32,8 @@ interface MessageTrail {
   readonly name: string;
   readonly envelopes: readonly Pick<ClusterEnvelope, 'from' | 'to'>[];
   readonly isDashed?: boolean;
+  /** By default, the name is bold. */
+  readonly isStrong?: boolean;
   readonly thickness?: number;
   readonly className?: string;
 }
@@ -43,7 +45,7 @@ interface TrailPath extends MessagePath {
 /** Returns the arrows of messages of one kind, and writes their name once, beside the longest that has space. */
 export function addMessageTrail(
   annotations: AnnotationLayout,
-  { name, envelopes, isDashed = false, thickness = 1.8, className = 'trail' }: MessageTrail,
+  { name, envelopes, isDashed = false, isStrong = true, thickness = 1.8, className = 'trail' }: MessageTrail,
   { layout }: ClusterDrawContext,
 ): FigureMark[] {
   const paths = envelopes.map(
@@ -55,7 +57,7 @@ export function addMessageTrail(
   const clearance = OUTER_RADIUS * layout.ring.scale + NAME_GAP;
   addName(
     annotations,
-    name,
+    buildTextAnnotationVariants(name, { ...annotations.noteStyle, isStrong }),
     paths.toSorted((a, b) => b.length - a.length),
     (box) => bystanders.some((server) => distanceToBox(getHostPosition(layout, server), box) < clearance),
   );
@@ -78,11 +80,10 @@ function listNamePositions(path: MessagePath, { width, height }: Size, side: num
 
 function addName(
   annotations: AnnotationLayout,
-  name: string,
+  labels: readonly Annotation[],
   paths: readonly TrailPath[],
   isAtBystander: (box: Box) => boolean,
 ): void {
-  const labels = buildTextAnnotationVariants(name, NOTE_TEXT);
   const options = NAME_SIDES.flatMap((side) =>
     labels.flatMap((label) =>
       paths.flatMap((path) =>

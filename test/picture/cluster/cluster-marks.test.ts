@@ -104,7 +104,9 @@ describe('servers', () => {
   it('leave a joint configuration to the leader once all have it', () => {
     const change = { at: 400, do: 'removeServer', server: 'leader', remove: 'S2' } as const;
     const scenario: Scenario = { ...defaultScenario, raft: { membership: 'joint' }, actions: [change] };
-    expect([401, 417].map((atMs) => readAt(scenario, atMs, 'membership-badge').length)).toEqual([5, 1]);
+    const joint = ['old+new', '12345|1345'];
+    expect(readAt(scenario, 401, 'membership-badge')).toEqual([...joint, '12345', '12345', '12345', '12345']);
+    expect(readAt(scenario, 417, 'membership-badge')).toEqual(joint);
   });
 
   it('name a frozen server and a partition', () => {
