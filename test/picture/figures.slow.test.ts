@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FIGURE_BUILDERS, FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
 import type { FigureMark, TextMark } from '#picture/marks/mark.ts';
 import { sampleCases } from '../level.ts';

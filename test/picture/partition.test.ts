@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseAddressOrThrow } from '#engine/cluster/names.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { describeObstacle } from '#picture/legend/describe-obstacle.ts';
 import type { Meaning } from '#picture/marks/meaning.ts';
 import { createRingLayer } from '#picture/moment-layers.ts';

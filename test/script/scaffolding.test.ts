@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { readScript } from '#texts/describe/script/script.ts';
 import { en } from '#texts/en/index.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';

@@ -1,14 +1,9 @@
 import { memo, useLayoutEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import { isDeepEqual } from '#base/deep-equal.ts';
-import {
-  buildClusterAnnotations,
-  buildProcessFigure,
-  type ClusterOverlay,
-  listViolatingServers,
-} from '#picture/cluster/cluster.ts';
+import { buildClusterAnnotations, type ClusterOverlay, listViolatingServers } from '#picture/cluster/cluster.ts';
 import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '#picture/cluster/connections.ts';
-import type { ClusterDrawContext } from '#picture/cluster/hosts.ts';
+import type { buildHostFigure, ClusterDrawContext } from '#picture/cluster/hosts.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
 import type { RenderedStep } from '../hooks/displayed-step.ts';
 import { useSelectableProps } from '../input/pointing.ts';
@@ -29,10 +24,20 @@ interface Props {
   readonly isDragging: boolean;
   readonly focus: StopFocus | null;
   readonly addMarks?: ClusterOverlay;
+  readonly drawProcess?: typeof buildHostFigure;
 }
 
 /** The lazily loaded layers of the cluster: links, cuts, annotations and small protocol processes. */
-export default function ClusterAnnotations({ drawn, context, parts, above, isDragging, focus, addMarks }: Props) {
+export default function ClusterAnnotations({
+  drawn,
+  context,
+  parts,
+  above,
+  isDragging,
+  focus,
+  addMarks,
+  drawProcess,
+}: Props) {
   const { world, timeline, step } = drawn;
   const network = useMemo(() => buildNetworkFigure(world.links, context), [world.links, context]);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
@@ -43,6 +48,7 @@ export default function ClusterAnnotations({ drawn, context, parts, above, isDra
     timeline,
     step,
     addMarks,
+    drawProcess,
     violators: listViolatingServers(drawn),
     layer,
     selected,
@@ -63,16 +69,17 @@ export default function ClusterAnnotations({ drawn, context, parts, above, isDra
       </g>
       {createPortal(
         <>
-          {processes.map((host) => (
-            <HostNode
-              key={host.address}
-              host={host}
-              context={context}
-              draw={buildProcessFigure}
-              parts={parts}
-              focus={focus}
-            />
-          ))}
+          {drawProcess &&
+            processes.map((host) => (
+              <HostNode
+                key={host.address}
+                host={host}
+                context={context}
+                draw={drawProcess}
+                parts={parts}
+                focus={focus}
+              />
+            ))}
           <g data-at-seats>
             <SvgMarks marks={annotations.marks} />
           </g>

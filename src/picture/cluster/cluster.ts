@@ -6,10 +6,9 @@ import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
-import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { FigureInput } from '../figure-input.ts';
-import { distance, ORIGIN, type Point, type Size } from '../layout/point.ts';
+import { distance, type Point } from '../layout/point.ts';
 import {
   AnnotationLayout,
   addClientStatus,
@@ -22,77 +21,16 @@ import {
   STRONG_TEXT,
   VIOLATION_OCTAGON,
 } from '../marks/annotations.ts';
-import { type Figure, type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
-import type { Meaning } from '../marks/meaning.ts';
-import { layOutMessages, type MessageEmphasis } from '../messages/message-layout.ts';
-import { drawMessageTrail, drawPlacedMessage } from '../messages/message-marks.ts';
-import { drawFigureNames } from '../messages/message-names.ts';
-import { formatFigureTitle } from '../svg/title.ts';
-import { getAreasOccupiedByHosts, getHostPosition, layOutCluster, type OccupiedAreas } from './cluster-layout.ts';
-import { buildNetworkFigure, drawHostPointers, drawRing, listArrowPoints, type NetworkFigure } from './connections.ts';
+import { type FigureMark, withMeaning } from '../marks/mark.ts';
+import type { MessageEmphasis } from '../messages/message-layout.ts';
+import { getAreasOccupiedByHosts, getHostPosition, type OccupiedAreas } from './cluster-layout.ts';
+import { drawHostPointers, drawRing, listArrowPoints, type NetworkFigure } from './connections.ts';
 import type { DetailLevel } from './detail-level.ts';
-import {
-  buildHostFigure,
-  type ClusterDrawContext,
-  drawServerDisc,
-  fitsBelowServerName,
-  getGaugeDashArray,
-  getServerMeaning,
-  getServerNameFontSize,
-  type HostFigure,
-  type ServerDiscStyle,
-  type TimeGauge,
-} from './hosts.ts';
+import { buildHostFigure, type ClusterDrawContext, getServerMeaning, getServerNameFontSize } from './hosts.ts';
 import { addMajorityLabels, drawMajorityOutlines, type LabelledMajority } from './majorities.ts';
 import { LARGE_CLUSTER_SIZE, SERVER_RADIUS } from './ring.ts';
 import { addTimeoutLabel } from './timeout-label.ts';
 import { addVoteAnnotations } from './votes.ts';
-
-const DEFAULT_SIZE = { width: 520, height: 476 };
-
-/** Draws the cluster at a moment. The live view draws the same layers in the same order, but updates each alone. */
-export function buildClusterFigure(
-  { timeline, step, atUs, pace, name, texts, hidden, omits }: FigureInput,
-  size: Size = DEFAULT_SIZE,
-  overlays: Pick<Highlights, 'addMarks' | 'layer'> = {},
-): Figure {
-  const world = timeline.worldAt(step);
-  const { spec } = timeline;
-  const addresses = world.hosts.map(({ address }) => address);
-  const layout = layOutCluster(addresses, world.links, size);
-  const context = { layout, spec, name, texts, hidden, omits };
-
-  const network = buildNetworkFigure(world.links, context);
-  const { lines, annotations } = buildClusterAnnotations(world, network, context, {
-    timeline,
-    step,
-    ...overlays,
-    violators: listViolatingServers({ timeline, step }),
-  });
-  const moment = { ...overlays.layer, timeline, world, step, atUs, usPerMs: pace?.(atUs) };
-  const messages = layOutMessages(moment, context);
-
-  const drawGauge = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
-  const hosts = world.hosts.map((host) => {
-    const { timer, marks } = (host.state.kind === 'process' ? buildProcessFigure : buildHostFigure)(host, context);
-    return groupAt(getHostPosition(layout, host.address), [...(timer ? [drawGauge(timer)] : []), ...marks]);
-  });
-
-  const marks = [
-    ...network.partition,
-    ...network.connections.flatMap((connection) => connection.marks),
-    ...lines,
-    ...annotations.gauges.map(drawGauge),
-    ...messages.map((message) => groupAt(ORIGIN, drawMessageTrail(message), { opacity: message.opacity })),
-    ...hosts,
-    ...annotations.marks,
-    ...drawFigureNames({ messages, moment, context, taken: annotations.taken }, pace),
-    ...messages
-      .toReversed()
-      .map((message) => groupAt(message.at, drawPlacedMessage(message), { opacity: message.opacity })),
-  ];
-  return { title: formatFigureTitle(texts.cluster.ring, { step, atUs, name, texts }), ...size, marks };
-}
 
 /** Returns the servers involved in an invariant violation at this step. */
 export function listViolatingServers({ timeline, step }: Pick<FigureInput, 'timeline' | 'step'>): Address[] {
@@ -124,8 +62,10 @@ export interface RingLayer extends Required<MessageEmphasis> {
 }
 
 /** What to emphasize in addition to the cluster's state. */
-interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
+export interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly addMarks?: ClusterOverlay | undefined;
+  /** Passed in, so that it loads with the small protocols. */
+  readonly drawProcess?: typeof buildHostFigure | undefined;
   readonly violators: readonly Address[];
   readonly layer?: RingLayer | undefined;
   readonly selected?: Address | null;
@@ -208,7 +148,7 @@ function layOutAnnotations(
     (addMarks) => addMarks?.(annotations, { ...highlights, world }, context) ?? [],
   );
   if (detail.hasCaptions) addPartitionLabels(annotations, network, context);
-  addStatusAnnotations(annotations, world, context);
+  addStatusAnnotations(annotations, world, context, highlights);
 
   const lines = [
     ...drawMajorityOutlines(layout, majorities),
@@ -262,12 +202,17 @@ function addAnchoredLabels(
 }
 
 /** Labels what each host is busy with: a disk write or the state of a process. */
-function addStatusAnnotations(annotations: AnnotationLayout, world: World, context: ClusterDrawContext): void {
+function addStatusAnnotations(
+  annotations: AnnotationLayout,
+  world: World,
+  context: ClusterDrawContext,
+  { drawProcess }: Highlights,
+): void {
   for (const host of world.hosts) {
     const { address, state } = host;
     addDiskAnnotation(annotations, host);
-    if (state.kind === 'process')
-      annotations.add(address, 'process-word', buildTruncatableVariants(buildProcessFigure(host, context).beside), {
+    if (state.kind === 'process' && drawProcess !== undefined)
+      annotations.add(address, 'process-word', buildTruncatableVariants(drawProcess(host, context).beside), {
         kind: 'processState',
         server: address,
       });
@@ -331,53 +276,8 @@ function getOccupiedAreas(
 }
 
 /** Scale of an unoccupied position on the identifier ring, which is just large enough for its name. */
-const VACANT_SCALE = 0.42;
+export const VACANT_SCALE = 0.42;
 
-function isVacant({ up, state }: ClusterHost): boolean {
+export function isVacant({ up, state }: ClusterHost): boolean {
   return up && state.kind === 'process' && isEmptyChordPosition(state.values);
-}
-
-function getDiscStyle(host: ClusterHost, running: ServerDiscStyle): ServerDiscStyle {
-  if (!host.up) return 'down';
-  return isVacant(host) ? 'outside' : running;
-}
-
-function getProcessMeaning(host: ClusterHost, leads: boolean): Meaning {
-  const server = host.address;
-  if (!host.up) return { kind: 'crashed', server };
-  if (isVacant(host)) return { kind: 'vacantPosition', server };
-  return { kind: leads ? 'coordinator' : 'process', server };
-}
-
-/** Draws a process of a small protocol. A summary that does not fit inside the disc is returned in `beside`. */
-export function buildProcessFigure(host: ClusterHost, { layout, name, texts }: ClusterDrawContext): HostFigure {
-  const { address, up, paused, state } = host;
-  const { common, protocols } = texts;
-  const { values, leads } = state.kind === 'process' ? state : { values: {}, leads: false };
-  const { promised = 0, phase = 'idle' } = values as { readonly promised?: number; readonly phase?: string };
-
-  const summary = up ? getProtocolFormatters().summarizeProcessState(values, leads, { name, texts }) : protocols.down;
-  const status = [summary, paused ? protocols.paused : ''].filter(Boolean).join(common.signs.part);
-
-  // In Paxos, the promised proposal number takes the role of the term.
-  const paxosRole = phase === 'idle' ? 'follower' : 'candidate';
-  const nonLeaderStyle = promised === 0 ? 'plain' : paxosRole;
-  const disc = getDiscStyle(host, leads ? 'leader' : nonLeaderStyle);
-  const scale = isVacant(host) ? VACANT_SCALE : layout.ring.scale;
-
-  const hasAttempt = up && promised > 0;
-  const isInside = !hasAttempt && summary !== '' && fitsBelowServerName(summary, scale);
-  const below: string[] = [];
-  if (hasAttempt) below.push(texts.notes.attempt(promised), String(promised));
-  if (isInside) below.push(summary);
-
-  return {
-    label: [name(address), status].filter(Boolean).join(common.signs.colon),
-    disc,
-    marks: withMeaning(
-      getProcessMeaning(host, leads),
-      drawServerDisc({ disc, term: promised, name: name(address), below }, scale),
-    ),
-    beside: isInside ? '' : summary,
-  };
 }

@@ -13,7 +13,7 @@ import { drawLogs, flattenLogsDrawing, omitColumns } from '../logs/logs.ts';
 import { createTallyLayer } from '../logs/tallies.ts';
 import { type FigureMark, omitMarks } from '../marks/mark.ts';
 import { buildSpaceTimeFigure } from '../space-time/diagram.ts';
-import { buildClusterFigure } from './cluster.ts';
+import { buildClusterFigure } from './cluster-figure.ts';
 
 /** Draws a scene's key moment as a thumbnail. It omits counts, sentences and locks, which could reveal an answer. */
 

@@ -1,9 +1,7 @@
-import { clamp } from '#base/clamp.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { isClient } from '#engine/simulation/types.ts';
-import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import {
   getHostClearance,
@@ -15,8 +13,8 @@ import {
 } from '../cluster/cluster-layout.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import { FontSize } from '../layout/font-size.ts';
-import { type Box, boxesOverlap, distanceToBox, expandBox, ORIGIN } from '../layout/point.ts';
-import { type FigureMark, groupAt, labelAt } from '../marks/mark.ts';
+import { type Box, boxesOverlap, distanceToBox, expandBox } from '../layout/point.ts';
+import { type FigureMark, labelAt } from '../marks/mark.ts';
 import { getMessageAppearance, getMessageMeaning, getMessageName } from './message-appearance.ts';
 import { doesLaneCross } from './message-lane.ts';
 import {
@@ -37,7 +35,6 @@ import { findNamePosition, listPositionsAtGlyph, type NamedLane, type NamePositi
 
 /** A moving picture leaves out a name that would stand for less wall-clock time than this. */
 export const MIN_NAME_MS = 560;
-const FADE_MS = 120;
 /** Words that are closer than this many px in a row read as one phrase. */
 const MIN_WORD_GAP = 10;
 
@@ -194,18 +191,4 @@ function isUnambiguous(placed: PlacedName, { messages, context, taken }: NameInp
 export function drawMessageName({ name, centre, envelope }: PlacedName): FigureMark {
   const meaning = getMessageMeaning(envelope, { ...getMessageAppearance(envelope.message), answer: null });
   return labelAt(centre, name, FontSize.label, { hasHalo: true, isStrong: false, className: 'message-name', meaning });
-}
-
-/** Draws the names of a figure. Its frames are independent, so its pace has to say how far each name has faded in. */
-export function drawFigureNames(input: NameInput, pace: Pace | undefined): FigureMark[] {
-  if (pace === undefined) return nameRestingMessages(input).map(drawMessageName);
-
-  const { atUs } = input.moment;
-  const isReadable = ({ sentAtUs, dueAtUs }: ClusterEnvelope): boolean =>
-    dueAtUs - sentAtUs >= MIN_NAME_MS * pace((sentAtUs + dueAtUs) / 2);
-
-  return nameMovingMessages(input, isReadable).map((name) => {
-    const marginUs = Math.min(atUs - name.envelope.sentAtUs, name.envelope.dueAtUs - atUs);
-    return groupAt(ORIGIN, [drawMessageName(name)], { opacity: clamp(marginUs / pace(atUs) / FADE_MS, 0, 1) });
-  });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { isClient } from '#engine/simulation/types.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { getHostPosition, layOutCluster } from '#picture/cluster/cluster-layout.ts';
 import { clientBox, OUTER_RADIUS } from '#picture/cluster/ring.ts';
 import { boxAround, boxesOverlap, distance, expandBox, type Size } from '#picture/layout/point.ts';

@@ -5,6 +5,7 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import { buildClusterAnnotations } from '#picture/cluster/cluster.ts';
 import { isAreaFree, layOutCluster } from '#picture/cluster/cluster-layout.ts';
 import { buildNetworkFigure } from '#picture/cluster/connections.ts';
+import { buildProcessFigure } from '#picture/cluster/process-figure.ts';
 import { OUTER_RADIUS, SERVER_RADIUS } from '#picture/cluster/ring.ts';
 import type { FigureInput } from '#picture/figure-input.ts';
 import { boxAround, distance, distanceToBox, expandBox, type Size } from '#picture/layout/point.ts';
@@ -38,7 +39,12 @@ function findProblems({ timeline, name, texts }: FigureInput, atUs: number, size
     hidden: NOTHING_HIDDEN,
   };
   const network = buildNetworkFigure(world.links, context);
-  const { annotations } = buildClusterAnnotations(world, network, context, { timeline, step, violators: [] });
+  const { annotations } = buildClusterAnnotations(world, network, context, {
+    timeline,
+    step,
+    violators: [],
+    drawProcess: buildProcessFigure,
+  });
   const problems: string[] = [];
   const candidates = world.hosts.filter(({ up, state }) => up && state.kind === 'server' && getPoll(state.raft));
   const tallies = annotations.marks.filter(({ className }) => className?.endsWith('tally'));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { FIGURE_BUILDERS } from '#features/export/formats/picture.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { layOutCluster } from '#picture/cluster/cluster-layout.ts';
 import { buildNetworkFigure, listArrowPoints } from '#picture/cluster/connections.ts';
 import type { FigureInput } from '#picture/figure-input.ts';

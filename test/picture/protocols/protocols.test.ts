@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EXPORT_VIEWS, FIGURE_BUILDERS } from '#features/export/formats/picture.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { buildClockChart } from '#picture/protocols/clock-chart.ts';
 import { addProtocolMarks } from '#picture/protocols/cluster-marks.ts';
 import { describeMessagesInFlight } from '#picture/protocols/in-flight.ts';

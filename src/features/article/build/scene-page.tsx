@@ -3,7 +3,7 @@ import { type CorrectAnswer, evaluateQuestion, type RunStop } from '#analysis/qu
 import { findHiddenValues, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { findSceneEnd, type StopPositions, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import { type Figure, groupAt } from '#picture/marks/mark.ts';
 import { buildStoryFigure } from '#picture/story/export.ts';

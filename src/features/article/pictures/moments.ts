@@ -1,5 +1,5 @@
 import type { Address } from '#engine/simulation/types.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { type ClusterLayout, getHostPosition, layOutCluster } from '#picture/cluster/cluster-layout.ts';
 import { getElectionTimerRemainingUs, TIMER_ARC_RADIUS } from '#picture/cluster/hosts.ts';
 import { SERVER_RADIUS } from '#picture/cluster/ring.ts';

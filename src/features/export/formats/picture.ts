@@ -1,5 +1,5 @@
 import { parseMessageRef } from '#engine/cluster/names.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import type { FigureInput } from '#picture/figure-input.ts';
 import { FontSize } from '#picture/layout/font-size.ts';
 import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';

@@ -14,7 +14,7 @@ import { useAppState } from '#page/store/hooks.ts';
 import { sceneHasQuestions } from '#page/store/scene/scene-stops.ts';
 import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
 import { closeRoute } from '#page/store/view/route.ts';
-import { buildClusterFigure } from '#picture/cluster/cluster.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { scenarioToSpec } from '#scenario/spec.ts';
