@@ -107,7 +107,7 @@ test.describe('a removed line', { tag: '@release' }, () => {
 
   test('gets its verdict, and Show me leads to two leaders', async ({ page }) => {
     test.setTimeout(180_000);
-    expect(readFileSync('docs/guides/code.md', 'utf8')).toContain(basename(EDIT_RECORDING));
+    expect(readFileSync('docs/guides/writing-code.md', 'utf8')).toContain(basename(EDIT_RECORDING));
     const screenshots: Buffer[] = [];
     const hold = async (ms: number): Promise<void> => {
       await waitUntilIdle(page);
