@@ -163,7 +163,7 @@ describe('the diff against Raft', () => {
   it.each(
     Object.entries({
       'the manual’s listing':
-        /```python\ndeclare[^`]*```/.exec(readFileSync('docs/reference/code.md', 'utf8'))?.[0] ?? '',
+        /```python\ndeclare persistent[^`]*```/.exec(readFileSync('docs/reference/code.md', 'utf8'))?.[0] ?? '',
       'a BOM and CRLF': `\ufeff${RAFT_CODE.replaceAll('\n', ' \r\n')}`,
       tabs: RAFT_CODE.replaceAll('  ', '\t'),
       'four spaces': RAFT_CODE.replaceAll('  ', '    '),
