@@ -15,7 +15,7 @@ const ALL_TESTS = [
   { name: 'dom', include: DOM_TESTS, exclude: [], ...inDom },
 ];
 
-const QUICK_DOM_TESTS = [FORMATS_TEST, 'test/page/main-job.test.tsx'];
+const QUICK_DOM_TESTS = ['test/page/main-job.test.tsx'];
 const SLOW_NODE_TESTS = ['test/**/*.slow.test.ts', 'plugins/**/*.test.ts'];
 
 /** `npm test` and `npm run test:heavy` select these two parts by their mode. Each file is in exactly one. */
