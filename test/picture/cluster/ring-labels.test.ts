@@ -84,7 +84,7 @@ it('leaves the lane of a stopped message to the labels beyond the partition', ()
 it('names the configurations of a joint change alike in cells, badges and messages', async () => {
   const input = await atStop('leader-leaves/off', 2);
   const ring = drawRing({ ...input, topic: { kind: 'event' } });
-  const names = expect.arrayContaining(['old+new', 'new']);
+  const names: unknown = expect.arrayContaining(['old+new', 'new']);
   expect(readTexts(FIGURE_BUILDERS.logs(input).marks)).toEqual(names);
   expect(readTexts(select(ring, /membership-badge/))).toEqual(names);
   expect(readTexts(select(ring, /message-body/))).toContain('new');
