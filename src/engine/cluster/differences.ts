@@ -48,11 +48,11 @@ export function diffWorlds(first: World, second: World): WorldDifference[] {
 }
 
 /**
- * Strips an encoded host of times and of the lists that grow with the run. The encoding omits `memory` if it equals the
- * disk.
+ * Strips an encoded host of times, of the lists that grow with the run, and of edited code's own variables, which would
+ * set it apart from any other Raft at the start. The encoding omits `memory` if it equals the disk.
  */
 function toComparableHost(host: LazyRecord, hasMemory: boolean): LazyRecord {
-  const { disk, memory = disk, pending, finished: _, writes, ...rest } = host;
+  const { disk, memory = disk, pending, finished: _, program: __, writes, ...rest } = host;
   const kept = Object.fromEntries(Object.entries(rest).filter(([key]) => !IGNORED_TIME_FIELDS.includes(key)));
   if (disk === undefined) return { ...kept, pending: byRequest(pending) };
   const { up = true, role = 'follower', commitIndex = 0, ...others } = kept;

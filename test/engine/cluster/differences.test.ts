@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { diffWorlds, type WorldDifference } from '#engine/cluster/differences.ts';
+import { loadInterpreter } from '#scenario/code.ts';
+import { DifferenceFinder } from '#timeline/editing/comparison.ts';
 import { findDivergenceStep } from '#timeline/editing/edit.ts';
+import { editCode } from '../../code/programs.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const scenario = { raftlight: 1, seed: 1, servers: 3, clients: 1, raft: { noOpOnElection: true } };
@@ -15,6 +18,15 @@ describe('the differences between two worlds', () => {
     const world = timeline.worldAt(100);
     expect(diffWorlds(world, world)).toEqual([]);
     expect(diffWorlds(world, { ...world, nowUs: world.nowUs + 1 })).toEqual([]);
+  });
+
+  test('begin where edited code first acts differently', async () => {
+    await loadInterpreter();
+    const code = editCode({ 'vote.record': null }, scenario.raft);
+    const finder = new DifferenceFinder(cluster(), runTimeline({ ...scenario, code }, { steps: 200 }));
+
+    finder.advance(200);
+    expect(finder.found?.values).toMatchObject([{ path: 'disk.votedFor', other: null }]);
   });
 
   test('cover server fields by name, log cells, messages and links', () => {
