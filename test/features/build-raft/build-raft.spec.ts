@@ -39,6 +39,12 @@ test('a student passes a step, and finds code and progress again after a reload 
   await waitUntilIdle(page);
   expect(await findAxeViolations(page)).toEqual([]);
 
+  await page.getByRole('button', { name: build.hint, exact: true }).press('Enter');
+  const nextHint = page.getByRole('button', { name: build.nextHint });
+  while (await nextHint.isEnabled()) await page.keyboard.press('Enter');
+  await waitUntilIdle(page);
+  await expect(nextHint).toBeFocused();
+
   await paste(page, getSolution(1));
   await page.keyboard.press('Escape');
   await createInputMethod('keys', page).press(page.getByRole('button', { name: build.next, exact: true }));

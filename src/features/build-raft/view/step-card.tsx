@@ -84,7 +84,8 @@ function Task({ exercise, isFolded }: Props & { readonly isFolded: boolean }) {
       <footer>
         {!isFolded && (
           <div className="text-buttons">
-            <Button disabled={hintCount === hints.length} onClick={() => setHintCount(hintCount + 1)}>
+            {/* A button with `disabled` would lose the focus. */}
+            <Button aria-disabled={hintCount >= hints.length} onClick={() => setHintCount(hintCount + 1)}>
               {hintCount === 0 ? build.hint : build.nextHint}
             </Button>
             {site !== null && (
