@@ -50,8 +50,8 @@ test.describe('on a small phone', () => {
 test('a Raft page loads no code of the small protocols', { tag: '@release' }, async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => {
-    // `process-state` is a few accessors that the shared cluster drawing uses.
-    if (/\/(?:protocol|process(?!-state)|paxos|chord|clock-chart|cluster-marks)/.test(request.url()))
+    // The shared cluster drawing uses the accessors in `process-state` and the disc in `process-figure`.
+    if (/\/(?:protocol|process(?!-state|-figure)|paxos|chord|clock-chart|cluster-marks)/.test(request.url()))
       loaded.push(request.url());
   });
   await openScenePage(page, '#/scene/figure-3-8');
