@@ -76,7 +76,7 @@ const NEEDED_SWITCHES: { [Name in BrokenRuleName]?: object } = { countUnwritten:
 it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])(
   'the diff of %s agrees with the engine, and Raft does not',
   (name) => {
-    const minSeeds = sampleSize(4, 48);
+    const minSeeds = sampleSize(4, 48, 8);
     const needsSnapshots = getListing({ preVote: true }, { broken: [name] }).unwrittenBugs.length > 0;
     let hasMattered = false;
 

@@ -157,7 +157,7 @@ test('random use in two tabs loses nothing that was typed', async ({ page, conte
     (tab) => tab.getByRole('link', { name: en.topbar.home }).click(),
   ];
 
-  const notes = Array.from({ length: sampleSize(6, 60) }, (_, round) => `note ${round}.`);
+  const notes = Array.from({ length: sampleSize(12, 40) }, (_, round) => `note ${round}.`);
   for (const note of notes) {
     const tab = pick([page, other]);
     await tab.bringToFront();
