@@ -9,8 +9,9 @@ import { simulateToStep } from '../../test/golden/world-at.ts';
 
 const hashAt = (scenario: Scenario, step: number): string => stateHash(simulateToStep(scenarioToSpec(scenario), step));
 
-async function encodeLink({ scenario, step, beside, playlist }: GoldenLinkSource): Promise<string> {
-  const moment = { position: { step, offsetUs: 0 }, fingerprint: hashAt(scenario, step), view: {} };
+async function encodeLink({ scenario, step, beside, playlist, build }: GoldenLinkSource): Promise<string> {
+  const view = build === undefined ? {} : { build };
+  const moment = { position: { step, offsetUs: 0 }, fingerprint: hashAt(scenario, step), view };
   if (playlist !== undefined)
     return encodeListLink({ ...moment, list: playlist, index: playlist.length - 1 }, deflateCompression);
   const hash = await encodeRunLink({ ...moment, scenario, branch: null }, deflateCompression);

@@ -18,6 +18,7 @@ export const RELEASES = [
   'd8c7f5af',
   '928e9ab0',
   'fa0a7893',
+  '4eb6c184',
 ];
 
 /** Returns whether a release is `first` or a later one. */

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { buildProgress } from '#features/build-raft/state/progress.ts';
 import { editStore } from '#features/debugger/code/editing/edit-store.ts';
 import { isStepDone, listCourseSteps } from '#features/learn/course.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
@@ -6,13 +7,15 @@ import { labRulesFoundByUser } from '#features/practise/view/lab-card.tsx';
 import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
-import { savedScripts } from '#page/store/saved-work.ts';
+import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { persistedPreferences } from '#page/store/view/preferences.ts';
 import { app, playUntilPaused } from '../page/page.tsx';
 import { Tab } from '../page/tab.ts';
 import STORED_BY_0_6 from './records/4b3821f9-storage.json' with { type: 'json' };
+import STORED_BY_0_11 from './records/4eb6c184-storage.json' with { type: 'json' };
+import TAB_OF_0_11 from './records/4eb6c184-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_9 from './records/928e9ab0-storage.json' with { type: 'json' };
 import TAB_OF_0_9 from './records/928e9ab0-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
@@ -106,4 +109,21 @@ it('keeps the edited code and its invalid draft when a tab of version 0.10.0 rel
     breakpoints: [{ line: { id: 'vote.record', servers: [] }, isOn: true }],
     watches: [expect.stringContaining('S1.commitIndex')],
   });
+});
+
+it('keeps the programs, scripts and scenes of version 0.11.0, and the progress and code of its lab', () => {
+  fillStorage(STORED_BY_0_11);
+
+  expect(savedPrograms.get()).toEqual(JSON.parse(STORED_BY_0_11.programs));
+  expect(savedScenes.get()).toEqual(JSON.parse(STORED_BY_0_11.scenes));
+  expect(savedScripts.get()).toEqual(JSON.parse(STORED_BY_0_11.scripts));
+  expect(buildProgress.get()).toEqual(JSON.parse(STORED_BY_0_11.build));
+});
+
+it('keeps the lab’s code and its invalid draft when a tab of version 0.11.0 reloads into this version', async () => {
+  fillStorage(STORED_BY_0_11);
+  await reloadTabOfRelease(TAB_OF_0_11);
+
+  expect(app().scenario.code).toContain('# My lab work');
+  expect(editStore.getState().draft?.text).toContain('def unfinished(');
 });

@@ -3,7 +3,7 @@ import { loadProtocol } from '#scenario/protocols.ts';
 import type { Playlist } from '#scenario/library/playlist.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { compileScript } from '#script/compile.ts';
-import { WITH_OWN_VARIABLES, WITHOUT_TRUNCATION } from './edited-code.ts';
+import { LAB_PROGRAM, WITH_OWN_VARIABLES, WITHOUT_TRUNCATION } from './edited-code.ts';
 
 // A small protocol and the interpreter must be loaded before their scenarios run.
 await loadProtocol(WITHOUT_TRUNCATION);
@@ -17,6 +17,8 @@ export interface GoldenLinkSource {
   readonly beside?: Scenario;
   /** A playlist whose last scene, an own one, has `scenario`. */
   readonly playlist?: Playlist;
+  /** The step of Build Raft for which the code is handed in. */
+  readonly build?: string;
 }
 
 function compileToScenario(...lines: string[]): Scenario {
@@ -260,4 +262,5 @@ export const GOLDEN_LINK_SOURCES: readonly GoldenLinkSource[] = [
   },
   { name: 'edited code without a line', step: 70, scenario: WITHOUT_TRUNCATION },
   { name: 'edited code with variables of its own', step: 90, scenario: WITH_OWN_VARIABLES },
+  { name: 'a program that is handed in for Build Raft', step: 60, scenario: LAB_PROGRAM, build: '10' },
 ];
