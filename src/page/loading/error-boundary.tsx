@@ -2,7 +2,7 @@ import { Component, type ReactNode, useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { markBusy } from '#scheduler/busy.ts';
 import { Button } from '../controls/button.tsx';
-import { type LoadableResource, reloadPage, retryFailedLoads, useLoadFailures } from '../store/resource-loading.ts';
+import { type MissingResource, reloadPage, retryFailedLoads, useLoadFailures } from '../store/resource-loading.ts';
 import { useTexts } from '../store/texts.ts';
 
 /** Id of the element that shows messages which cannot be displayed inline. */
@@ -41,20 +41,19 @@ function RenderError({ onRetry }: { readonly onRetry: () => void }) {
   );
 }
 
-/** Reports a resource that failed to load, with buttons to retry or reload. */
+/** Reports a resource that is slow or has failed to load, with buttons to retry or reload. */
 export function LoadErrorNotice({
   resource,
+  hasFailed,
   children,
-}: {
-  readonly resource: LoadableResource;
-  readonly children?: ReactNode;
-}) {
+}: MissingResource & { readonly children?: ReactNode }) {
   const text = useTexts().missing;
   const needsReload = useLoadFailures((state) => state.needsReload);
   return (
     <p className="notice-box" role="status" data-coming="">
-      {text.things[resource]} {text.again} <Button onClick={retryFailedLoads}>{text.tryNow}</Button>
-      {needsReload && text.kept}
+      {hasFailed ? `${text.things[resource]} ${text.again} ` : `${text.slow} `}
+      {hasFailed && <Button onClick={retryFailedLoads}>{text.tryNow}</Button>}
+      {hasFailed && needsReload && text.kept}
       {needsReload && <Button onClick={reloadPage}>{text.reload}</Button>}
       {children}
     </p>

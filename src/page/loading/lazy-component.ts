@@ -29,8 +29,8 @@ export function lazyComponent<P extends object>(
       const loading = loadOnce();
       void (isInline || resource === 'dialog' ? withProgressBar(loading) : loading).then(onLoaded);
     }, [onLoaded]);
-    const isMissing = useLoadFailures(({ resources }) => resources.has(loadAll));
-    return isInline && isMissing ? createElement(LoadErrorNotice, { resource }) : createElement(Fallback);
+    const missing = useLoadFailures(({ resources }) => resources.get(loadAll));
+    return isInline && missing !== undefined ? createElement(LoadErrorNotice, missing) : createElement(Fallback);
   };
 
   const Lazy = (props: P) => {

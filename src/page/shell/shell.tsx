@@ -163,18 +163,19 @@ function GlobalLoadError() {
     menu: useAppState((state) => state.menu) !== null,
   };
 
-  const resource = (Object.keys(text.things) as LoadableResource[]).find(
-    (candidate) => all.includes(candidate) && isRequested[candidate] !== false,
-  );
+  const reportable = (Object.keys(text.things) as LoadableResource[])
+    .filter((candidate) => isRequested[candidate] !== false)
+    .flatMap((candidate) => all.filter(({ resource }) => resource === candidate));
+  const missing = reportable.find(({ hasFailed }) => hasFailed) ?? reportable[0];
   const cancel = (): void => {
     closeDialog();
     closeMenu();
   };
 
-  if (resource === undefined) return null;
+  if (missing === undefined) return null;
   return (
-    <LoadErrorNotice resource={resource}>
-      {isRequested[resource] === true && <Button onClick={cancel}>{text.letBe}</Button>}
+    <LoadErrorNotice {...missing}>
+      {isRequested[missing.resource] === true && <Button onClick={cancel}>{text.letBe}</Button>}
     </LoadErrorNotice>
   );
 }

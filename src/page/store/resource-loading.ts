@@ -10,9 +10,15 @@ export type LoadableResource = keyof Texts['missing']['things'];
 
 type Load = () => Promise<unknown>;
 
+export interface MissingResource {
+  readonly resource: LoadableResource;
+  /** False while the first attempt is only slow. */
+  readonly hasFailed: boolean;
+}
+
 interface LoadFailures {
-  /** Resources that have failed to load and are being retried, keyed by their loader. */
-  readonly resources: ReadonlyMap<Load, LoadableResource>;
+  /** Resources that are slow to load, or have failed and are being retried, keyed by their loader. */
+  readonly resources: ReadonlyMap<Load, MissingResource>;
   /**
    * True if the page is reachable but one of its files is not. Either a new version has been deployed, or the browser
    * caches failed module imports (as browsers did until 2026). Only a reload helps then.
@@ -28,9 +34,7 @@ export function useLoadFailures<T>(selector: (state: LoadFailures) => T): T {
 
 const INITIAL_BACKOFF_MS = 2000;
 const MAX_BACKOFF_MS = 60_000;
-/**
- * A load that takes longer than this is reported as missing, because requests can hang for minutes on a bad network.
- */
+/** A load that takes longer than this is reported as slow, because requests can hang for minutes on a bad network. */
 const SLOW_LOAD_MS = 8000;
 
 /**
@@ -38,19 +42,21 @@ const SLOW_LOAD_MS = 8000;
  * resource is listed in `loadFailures` in the meantime.
  */
 export async function loadWithRetry<T>(resource: LoadableResource, load: () => Promise<T>): Promise<T> {
-  const reportFailure = (): void => {
-    loadFailures.setState(({ resources }) => ({ resources: new Map(resources).set(load, resource) }));
+  let hasFailed = false;
+  const report = (): void => {
+    loadFailures.setState(({ resources }) => ({ resources: new Map(resources).set(load, { resource, hasFailed }) }));
     void unlessPageEnds(isPageReachable()).then((needsReload) => loadFailures.setState({ needsReload }));
   };
   for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs = Math.min(backoffMs * 2, MAX_BACKOFF_MS)) {
-    const cancelReport = setPageTimeout(reportFailure, SLOW_LOAD_MS);
+    const cancelReport = setPageTimeout(report, SLOW_LOAD_MS);
     try {
       const loaded = await whileBusy(load());
       const resources = new Map(loadFailures.getState().resources);
       if (resources.delete(load)) loadFailures.setState({ resources });
       return loaded;
     } catch {
-      reportFailure();
+      hasFailed = true;
+      report();
     } finally {
       cancelReport();
     }

@@ -152,6 +152,7 @@ export const missing = {
     scene: 'The scene could not be loaded.',
     file: 'A required file could not be loaded, so nothing has changed.',
   },
+  slow: 'Still loading…',
   again: 'Retrying automatically.',
   tryNow: 'Retry now',
   tryLater: 'Check your connection and try again.',

@@ -142,6 +142,7 @@ export const missing: Texts['missing'] = {
     scene: '场景未能加载。',
     file: '页面的一个文件未能加载，因此什么都没有改变。',
   },
+  slow: '仍在加载……',
   again: '页面会自动重试。',
   tryNow: '立即重试',
   tryLater: '请检查网络连接，然后再做一次。',

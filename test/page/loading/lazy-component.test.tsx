@@ -1,4 +1,4 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, render, screen, waitForElementToBeRemoved } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ErrorBoundary } from '#page/loading/error-boundary.tsx';
@@ -57,7 +57,7 @@ it('offers a reload if the host serves the page but not this chunk', async () =>
   expect(await screen.findByRole('button', { name: en.missing.reload })).toBeInTheDocument();
 });
 
-it('reports what is missing when the request hangs', async () => {
+it('says that a slow request is still loading, and reports no failure', async () => {
   vi.useFakeTimers();
   let arrive = (): void => undefined;
   const Slow = lazyComponent(
@@ -69,11 +69,10 @@ it('reports what is missing when the request hangs', async () => {
   render(<Slow />);
   await act(() => vi.advanceTimersByTimeAsync(10_000));
   vi.useRealTimers();
-  expect(screen.getByText(startingWith(en.missing.things.component))).toBeInTheDocument();
-  await act(() => {
-    arrive();
-    return Promise.resolve();
-  });
+  expect(screen.getByRole('status').textContent.trim()).toBe(en.missing.slow);
+
+  arrive();
+  await waitForElementToBeRemoved(screen.getByRole('status'));
 });
 
 it('contains a render error without affecting other components, and renders again', async () => {
