@@ -157,6 +157,10 @@ test('a hosted page updates itself for a link that it does not understand, and l
   await expect(page.getByText(en.links.problems.foreign)).toBeVisible();
   expect(loaded).toEqual([link, link]);
   await expect(lecture).toHaveTitle('The first election · Raftlight');
+  await test.step('the other tab follows once it gets such a link', async () => {
+    await lecture.goto(link);
+    await expect(lecture).toHaveTitle('Next Raftlight');
+  });
   await context.close();
   host.close();
 });

@@ -1,6 +1,17 @@
 import { delay } from '#scheduler/run-work.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
 
+/** The service worker of this tab's version: the one that served the page or, on a first visit, the one that it installed. */
+let ownWorker = getController();
+
+function getController(): ServiceWorker | null {
+  try {
+    return navigator.serviceWorker.controller;
+  } catch {
+    return null;
+  }
+}
+
 /**
  * Registers the service worker that caches the page for offline use (scripts/vite). The development server and the
  * single-file build have none, and the page works the same without it.
@@ -8,7 +19,10 @@ import { withProgressBar } from '../store/resource-loading.ts';
 export function registerServiceWorker(): void {
   if (document.querySelector('link[rel="manifest"]') === null) return;
   try {
-    navigator.serviceWorker.register('./service-worker.js').catch(() => undefined);
+    const adopt = ({ installing, waiting, active }: ServiceWorkerRegistration): void => {
+      ownWorker ??= installing ?? waiting ?? active;
+    };
+    navigator.serviceWorker.register('./service-worker.js').then(adopt, () => undefined);
   } catch {
     // Service workers are unavailable over plain HTTP and in frames with an opaque origin.
   }
@@ -24,12 +38,14 @@ const UPDATE_CHECK_TIMEOUT_MS = 5000;
 export async function reloadIfOutdated(): Promise<boolean> {
   try {
     // If no service worker controls the page, it came from the network and is up to date.
-    if (navigator.serviceWorker.controller === null) return false;
+    if (getController() === null) return false;
     const registration = await navigator.serviceWorker.ready;
-    const timeout = delay(UPDATE_CHECK_TIMEOUT_MS);
-    await withProgressBar(Promise.race([registration.update(), timeout]));
-    const worker = registration.installing ?? registration.waiting;
-    if (worker === null || !(await withProgressBar(activate(worker)))) return false;
+
+    // Another tab may have installed the newer version already, or may do so during the check.
+    const isReplaced = (): boolean => ownWorker !== null && registration.active !== ownWorker;
+    if (!isReplaced()) await withProgressBar(installUpdate(registration));
+    if (!isReplaced()) return false;
+
     location.reload();
     return true;
   } catch {
@@ -38,12 +54,18 @@ export async function reloadIfOutdated(): Promise<boolean> {
   }
 }
 
-/** Makes a new worker take over as soon as it has cached its version. False if that fails. */
-function activate(worker: ServiceWorker): Promise<boolean> {
+async function installUpdate(registration: ServiceWorkerRegistration): Promise<void> {
+  await Promise.race([registration.update(), delay(UPDATE_CHECK_TIMEOUT_MS)]);
+  const worker = registration.installing ?? registration.waiting;
+  if (worker !== null) await activate(worker);
+}
+
+/** Makes a new worker take over as soon as it has cached its version. Also resolves if that fails. */
+function activate(worker: ServiceWorker): Promise<void> {
   return new Promise((resolve) => {
     const proceed = (): void => {
       if (worker.state === 'installed') worker.postMessage('skipWaiting');
-      else if (worker.state === 'activated' || worker.state === 'redundant') resolve(worker.state === 'activated');
+      else if (worker.state === 'activated' || worker.state === 'redundant') resolve();
     };
     worker.addEventListener('statechange', proceed);
     proceed();
