@@ -30,6 +30,9 @@ const PARTS: Record<string, typeof ALL_TESTS> = {
   ],
 };
 
+/** How long `findBy`, `waitFor` and `expect.poll` wait. It only ends a failing test, so no load may come near it. */
+const WAIT_MS = 120_000;
+
 /** Every core runs tests, so whatever V8 does on background threads takes time from them. */
 const V8_FLAGS = [
   '--max-semi-space-size=64', // the engine allocates many short-lived objects
@@ -51,12 +54,10 @@ export default defineConfig(({ mode }) => {
   const defaultLevel = mode === 'full' || mode === 'heavy' ? 'ci' : 'quick';
   const level = process.env['TEST_LEVEL'] ?? defaultLevel;
   const projects = PARTS[mode] ?? ALL_TESTS;
-  // How long `findBy`, `waitFor` and `expect.poll` wait. At the desk a failure should show soon; CI may be overloaded.
-  const waitMs = level === 'quick' && !process.env['CI'] ? 10_000 : 120_000;
 
   const shared = {
-    env: { TEST_LEVEL: level, TEST_WAIT_MS: String(waitMs) }, // read by test/level.ts and test/setup.ts
-    expect: { poll: { timeout: waitMs } },
+    env: { TEST_LEVEL: level, TEST_WAIT_MS: String(WAIT_MS) }, // read by test/level.ts and test/setup.ts
+    expect: { poll: { timeout: WAIT_MS } },
     // Tests run in virtual time, so a busy machine's speed must not decide their result.
     testTimeout: level === 'release' ? 1_200_000 : 300_000,
     hookTimeout: 300_000,

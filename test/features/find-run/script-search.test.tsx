@@ -5,12 +5,9 @@ import { beforeEach, expect, it } from 'vitest';
 import { requestScriptSearch } from '#features/find-run/state/script-search-request.ts';
 import { labels } from '#features/find-run/texts/en/labels.ts';
 import { ScriptSearchSlot } from '#features/find-run/view/script-search-slot.tsx';
-import { allowLongWaits } from '../../page/long-waits.ts';
 import { openDefaultRun } from '../../page/page.tsx';
 import { patternOf } from '../../text-patterns.ts';
 import { en } from './texts.ts';
-
-allowLongWaits();
 
 const messages = en.findRun.script;
 const ONE_LEADER = 'servers: A B C\nbreak: voteTwice\nA wins with B';

@@ -10,7 +10,6 @@ import { openUrlHash } from '#page/sharing/share.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { currentBranch } from '#page/store/store.ts';
 import { getKeptFeatureFields, restoreFeatureFields } from '#page/store/view/view-actions.ts';
-import { allowLongWaits } from '../../page/long-waits.ts';
 import {
   app,
   getFirstPaletteResult,
@@ -22,8 +21,6 @@ import {
 } from '../../page/page.tsx';
 import { patternOf, startingWith } from '../../text-patterns.ts';
 import { en } from './texts.ts';
-
-allowLongWaits();
 
 /** No worker can start in this environment, so the search runs on the main thread. */
 beforeEach(() => {
