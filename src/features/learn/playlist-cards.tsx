@@ -103,7 +103,7 @@ async function copyPlaylistLink(list: Playlist): Promise<void> {
 
 function PresentButton({ name, list }: CardProps) {
   const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
-  const present = () => openPlaylist(list).then(() => openDialog({ kind: 'present' }));
+  const present = () => openPlaylist(list, 0, () => openDialog({ kind: 'present' }));
   return (
     <Button className="button primary" aria-label={messages.presentList(name)} onClick={() => void present()}>
       {messages.present}

@@ -116,11 +116,14 @@ export function toSceneOrigin({ id, variant, own }: SceneRef): ScenarioOrigin {
   return own === undefined ? { kind: 'scene', id, variant } : { kind: 'own', id };
 }
 
-/** Makes a playlist the active one and opens the scene at `index`. */
-export async function openPlaylist(list: Playlist, index = 0): Promise<void> {
+/** Makes a playlist the active one and opens the scene at `index`, like `openSceneByRef`. */
+export async function openPlaylist(list: Playlist, index = 0, onOpened?: () => void): Promise<void> {
   const ref = list[index];
   if (ref === undefined) return;
-  await openSceneByRef(ref, () => activatePlaylist(list));
+  await openSceneByRef(ref, () => {
+    activatePlaylist(list);
+    onOpened?.();
+  });
 }
 
 export function activatePlaylist(list: Playlist): void {

@@ -22,6 +22,8 @@ import { loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
 import { appStore, currentTimeline, isEmbedded, isRunLong, selectQueries } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
+import { closeMenu } from '../store/view/open-menu.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/view/page-actions.ts';
 import { findUrlLanguage } from '../store/view/preferences.ts';
 import { closeRoute, parseRouteHash } from '../store/view/route.ts';
@@ -135,6 +137,9 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     const state = parseEntryState(event.state);
     const route = parseRouteHash(location.hash);
     const isSameRun = canKeepRun(route, state);
+    // A dialog or menu acts on what was displayed when it opened.
+    closeDialog();
+    closeMenu();
     followUrlRoute(route);
     if (route !== null && state === null) followRouteLanguage();
     if (!isSameRun) return void open(location.hash, state);

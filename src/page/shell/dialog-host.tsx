@@ -41,9 +41,9 @@ function usePauseWhileOpen(kind: keyof DialogParams | undefined): void {
     if (!shouldPause || !playing) return;
     pause();
     return () => {
-      // Do not resume if another dialog has opened (such as the picture export) or another scenario was loaded.
+      // Do not resume if another dialog has opened (such as the picture export), or the user has left the run.
       const state = appStore.getState();
-      if (state.dialog !== null || state.source !== source) return;
+      if (state.dialog !== null || state.route !== null || state.source !== source) return;
       state.play();
       // What the dialog has left to say, such as "Link copied", stays.
       state.setNotice(state.notice);

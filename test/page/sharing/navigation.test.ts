@@ -1,8 +1,10 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { openPlaylist } from '#page/scene/playlist.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { appStore } from '#page/store/store.ts';
-import { openRun } from '../page.tsx';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { app, openRun } from '../page.tsx';
+import { Tab } from '../tab.ts';
 
 /** These have to load a scene, so they finish after those below. */
 const SLOW = {
@@ -32,4 +34,15 @@ it('names a language that a handwritten link asks for and the page lacks', async
   expect(await openUrlHash('#/run?servers=3&event=0&language=fi')).toMatchObject({
     slips: [{ written: 'language=fi' }],
   });
+});
+
+it.each(['#/teach', '#/scene/first-election'])('closes a dialog when the browser goes back to %s', async (before) => {
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  await tab.load(before);
+  await tab.visit('#/scene/figure-8');
+  openDialog({ kind: 'present' });
+
+  await tab.go(-1);
+  expect(app().dialog).toBeNull();
 });
