@@ -10,7 +10,7 @@ import { useEffect, useLayoutEffect, useMemo, useReducer, useState } from 'react
 import { runToCompletion } from '#base/work.ts';
 import { Button } from '#page/controls/button.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { startPresenting } from '#page/scene/presenting.ts';
+import { confirmPresenting, startPresenting } from '#page/scene/presenting.ts';
 import { editScript, getExample, moveToLine, openText } from '#page/script/editing.ts';
 import { findInsertion, getMoment, insertAtCurrentLine } from '#page/script/inserting.ts';
 import { waitForPaint } from '#page/script/typing.ts';
@@ -40,7 +40,7 @@ function getLastRevealedLine(state: AppState): number {
 
 function presentFromStart(): void {
   moveToLine(0);
-  startPresenting('presentation');
+  confirmPresenting(() => startPresenting('presentation'));
 }
 
 /** A mistake in the line that is being typed shows only after a pause this long. */

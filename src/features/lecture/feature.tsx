@@ -3,7 +3,7 @@ import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { getActivePlaylist, getPlaylistPosition, persistedUserPlaylist } from '#page/scene/playlist.ts';
-import { startPresenting } from '#page/scene/presenting.ts';
+import { confirmPresenting, startPresenting } from '#page/scene/presenting.ts';
 import { getDisplayedQuestion } from '#page/scene/quiz.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { RouteCard } from '#page/shell/route-card.tsx';
@@ -14,10 +14,18 @@ import { useAppState } from '#page/store/hooks.ts';
 import { appStore, isEmbedded, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
-import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { isSelfStudyPlaylist, type Playlist } from '#scenario/library/playlist.ts';
 import type * as Editing from './editing.ts';
 import { getLectureLabels } from './texts/labels.ts';
+import { listUnsavedScenes } from './unsaved-edits.ts';
 import { loadEditing, withEditor } from './with-editor.ts';
+
+declare module '#page/store/view/view-types.ts' {
+  interface DialogParams {
+    unsavedScenes: { readonly scenes: Playlist; readonly present: () => void };
+  }
+}
 
 const SceneEditorPane = lazyComponent(() => import('./scene-editor-pane.tsx'));
 
@@ -43,12 +51,18 @@ export const lectureFeature: Feature = {
     scriptEnd: AddScriptButton,
     counterexample: AddCounterexampleButton,
   },
+  dialogs: { unsavedScenes: lazyComponent(() => import('./unsaved-scenes-dialog.tsx'), 'dialog') },
+  askBeforePresenting: (present) => {
+    const scenes = listUnsavedScenes(appStore.getState());
+    if (scenes.length > 0) openDialog({ kind: 'unsavedScenes', scenes, present });
+    return scenes.length > 0;
+  },
   openWork: { scenes: (text) => withEditor((editing) => void editing.editSavedScene(text)) },
   commands: ({ kind }, { item, store, texts, why }) => {
     if (kind !== 'cluster') return [];
     const reasonIfNot = replayBlockedReason({ store, why });
     return [
-      item('speaker', () => startPresenting('speaker'), { reasonIfNot }),
+      item('speaker', () => confirmPresenting(() => startPresenting('speaker')), { reasonIfNot }),
       item('askHere', askHere, { reasonIfNot, mainMenu: ['run', 5] }),
       item('author', () => withEditor((editing) => editing.openSceneEditor()), {
         reasonIfNot,

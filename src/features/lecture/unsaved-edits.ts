@@ -1,4 +1,4 @@
-import { getSourceSceneRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { getPlaylistPosition, getSourceSceneRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { isSceneDraft } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
@@ -6,7 +6,7 @@ import { persistedValue } from '#page/store/persisted.ts';
 import { savedScenes, savePiece } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
-import { formatSceneRef, type SceneRef } from '#scenario/library/playlist.ts';
+import { formatPlaylist, formatSceneRef, type SceneRef } from '#scenario/library/playlist.ts';
 import { getStops } from '#scenario/types.ts';
 
 /** Keeps the changes to the scenes of the user's playlist until they are saved or discarded, and each draft in "Your work". */
@@ -26,6 +26,17 @@ export function getSavedScriptText({ own }: SceneRef): string | null {
 
 export function findUnsavedEdit(scene: SceneRef): string | null {
   return unsavedEdits.get().get(formatSceneRef(scene)) ?? null;
+}
+
+/** Lists the scenes of the active playlist that a presentation would show without the user's changes. */
+export function listUnsavedScenes(state: AppState): SceneRef[] {
+  const position = getPlaylistPosition(state);
+  const own = persistedUserPlaylist.get();
+  if (position === null || state.view.list !== formatPlaylist(own)) return [];
+
+  // A scene that is open with its changes is presented with them.
+  const editedIndex = state.source.kind === 'custom' ? position.index : -1;
+  return own.filter((scene, index) => index !== editedIndex && findUnsavedEdit(scene) !== null);
 }
 
 /** Null forgets the edit. Those of scenes that have left the playlist are dropped too. */

@@ -8,7 +8,7 @@ import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { openAudienceWindow } from './audience.ts';
-import { startPresenting } from './presenting.ts';
+import { confirmPresenting, startPresenting } from './presenting.ts';
 
 /** Starts a presentation, on one screen or with the speaker's window. */
 export default function PresentDialog() {
@@ -42,7 +42,7 @@ function Option(props: { readonly label: string; readonly about: string; readonl
   const id = useId();
   const choose = (): void => {
     closeDialog();
-    props.onChoose();
+    confirmPresenting(props.onChoose);
   };
   return (
     <Button className="button" aria-labelledby={id} aria-describedby={`${id}-about`} onClick={choose}>

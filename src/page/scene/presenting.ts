@@ -4,7 +4,7 @@ import { getTexts } from '#texts/index.ts';
 import type { SceneStop } from '#timeline/stop-finder.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { getCurrentRun } from '../store/current-run.ts';
-import { findNextSceneGenerator } from '../store/feature.ts';
+import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { dismissAnswer, showAnswerAgain, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
@@ -51,6 +51,12 @@ async function openNextGeneratedScene(): Promise<void> {
   await withLoadError('scene', make()).finally(() => (nextScene().isLoading = false));
 }
 
+/** Calls `present` at once, unless a feature has to ask the user first. */
+export function confirmPresenting(present: () => void): void {
+  const isAsking = getFeatures().some(({ askBeforePresenting }) => askBeforePresenting?.(present));
+  if (!isAsking) present();
+}
+
 /** Switches to presentation mode or to the speaker view, keeping the current position. */
 export function startPresenting(mode: 'presentation' | 'speaker'): void {
   appStore.getState().pause();
@@ -86,7 +92,7 @@ export function toggleFullScreen(): void {
 export function togglePresentationMode(): void {
   const state = appStore.getState();
   if (isEmbedded(state) || isAudienceWindow(state) || state.view.mode === 'speaker') toggleFullScreen();
-  else if (!isPresentationMode(state)) startPresenting('presentation');
+  else if (!isPresentationMode(state)) confirmPresenting(() => startPresenting('presentation'));
   else if (document.fullscreenElement || fullScreen().isPending) exitPresentationMode();
   else toggleFullScreen();
 }

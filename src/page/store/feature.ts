@@ -63,6 +63,8 @@ export interface Feature {
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
   /** Opens a piece of "Your work" in its editor. */
   readonly openWork?: { readonly [Kind in 'programs' | 'scenes']?: (text: string) => void };
+  /** Returns true if the feature has opened a dialog, which calls `present` once the user agrees. */
+  readonly askBeforePresenting?: (present: () => void) => boolean;
   /** Returns from a test or a counterexample to the user's own run. */
   readonly leaveExample?: () => void;
   /** Opens a page of the manual, by a path such as `scenario-format/#when`. */

@@ -1,16 +1,21 @@
 import { act, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
 import { changeScene, editPlaylistScene, saveScriptToPlaylist, saveToPlaylist } from '#features/lecture/editing.ts';
 import { labels } from '#features/lecture/texts/en/labels.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { exitPresentationMode, togglePresentationMode } from '#page/scene/presenting.ts';
 import { editScript, openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import { buildPlaylistHash, openUrlHash } from '#page/sharing/share.ts';
+import { DialogHost } from '#page/shell/dialog-host.tsx';
+import { openDialog } from '#page/store/view/open-dialog.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, timeline } from '../../page/page.tsx';
+import { ANY, patternOf } from '../../text-patterns.ts';
 
 const SAVED = 'S1 wins\nS1 commits k=1';
 const CHANGED = `${SAVED}\nS1 crashes`;
@@ -40,6 +45,28 @@ it('brings back the unsaved change to a script, which can then replace the saved
 
   act(() => saveScriptToPlaylist('replace'));
   expect([findUnsavedEdit(getSavedScene()), getSavedScene().own?.scenario.script?.text]).toEqual([null, CHANGED]);
+});
+
+it('asks before it presents a playlist without the change to one of its scripts', async () => {
+  await changeSavedScript();
+  await openPlaylist(persistedUserPlaylist.get());
+  render(<DialogHost />);
+  const choose = async (name: string | RegExp): Promise<void> => {
+    act(() => openDialog({ kind: 'present' }));
+    await userEvent.click(await screen.findByRole('button', { name: en.present.presentation }));
+    expect(app().view.mode).toBeUndefined();
+    await userEvent.click(await screen.findByRole('button', { name }));
+  };
+
+  await choose(labels.unsaved.present);
+  expect([app().view.mode, app().scenario.script?.text]).toEqual(['presentation', SAVED]);
+
+  act(exitPresentationMode);
+  await choose(patternOf(labels.unsaved.open(ANY)));
+  await expect.poll(() => app().scriptDraft).toBe(CHANGED);
+
+  act(togglePresentationMode);
+  expect([app().view.mode, app().scenario.script?.text]).toEqual(['presentation', CHANGED]);
 });
 
 it('forgets a change that is discarded', async () => {

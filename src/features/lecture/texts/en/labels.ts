@@ -9,4 +9,10 @@ export const labels = {
   editScene: (title: string) => `Edit ${title}`,
   editUnsaved: 'Edit (unsaved)',
   editUnsavedScene: (title: string) => `Edit (unsaved) ${title}`,
+  unsaved: {
+    title: 'Unsaved changes',
+    about: 'The presentation will show your changes only after you save them in the playlist.',
+    open: (title: string) => `Open the changes to “${title}”`,
+    present: 'Present without the changes',
+  },
 };

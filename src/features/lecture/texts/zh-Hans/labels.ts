@@ -11,4 +11,10 @@ export const labels: typeof english = {
   editScene: (title) => `编辑“${title}”`,
   editUnsaved: '编辑（未保存）',
   editUnsavedScene: (title) => `编辑（未保存）“${title}”`,
+  unsaved: {
+    title: '有未保存的修改',
+    about: '修改保存到播放列表之后，演示时才会显示。',
+    open: (title) => `打开对“${title}”的修改`,
+    present: '不带这些修改，直接演示',
+  },
 };

@@ -1,0 +1,42 @@
+import { Button } from '#page/controls/button.tsx';
+import { ModalDialog } from '#page/controls/modal-dialog.tsx';
+import { persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { closeDialog } from '#page/store/view/open-dialog.ts';
+import type { DialogParams } from '#page/store/view/view-types.ts';
+import { formatSceneRef, indexInPlaylist, type SceneRef } from '#scenario/library/playlist.ts';
+import { getLectureLabels } from './texts/labels.ts';
+import { loadEditing } from './with-editor.ts';
+
+function openChanges(scene: SceneRef): void {
+  closeDialog();
+  const list = persistedUserPlaylist.get();
+  void loadEditing().then((editing) => editing.editPlaylistScene(list, indexInPlaylist(list, scene)));
+}
+
+/** Asks before a playlist is presented without the changes that the user has made to its scenes. */
+export default function UnsavedScenesDialog({ request }: { readonly request: DialogParams['unsavedScenes'] }) {
+  const { unsaved } = useFeatureTexts(getLectureLabels);
+  const getTitle = useSceneTitle();
+  const presentSaved = (): void => {
+    closeDialog();
+    request.present();
+  };
+
+  return (
+    <ModalDialog title={unsaved.title}>
+      <p>{unsaved.about}</p>
+      <div className="window-options" data-first>
+        {request.scenes.map((scene) => (
+          <Button key={formatSceneRef(scene)} className="button" onClick={() => openChanges(scene)}>
+            {unsaved.open(getTitle(scene))}
+          </Button>
+        ))}
+        <Button className="button" onClick={presentSaved}>
+          {unsaved.present}
+        </Button>
+      </div>
+    </ModalDialog>
+  );
+}
