@@ -156,3 +156,10 @@ export const CORRECT_SNAPSHOT_VARIATIONS = {
     'written.saved': 'saved = disk.snapshot.lastIndex - 1',
   }),
 };
+
+/** Makes an edit of the listing send a heartbeat every millisecond, and spend thousands of steps on each. */
+export function makeCostly(code: string): string {
+  return code
+    .replaceAll('heartbeatTimer.start(heartbeatInterval)', 'heartbeatTimer.start(1)')
+    .replace(/^on AppendEntries\(.*/m, '$&\n  unused = range(4500)');
+}

@@ -2,7 +2,7 @@ import { joinLines } from '#base/escape-controls.ts';
 import { fail, ok } from '#base/result.ts';
 import { runToCompletion } from '#base/work.ts';
 import { describeFlaw } from '#features/find-run/command-line/judge-code.ts';
-import { isFlawless, judgeCode } from '#features/find-run/model/code/judge.ts';
+import { isFlawless, isTooCostly, judgeCode } from '#features/find-run/model/code/judge.ts';
 import { type CliIo, ExitCode, printDiagnostics } from '#package/cli/io.ts';
 import type { TaskLoader } from '#package/cli/link-argument.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -42,6 +42,14 @@ function checkSteps(code: string | undefined, requiredStep: number, json: boolea
     const judgement = runToCompletion(judgeCode(getStepSubject(passedStep + 1, code)));
     if (isFlawless(judgement)) passedStep++;
     else flaw = describeFlaw(judgement);
+
+    if (isTooCostly(judgement) && passedStep < requiredStep) {
+      printDiagnostics(
+        flaw.map((line) => `Step ${passedStep + 1}: ${line}`),
+        io,
+      );
+      return ExitCode.badInput;
+    }
   }
 
   const solved = passedStep >= requiredStep;

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { editCode, HARMLESS_DEVIATION, RAFT_CODE } from '../../code/programs.ts';
+import { listCodeTests } from '#features/find-run/model/code/tests.ts';
+import { editCode, HARMLESS_DEVIATION, makeCostly, RAFT_CODE } from '../../code/programs.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 it('judges a file of code alone, and saves a run that fails again', async () => {
@@ -51,16 +52,62 @@ it('gives no verdict that rests on an undeclared name', async () => {
   expect(errors).toContain('Declare a variable named currentTerm');
 });
 
-it('ends within the tests when time is up, and says what is left out', async () => {
+/** Each look at the clock finds it this much later. */
+function useFastClock(msPerCall: number): void {
   let nowMs = 0;
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs++);
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += msPerCall));
   onTestFinished(() => clock.mockRestore());
+}
 
-  const { output } = await runCliInMemory('search --code my.py --json --seconds 1', { 'my.py': RAFT_CODE });
-  expect(JSON.parse(output)).toMatchObject({
-    tried: { timedOut: true, unfinished: ['tests', 'scripts', 'search', 'shortening'] },
-  });
-  expect(output).toMatch(/Left out: \d+ of \d+ tests/);
+async function searchForOneSecond(code: string) {
+  const { exit, output } = await runCliInMemory('search --code my.py --json --seconds 1', { 'my.py': code });
+  const { verdict, tests, tried, text } = JSON.parse(output) as Record<string, unknown>;
+  return { exit, verdict, tests, tried, text };
+}
+
+it.each([
+  ['a test', editCode({ 'vote.persist': null })],
+  ['only a stored script', editCode({ 'lead.match': null })],
+])('gives the same verdict with a clock that is 100 times too fast, if %s shows the harm', async (_, code) => {
+  const { exit, verdict, tests } = await searchForOneSecond(code);
+  expect([exit, verdict]).toEqual([3, 'unsafe']);
+
+  const now = performance.now.bind(performance);
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() * 100);
+  onTestFinished(() => clock.mockRestore());
+  expect(await searchForOneSecond(code)).toMatchObject({ exit, verdict, tests });
+});
+
+it('finishes the tests and scripts whatever the time, and passes a search that is cut short with a remark', async () => {
+  useFastClock(1000);
+
+  const { exit, tests, tried, text } = await searchForOneSecond(RAFT_CODE);
+  expect(exit).toBe(0);
+  expect(tests).toHaveLength(listCodeTests({ code: RAFT_CODE }).length);
+  expect(tried).toMatchObject({ timedOut: true, unfinished: ['search', 'shortening'] });
+  expect(text).toContainEqual(expect.stringContaining('Left out: the rest of the search.'));
+});
+
+it.each(['search --code my.py', 'check #/build --code my.py'])('refuses too costly code in %s', async (command) => {
+  const { exit, errors, output } = await runCliInMemory(command, { 'my.py': makeCostly(RAFT_CODE) });
+  expect([exit, output]).toEqual([2, '']);
+  expect(errors).toContain('The tests stopped after 50,000,000 steps');
+});
+
+it('keeps the failure that too costly code has shown, and says what is left out', async () => {
+  // Only the first test gives a server this timeout.
+  const code = makeCostly(editCode({ 'start.timer': 'assert randomTimeout() != 170\nresetElectionTimer()' }));
+  const { exit, verdict, tried, text } = await searchForOneSecond(code);
+  expect([exit, verdict]).toEqual([3, 'crashes']);
+  expect(tried).toMatchObject({ timedOut: false, unfinished: ['tests', 'scripts', 'search', 'shortening'] });
+  expect(text).toContainEqual(expect.stringMatching(/used up its .* Left out: \d+ of \d+ tests/));
+});
+
+it('calls an endless loop a crash, and not too costly', async () => {
+  useFastClock(1000);
+
+  const { exit, verdict } = await searchForOneSecond(editCode({ 'tick.heartbeats': 'while true:\n  pass' }));
+  expect([exit, verdict]).toEqual([3, 'crashes']);
 });
 
 it('refuses a goal of its own for edited code', async () => {

@@ -1,10 +1,10 @@
-import { at } from '#base/assert.ts';
 import { omit } from '#base/omit.ts';
 import { compileProgram } from '#code/program.ts';
 import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import { saveProgram, setDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { cancelPendingRun } from '#features/debugger/code/editing/run-code.ts';
 import { isFlawless, type Judgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
+import { createTestRun } from '#features/find-run/model/code/tests.ts';
 import { adoptAsExercise, type Example, openExample } from '#features/find-run/state/example-run.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { waitForSeekToFinish } from '#page/sharing/share.ts';
@@ -53,13 +53,15 @@ export async function openStep(step: number, { text, code }: BuildWork, isReceiv
   if (!isReceived) saveProgress({ step, text, code: running });
 }
 
-function chooseExample(step: number, { finding, observations, tests }: Judgement): Example {
+function chooseExample(step: number, { subject, finding, observations, tests }: Judgement): Example {
   if (finding !== null) return { scenario: finding.scenario, finding, cause: finding.cause };
 
   const [deviation] = observations.deviations;
   if (deviation !== undefined) return { scenario: deviation.scenario, finding: null, cause: deviation };
 
-  const { scenario } = tests.find(({ name }) => name === getBuildStep(step).tests[0]) ?? at(tests, 0);
+  // Code that is too costly may not have finished any test.
+  const [firstTest] = getBuildStep(step).tests;
+  const { scenario } = tests.find(({ name }) => name === firstTest) ?? tests[0] ?? createTestRun(firstTest, subject);
   return { scenario, finding: null, cause: null };
 }
 

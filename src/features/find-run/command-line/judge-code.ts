@@ -16,9 +16,17 @@ import {
   describeWorstFinding,
 } from '../describe/code-finding.ts';
 import { type CodeFinding, failsAsCluster, isAtLeast } from '../model/code/finding.ts';
-import { JUDGING_PHASES, type Judgement, type Judging, judgeCode } from '../model/code/judge.ts';
+import {
+  isComplete,
+  isTooCostly,
+  JUDGING_PHASES,
+  type Judgement,
+  type Judging,
+  judgeCode,
+} from '../model/code/judge.ts';
 import { findMissingName } from '../model/code/missing-name.ts';
 import type { ObservedDeviation } from '../model/code/observations.ts';
+import { MAX_JUDGING_STEPS } from '../model/code/step-allowance.ts';
 import type { CodeSubject } from '../model/code/subject.ts';
 import { listCodeTests } from '../model/code/tests.ts';
 import { englishTexts as en } from '../texts/english.ts';
@@ -35,8 +43,13 @@ export function runJudgeCodeCommand(
 ): ExitCode {
   const { seed, seconds, out, json } = options;
   const judgement = judgeWithin(judgeCode(subject, seed, ownRun), seconds, io);
-  const { phase, tests, finding, events } = judgement;
+  const { phase, exhaustedIn, tests, finding, events } = judgement;
   const { deviations } = judgement.observations;
+
+  if (isTooCostly(judgement)) {
+    printDiagnostics(describeFlaw(judgement), io);
+    return ExitCode.badInput;
+  }
 
   const missingName = findMissingName(finding);
   if (missingName !== undefined) {
@@ -46,13 +59,19 @@ export function runJudgeCodeCommand(
   if (!saveFoundRun(finding?.scenario ?? deviations[0]?.scenario, out, io)) return ExitCode.badInput;
 
   const text = formatJudgement(judgement);
-  const unfinished = phase === 'done' ? [] : JUDGING_PHASES.slice(JUDGING_PHASES.indexOf(phase));
-  if (unfinished.length > 0)
+  const lastPhase = exhaustedIn ?? phase;
+  const unfinished = lastPhase === 'done' ? [] : JUDGING_PHASES.slice(JUDGING_PHASES.indexOf(lastPhase));
+  const timedOut = phase !== 'done';
+  if (timedOut)
     text.push(`Time ran out after ${seconds} s. ${describeUnfinished(judgement)} To finish, increase --seconds.`);
+  else if (exhaustedIn !== undefined)
+    text.push(
+      `The code has used up its ${MAX_JUDGING_STEPS.toLocaleString('en')} steps. ${describeUnfinished(judgement)}`,
+    );
 
   const report = {
     verdict: finding?.kind ?? 'nothingFound',
-    tried: { events, timedOut: unfinished.length > 0, unfinished },
+    tried: { events, timedOut, unfinished },
     ...(finding && omit(finding, 'kind')),
     cause: finding?.cause ? locateDeviation({ ...finding.cause, scenario: finding.scenario }) : null,
     deviations: deviations.map((deviation) => ({ ...locateDeviation(deviation), scenario: deviation.scenario })),
@@ -66,19 +85,28 @@ export function runJudgeCodeCommand(
 
 const PROGRESS_INTERVAL_MS = 100;
 
-/** Returns what is known when the judging ends or the time is up. */
+/**
+ * Returns what is known when the judging ends or the time is up. The time limit starts after the tests and the stored
+ * scripts, so that their verdict is the same on every machine.
+ */
 function judgeWithin(judging: Judging, seconds: number, io: CliIo): Judgement {
   const startMs = performance.now();
+  let deadlineMs: number | undefined;
   let shownMs = -Infinity;
 
   for (;;) {
     const { done, value: judgement } = judging.next();
-    const spentMs = performance.now() - startMs;
-    if (done === true || spentMs >= seconds * 1000) return judgement;
-    if (spentMs - shownMs < PROGRESS_INTERVAL_MS) continue;
+    if (done === true) return judgement;
 
-    shownMs = spentMs;
-    io.progress?.(describeProgress(judgement, Math.floor(spentMs / 1000)));
+    const nowMs = performance.now();
+    if (judgement.phase === 'search' || judgement.phase === 'shortening') {
+      deadlineMs ??= nowMs + seconds * 1000;
+      if (nowMs >= deadlineMs) return judgement;
+    }
+    if (nowMs - shownMs < PROGRESS_INTERVAL_MS) continue;
+
+    shownMs = nowMs;
+    io.progress?.(describeProgress(judgement, Math.floor((nowMs - startMs) / 1000)));
   }
 }
 
@@ -87,20 +115,22 @@ function describeProgress({ phase, subject, tests, events }: Judgement, seconds:
   return phase === 'scripts' ? `Playing the stored scripts, ${seconds} s` : en.findRun.searching(events, seconds);
 }
 
-function describeUnfinished({ phase, subject, tests }: Judgement): string {
+function describeUnfinished({ phase, exhaustedIn, subject, tests }: Judgement): string {
   const testCount = listCodeTests(subject).length;
-  if (phase === 'tests')
+  if (exhaustedIn === 'tests')
     return `Left out: ${testCount - tests.length} of ${testCount} tests, the stored scripts and the search.`;
-  if (phase === 'scripts') return 'Left out: some of the stored scripts, and the search.';
+  if (exhaustedIn === 'scripts') return 'Left out: some of the stored scripts, and the search.';
   return phase === 'search' ? 'Left out: the rest of the search.' : 'The run is not shortened.';
 }
 
-/** Returns the lines that tell the worst finding with its cause, or else the forbidden steps. */
-export function describeFlaw({ phase, finding, observations }: Judgement): string[] {
+/** Returns the lines that tell why there is no verdict, the worst finding with its cause, or the forbidden steps. */
+export function describeFlaw(judgement: Judgement): string[] {
+  const { finding, observations } = judgement;
+  if (isTooCostly(judgement)) return [`${words.noVerdict}. ${words.tooCostly(MAX_JUDGING_STEPS)}`];
   if (finding === null) return observations.deviations.map((deviation) => `Forbidden, ${formatDeviation(deviation)}`);
 
   const { kind, cause, scenario } = finding;
-  const lines = [`${words.kinds[kind].toUpperCase()}. ${describeWorstFinding(finding, phase === 'done', en)}`];
+  const lines = [`${words.kinds[kind].toUpperCase()}. ${describeWorstFinding(finding, isComplete(judgement), en)}`];
   if (cause !== null) lines.push(`Cause, ${formatDeviation({ ...cause, scenario })}`);
   return lines;
 }

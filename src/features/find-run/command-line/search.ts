@@ -89,7 +89,7 @@ export const searchCliCommand: Subcommand = {
     --property TEXT  looks for a run that breaks "always ...", or shows "sometimes ..."
     --at 2s          starts from this time in the scenario (default: the beginning)
     --at end         continues a script from its last line
-    --seconds N      gives up after N seconds (default: 30)
+    --seconds N      ends the search after N seconds (default: 30); tests of code always finish
     --seed N         tries different random runs (default: the runs that the page tries first)
     -o OUT           saves the run as a scenario
     --json           prints one JSON object instead of text`,

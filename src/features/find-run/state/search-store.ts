@@ -3,6 +3,7 @@ import { isDeepEqual } from '#base/deep-equal.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { createPageStore, watchStore } from '#page/store/page-store.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
@@ -163,5 +164,5 @@ export function clearSearch(): void {
 
 export const startSearchWorker: SearchStrategyLauncher = (task, onReport) => {
   const load = async () => (await import('./search-job.ts')).searchJob;
-  return startBackgroundJob(import('./worker.ts?worker&inline'), load, task, onReport);
+  return startBackgroundJob(import('./worker.ts?worker&inline'), () => loadWithRetry('rest', load), task, onReport);
 };

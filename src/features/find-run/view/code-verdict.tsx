@@ -10,13 +10,15 @@ import { appStore, currentTimeline, isPresentationMode } from '#page/store/store
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { describeObservedDeviation, describePass, describeWorstFinding } from '../describe/code-finding.ts';
 import { type CodeFinding, isAtLeast, pickWorse } from '../model/code/finding.ts';
-import type { Judgement } from '../model/code/judge.ts';
+import { isComplete, isTooCostly, type Judgement } from '../model/code/judge.ts';
 import { findMissingName } from '../model/code/missing-name.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';
 import { getSearchBudget } from '../model/code/search-code.ts';
+import { MAX_JUDGING_STEPS } from '../model/code/step-allowance.ts';
 import { countTests } from '../model/code/suite.ts';
 import { useCodeVerdict } from '../state/code-verdict-store.ts';
 import { showDeviation, showFinding, showTest } from '../state/example-run.ts';
+import { useIsVerdictSearchMissing } from '../state/verdict-search.ts';
 import type { SearchTexts } from '../texts/index.ts';
 import { getSearchTexts } from '../texts/index.ts';
 
@@ -63,10 +65,11 @@ interface SummaryContent {
 function Summary({ verdict, testMenu }: { readonly verdict: Judgement | null; readonly testMenu: ReactNode }) {
   const texts = useFeatureTexts(getSearchTexts);
   const open = useAppState((state) => findUnchangedExample(state, currentTimeline(state))?.finding ?? null);
+  const isSearchMissing = useIsVerdictSearchMissing();
   const worst = verdict?.finding ?? null;
   const finding = isAtLeast(worst, 'stuck') ? pickWorse(open, worst) : open;
   const { tone, title, sentence, show } =
-    finding === null ? summarizePass(verdict, texts) : summarizeFinding(finding, verdict, texts);
+    finding === null ? summarizePass(verdict, isSearchMissing, texts) : summarizeFinding(finding, verdict, texts);
 
   const next =
     open !== null && finding === open ? (
@@ -97,7 +100,7 @@ function Summary({ verdict, testMenu }: { readonly verdict: Judgement | null; re
 
 function summarizeFinding(finding: CodeFinding, verdict: Judgement | null, texts: SearchTexts): SummaryContent {
   const { kinds, noVerdict } = texts.codeVerdict;
-  const isFinal = verdict?.phase === 'done' && verdict.finding === finding;
+  const isFinal = verdict !== null && isComplete(verdict) && verdict.finding === finding;
   const sentence = describeWorstFinding(finding, isFinal, texts);
   if (findMissingName(finding) !== undefined) return { tone: 'failed', title: noVerdict, sentence };
 
@@ -106,10 +109,13 @@ function summarizeFinding(finding: CodeFinding, verdict: Judgement | null, texts
 }
 
 /** For code that has done no harm: the progress, a warning of its first forbidden step, or a pass with its remarks. */
-function summarizePass(verdict: Judgement | null, texts: SearchTexts): SummaryContent {
+function summarizePass(verdict: Judgement | null, isSearchMissing: boolean, texts: SearchTexts): SummaryContent {
   const words = texts.codeVerdict;
+  if (verdict?.phase === 'search' && isSearchMissing) return { tone: 'neutral', sentence: words.searchNotLoaded };
   if (verdict?.phase !== 'done')
     return { tone: 'neutral', sentence: (verdict?.events ?? 0) > 0 ? words.searching : words.testing };
+  if (isTooCostly(verdict))
+    return { tone: 'failed', title: words.noVerdict, sentence: words.tooCostly(MAX_JUDGING_STEPS) };
 
   const [deviation] = verdict.observations.deviations;
   const isExercise = verdict.subject.suite !== undefined;

@@ -10,15 +10,20 @@ import { listDemonstrationScripts, sortByLineCount } from '../stored-scripts.ts'
 import { type CodeFinding, pickWorse } from './finding.ts';
 import { findFailure } from './monitored-run.ts';
 import type { Observations } from './observations.ts';
+import type { StepAllowance } from './step-allowance.ts';
 import type { CodeSubject } from './subject.ts';
 
 /** A refused line is no finding: a correct program need not follow a script that was written for our Raft. */
-export function* tryScripts(subject: CodeSubject, observations: Observations): Work<CodeFinding | null> {
+export function* tryScripts(
+  subject: CodeSubject,
+  observations: Observations,
+  allowance: StepAllowance,
+): Work<CodeFinding | null> {
   const sources = [...listDemonstrationScripts(SYMPTOMS), ...EDITED_CODE_SCRIPTS];
   let worst: CodeFinding | null = null;
 
   for (const text of sortByLineCount(sources.map((source) => adaptScript(source, subject)))) {
-    worst = pickWorse(worst, yield* tryScript(text, subject.code, observations));
+    worst = pickWorse(worst, yield* allowance.run(tryScript(text, subject.code, observations)));
     if (worst?.kind === 'unsafe') break;
   }
   return worst;

@@ -20,6 +20,8 @@ export const codeVerdict = {
   noVerdict: 'No verdict',
   declare: (name: string) =>
     `Declare a variable named ${name}. The checks read it, and cannot judge your code without it.`,
+  tooCostly: (steps: number) =>
+    `The tests stopped after ${steps.toLocaleString('en')} steps of your code. Look for a loop that runs very often, or for a very short timer.`,
   passesSuite: 'The code passes the tests up to this step.',
   notYet: 'Not yet',
   onlySingleServer: 'Nothing fails with more servers.',
@@ -60,6 +62,7 @@ export const codeVerdict = {
     `No harm in ${tests} tests, some tricky situations and ${events.toLocaleString('en')} random events. This is not a proof.`,
   testing: 'Testing your code…',
   searching: 'No harm so far. Trying random runs…',
+  searchNotLoaded: 'No harm in the tests. The random runs have not loaded yet. Retrying automatically.',
   progress: 'Progress of the tests and the search',
   passed: (passed: number, all: number) => `${passed} of ${all} basic tests passed`,
   passes: 'Passed',

@@ -17,6 +17,8 @@ export const codeVerdict: typeof english = {
   winsTwice: '一台服务器可能在同一任期两次当选。这项检查比论文更严格，论文只禁止出现两个不同的领导者。',
   noVerdict: '无法判定',
   declare: (name) => `请声明名为 ${name} 的变量。检查需要读取它，没有它就无法判定您的代码。`,
+  tooCostly: (steps) =>
+    `您的代码执行了 ${steps.toLocaleString('en')} 步，测试已停止。请检查是否有执行次数过多的循环，或过短的定时器。`,
   passesSuite: '代码通过了到这一步为止的测试。',
   notYet: '还没通过',
   onlySingleServer: '服务器多于一台时没有失败。',
@@ -49,6 +51,7 @@ export const codeVerdict: typeof english = {
     `在 ${tests} 项测试、一些棘手的情形和 ${events.toLocaleString('en')} 个随机事件中都没有出现危害，但这不是证明。`,
   testing: '正在测试您的代码…',
   searching: '目前没有出现危害。正在尝试随机运行…',
+  searchNotLoaded: '测试中没有出现危害。随机运行尚未加载，正在自动重试。',
   progress: '测试和搜索的进度',
   passed: (passed, all) => `${all} 项基本测试通过了 ${passed} 项`,
   passes: '通过',

@@ -5,6 +5,7 @@ import { runToCompletion, withProgress } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { drawRandomTest, playRandomTest, toScenario } from '#features/find-run/model/code/random-tests.ts';
+import { MAX_JUDGING_STEPS, StepAllowance } from '#features/find-run/model/code/step-allowance.ts';
 import { pickSwitches } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -69,7 +70,9 @@ it.each(Object.entries({ ...CORRECT_VARIATIONS, ...CORRECT_SNAPSHOT_VARIATIONS }
 );
 
 it.each([...DESIGNS])('finds neither harm nor a forbidden step in %s', (_, code) => {
-  const { finding, observations } = runToCompletion(tryStoredRuns(toSubject(code)));
+  const allowance = new StepAllowance();
+  const { finding, observations } = runToCompletion(tryStoredRuns(toSubject(code), undefined, allowance));
+  expect(allowance.spentSteps).toBeLessThan(MAX_JUDGING_STEPS / 80);
   expect([undefined, 'slower']).toContain(finding?.kind);
   expect(observations.deviations.map(({ kind }) => kind)).toEqual([]);
   expectCleanRandomRuns(code);

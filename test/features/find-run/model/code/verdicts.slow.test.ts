@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { omit } from '#base/omit.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion, withProgress } from '#base/work.ts';
 import { listGaps } from '#code/gaps.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
@@ -8,6 +8,7 @@ import { findFailure } from '#features/find-run/model/code/monitored-run.ts';
 import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { searchCode } from '#features/find-run/model/code/search-code.ts';
 import { simplifyFinding } from '#features/find-run/model/code/simplify.ts';
+import { StepAllowance } from '#features/find-run/model/code/step-allowance.ts';
 import { pickSwitches } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
@@ -161,4 +162,16 @@ describe('the search', () => {
     expect(finding?.kind).toBe(kind);
     expectReplay(finding);
   });
+});
+
+it('counts the same steps each time, whatever else runs while the judging is suspended', () => {
+  const alone = new StepAllowance();
+  runToCompletion(tryStoredRuns(toSubject(RAFT_CODE), undefined, alone));
+
+  const interrupted = new StepAllowance();
+  const other = tryStoredRuns(toSubject(editCode({ 'command.replicate': null })));
+  runToCompletion(withProgress(tryStoredRuns(toSubject(RAFT_CODE), undefined, interrupted), () => other.next()));
+
+  expect(alone.spentSteps).toBeGreaterThan(0);
+  expect(interrupted.spentSteps).toBe(alone.spentSteps);
 });
