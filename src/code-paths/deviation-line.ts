@@ -17,6 +17,10 @@ function assigns(name: string): Matcher {
   return ({ block: { statement } }) => statement.kind === 'assignment' && statement.name === name;
 }
 
+const becomesLeader: Matcher = (visit, deviation) =>
+  assigns('role')(visit, deviation) &&
+  visit.details.some((detail) => detail.kind === 'change' && detail.after === 'leader');
+
 function calls(...names: readonly string[]): Matcher {
   return ({ block }) => names.some((name) => block.code.includes(`${name}(`));
 }
@@ -34,7 +38,8 @@ const KINDS_BY_MATCHER: readonly (readonly [Matcher, ...DeviationKind[]])[] = [
   [removes, 'cutsLog', 'overwrites', 'dropsEntries'],
   [assigns('currentTerm'), 'termFalls', 'leaderTimesOut'],
   [assigns('votedFor'), 'forgetsVote'],
-  [assigns('role'), 'leadsUnelected', 'leadsUnsaved', 'stepsDown'],
+  [becomesLeader, 'leadsUnelected', 'leadsUnsaved'],
+  [assigns('role'), 'stepsDown'],
   [assigns('matchIndex'), 'matchesTooMuch'],
   [assigns('commitIndex'), 'commitsMinority', 'commitsOlderTerm', 'commitsUnsaved', 'commitsUnchecked'],
   [assigns('lastApplied'), 'appliesUncommitted', 'lastAppliedFalls', 'startsEmpty'],

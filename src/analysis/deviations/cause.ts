@@ -28,6 +28,10 @@ const NEED_CRASH: readonly DeviationKind[] = [
 /** Steps that are not forbidden in themselves, but can violate a safety rule. */
 const RISKY: readonly DeviationKind[] = ['leadsUnsaved', 'refusesAppended', 'losesSnapshot', 'ignoresSnapshot'];
 
+/** Timer resets that are missing or needless. Correct programs often have those about votes, so they explain a stall last. */
+const VOTE_TIMER_KINDS: readonly DeviationKind[] = ['keepsTimerOnVote', 'resetsTimerOnRefusal'];
+const TIMER_KINDS: readonly DeviationKind[] = ['keepsTimer', ...VOTE_TIMER_KINDS];
+
 /** For a forbidden step: the earlier steps of the same term that can have misled its server. */
 const PRECURSORS: Partial<Record<DeviationKind, readonly DeviationKind[]>> = {
   leadsUnelected: ['countsOldAnswer'],
@@ -62,7 +66,7 @@ export function findCauseOfStall(
   stalledStep: number,
   endUs: number,
 ): Deviation | null {
-  const { deviations } = checker;
+  const { deviations, missedDuties } = checker;
   const duties = checker.listOverdueDuties(endUs);
 
   // Applying and answering depend on no other server, so an open duty there is explanation enough.
@@ -74,8 +78,18 @@ export function findCauseOfStall(
   const recurring = new Set(deviations.filter(({ step }) => step > stalledStep).map(({ kind }) => kind));
   const lasting = deviations.filter(({ kind, isForbidden }) => isForbidden || recurring.has(kind));
 
-  const suspects = sortByStep([...lasting, ...duties]);
-  return suspects.find((deviation) => canCause(deviation, harm, checker)) ?? null;
+  const suspects = sortByStep([...lasting, ...duties]).filter((deviation) => canCause(deviation, harm, checker));
+  const isDuty = (deviation: Deviation): boolean => missedDuties.has(deviation) || duties.includes(deviation);
+
+  // An overdue duty comes before a step that is allowed, but a program may choose a longer election timeout.
+  if (suspects.some((deviation) => isDuty(deviation) && deviation.kind !== 'ignoresTimeout'))
+    return suspects.find((deviation) => deviation.isForbidden || isDuty(deviation)) ?? null;
+  return suspects.find(({ kind }) => !VOTE_TIMER_KINDS.includes(kind)) ?? suspects[0] ?? null;
+}
+
+/** Returns the first misuse of the election timer up to a step, for a run that needs more elections than Raft. */
+export function findCauseOfElections({ deviations }: DeviationChecker, lastStep: number): Deviation | null {
+  return sortByStep(deviations).find(({ kind, step }) => TIMER_KINDS.includes(kind) && step <= lastStep) ?? null;
 }
 
 function sortByStep(deviations: readonly Deviation[]): Deviation[] {

@@ -46,6 +46,8 @@ interface Duty {
 export class DeviationChecker {
   /** The deviations so far, in the order in which they came to light. A duty is added when it ends undone. */
   readonly deviations: Deviation[] = [];
+  /** Those of the deviations that are duties. */
+  readonly missedDuties = new Set<Deviation>();
   readonly crashes: { readonly server: ServerId; readonly step: number }[] = [];
   private readonly spec: ClusterSpec;
   private readonly checks: readonly Check[];
@@ -114,7 +116,10 @@ export class DeviationChecker {
     for (const duty of this.duties) {
       const { deviation } = duty;
       if (deviation.server !== server || keptKinds.includes(deviation.kind)) kept.push(duty);
-      else if (this.isOverdue(duty, run.nowUs)) this.deviations.push(deviation);
+      else if (this.isOverdue(duty, run.nowUs)) {
+        this.deviations.push(deviation);
+        this.missedDuties.add(deviation);
+      }
     }
     this.duties = kept;
   }

@@ -1,4 +1,4 @@
-import { ELECTION_TIMER, type WireMessage } from '#engine/cluster/types.ts';
+import type { WireMessage } from '#engine/cluster/types.ts';
 import type { Operation } from '#raft/command.ts';
 import { quorumIndex, type ServerId } from '#raft/configuration.ts';
 import type { Log } from '#raft/log.ts';
@@ -11,6 +11,7 @@ import {
   isLeaderRequest,
   type ServerStep,
   startsElection,
+  startsElectionTimer,
 } from './server-step.ts';
 
 /** What a server has done and been told in one term. The checks read this, and never a program's own bookkeeping. */
@@ -28,14 +29,23 @@ interface TermHistory {
   hasLeader: boolean;
 }
 
+/** A step in which Figure 2 has a server reset its election timer. */
+interface TimerReset {
+  readonly step: number;
+  readonly atUs: number;
+  readonly peer: ServerId;
+  readonly hasStartedTimer: boolean;
+}
+
 interface ServerHistory {
   term: TermHistory;
   /** The highest index that the server can know to be committed. It outlasts a crash, since a program may save it. */
   committable: number;
   /** The highest `commitIndex` so far, which may fall by the formula of Figure 2. */
   committed: number;
-  /** The latest request from a leader, and whether the server started its election timer in that step. */
-  leaderContact: { readonly step: number; readonly atUs: number; readonly hasStartedTimer: boolean } | null;
+  /** The latest request from a leader, and the latest vote that the server has granted. */
+  leaderContact: TimerReset | null;
+  grantedVote: TimerReset | null;
   /** When the server last had a reason to reset its election timer. */
   waitingSinceUs: number;
 }
@@ -68,7 +78,14 @@ export class RunHistory {
     term.voters.delete(server.id);
 
     const { commitIndex } = server;
-    const history = { term, committable: commitIndex, committed: commitIndex, leaderContact: null, waitingSinceUs: 0 };
+    const history = {
+      term,
+      committable: commitIndex,
+      committed: commitIndex,
+      leaderContact: null,
+      grantedVote: null,
+      waitingSinceUs: 0,
+    };
     this.servers[server.id] = history;
     return history;
   }
@@ -88,6 +105,7 @@ export class RunHistory {
     if (hasNewRole || hearsLeader(step) || isAccepted(step)) history.waitingSinceUs = run.nowUs;
 
     recordVotes(step, history.term);
+    if (received?.type === 'RequestVoteRequest' && isAccepted(step)) history.grantedVote = readTimerReset(step);
     if (hearsLeader(step)) recordLeaderRequest(step, history);
     if (is.role === 'leader') {
       const { acknowledged } = history.term;
@@ -99,6 +117,12 @@ export class RunHistory {
       history.committable = Math.max(history.committable, this.findCommittableIndex(step), onAll);
     }
     history.committed = Math.max(history.committed, is.commitIndex);
+  }
+
+  /** Lists the servers whose votes a server has in its term, including its own. */
+  listSupporters(server: Server): ServerId[] {
+    const { voters, vote } = this.of(server).term;
+    return vote?.candidate === server.id ? [server.id, ...voters] : [...voters];
   }
 
   /** Returns the highest index on a majority, as far as the leader knows, if its own copy reaches to `ownIndex`. */
@@ -155,10 +179,15 @@ function recordVotes(step: ServerStep, term: TermHistory): void {
     term.voters.add(peer);
 }
 
-function recordLeaderRequest({ run, was, received }: ServerStep, history: ServerHistory): void {
+function readTimerReset(step: ServerStep): TimerReset {
+  const { run, peer } = step;
+  return { step: run.step, atUs: run.nowUs, peer, hasStartedTimer: startsElectionTimer(step) };
+}
+
+function recordLeaderRequest(step: ServerStep, history: ServerHistory): void {
+  const { was, received } = step;
   const { term } = history;
-  const hasStartedTimer = run.timers.armedBy(run.timerIndex(was.id, ELECTION_TIMER)).step === run.step;
-  history.leaderContact = { step: run.step, atUs: run.nowUs, hasStartedTimer };
+  history.leaderContact = readTimerReset(step);
   term.hasLeader = true;
 
   if (received?.type === 'InstallSnapshotRequest') {

@@ -17,6 +17,8 @@ export const DEVIATION_KINDS = {
   noTimer: ['election', '5.2'],
   ignoresTimeout: ['election', '5.2'],
   keepsTimer: ['election', '5.2'],
+  keepsTimerOnVote: ['election', '5.2'],
+  resetsTimerOnRefusal: ['election', '5.2'],
   startsBadly: ['election', '5.2'],
   staysFollower: ['election', '5.2'],
   neverAsks: ['election', '5.2'],

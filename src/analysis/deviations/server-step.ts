@@ -1,6 +1,13 @@
+import type { Memory } from '#code/runtime/server-turn.ts';
 import { listNewlyHeldSends } from '#engine/cluster/held-sends.ts';
 import { isServerHost, type ServerHost } from '#engine/cluster/hosts.ts';
-import type { ClusterRun, ClusterSpec, ClusterStep, WireMessage } from '#engine/cluster/types.ts';
+import {
+  type ClusterRun,
+  type ClusterSpec,
+  type ClusterStep,
+  ELECTION_TIMER,
+  type WireMessage,
+} from '#engine/cluster/types.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
@@ -27,7 +34,7 @@ export interface ServerStep {
   /** The message that the server handles, and its sender. Without a message, `peer` is 0. */
   readonly received: WireMessage | null;
   readonly peer: Address;
-  /** The messages that this step createsMessage, including those that wait for a write. */
+  /** The messages that this step creates, including those that wait for a write. */
   readonly created: readonly Send[];
   /** The messages that leave in this step, including those that have waited for a write. */
   readonly released: readonly Send[];
@@ -114,4 +121,14 @@ export function startsElection(step: ServerStep): boolean {
   const hasNewTerm = is.currentTerm > was.currentTerm;
   if (isTimeout && hasNewTerm) return true;
   return is.role === 'candidate' && was.role !== 'candidate' && !createsMessage(step, 'PreVoteRequest');
+}
+
+export function startsElectionTimer({ run, id }: ServerStep): boolean {
+  return run.timers.armedBy(run.timerIndex(id, ELECTION_TIMER)).step === run.step;
+}
+
+/** Whether a program makes its server the leader, and undoes that before the step ends. */
+export function leadsBriefly({ run, after, was, is }: ServerStep): boolean {
+  const memory = after.state.program as Memory | undefined;
+  return memory?.ledAtStep === run.step && was.role !== 'leader' && is.role !== 'leader';
 }

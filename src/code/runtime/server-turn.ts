@@ -35,6 +35,8 @@ export interface Memory extends ProgramState {
   readonly ignoredWrites: number;
   /** Set by an input that wrote, since an instant disk calls `written()` within the same event. */
   readonly usage: Usage | null;
+  /** The last event in which `role` was set to `leader`. It only explains a verdict, and is no part of the state hash. */
+  readonly ledAtStep: number | undefined;
 }
 
 interface SentMessage {
@@ -64,6 +66,9 @@ export class ServerTurn {
   replacedFrom = Infinity;
   /** Whether the log got a base that it did not contain, so that no pending write covers any of it. */
   hasReplacedLog = false;
+
+  /** Whether `role` was set to `leader`, even if it was changed again. */
+  hasLed = false;
 
   readonly sent: SentMessage[] = [];
   timers: Extract<ClusterEffect, { type: 'StartTimer' | 'StopTimer' }>[] = [];
@@ -152,6 +157,7 @@ export class ServerTurn {
     if (this.ownCopy === null || this.variables !== this.ownCopy) this.ownCopy = new Map(this.variables);
     this.variables = this.ownCopy.set(name, value);
     this.changedAt.set(name, this.line);
+    if (value === 'leader' && name === 'role') this.hasLed = true;
   }
 
   send(to: Address, message: WireMessage, shownFields?: readonly Value[]): void {

@@ -128,8 +128,10 @@ function withMemory(member: ServerMember, turn: ServerTurn, ignoredWrites: numbe
     ? { step: task.input.step, steps: turn.budget.steps, messages, writes: earlierUsage.writes + 1 }
     : null;
 
+  const ledAtStep = turn.hasLed ? task.input.step : memory?.ledAtStep;
+
   const { kind, raft, machine, requests, ackSteps, voteSteps } = member;
-  const program: Memory = { variables, firstValues, raft, ignoredWrites, usage, encode: encodeMemory };
+  const program: Memory = { variables, firstValues, raft, ignoredWrites, usage, ledAtStep, encode: encodeMemory };
   return { kind, raft, machine, requests, ackSteps, voteSteps, program };
 }
 

@@ -13,6 +13,8 @@ export const did = {
   noTimer: 'is left without a running election timer',
   ignoresTimeout: 'hears from no leader, but does not start an election',
   keepsTimer: 'does not reset its election timer when it hears from the leader',
+  keepsTimerOnVote: 'does not reset its election timer when it grants {peer}’s RequestVote',
+  resetsTimerOnRefusal: 'resets its election timer although it refuses {peer}’s RequestVote',
   startsBadly: 'starts an election without incrementing its term, or without voting for itself',
   staysFollower: 'starts term {newTerm} but does not become a candidate',
   neverAsks: 'becomes a candidate in term {newTerm} but does not ask for votes',

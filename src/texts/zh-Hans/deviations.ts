@@ -13,6 +13,8 @@ export const did = {
   noTimer: '没有正在运行的选举定时器',
   ignoresTimeout: '没有收到领导者的消息，却不发起选举',
   keepsTimer: '收到领导者的消息后没有重置选举定时器',
+  keepsTimerOnVote: '同意 {peer} 的 RequestVote 后没有重置选举定时器',
+  resetsTimerOnRefusal: '拒绝了 {peer} 的 RequestVote，却重置了选举定时器',
   startsBadly: '发起选举时没有增加任期，或没有投票给自己',
   staysFollower: '进入了任期 {newTerm}，却没有成为候选人',
   neverAsks: '成为任期 {newTerm} 的候选人，却不请求投票',

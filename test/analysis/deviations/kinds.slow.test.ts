@@ -35,6 +35,8 @@ const MISTAKES: Record<DeviationKind, string> = {
   noTimer: without('start.timer'),
   ignoresTimeout: change('timeout.start', 'resetElectionTimer()'),
   keepsTimer: without('append.timer'),
+  keepsTimerOnVote: without('vote.timer'),
+  resetsTimerOnRefusal: change('vote.stale', 'resetElectionTimer()\nif term < currentTerm:'),
   startsBadly: without('election.vote'),
   staysFollower: without('election.role'),
   neverAsks: without('request.send'),

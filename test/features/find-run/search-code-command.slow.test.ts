@@ -103,6 +103,18 @@ it('keeps the failure that too costly code has shown, and says what is left out'
   expect(text).toContainEqual(expect.stringMatching(/used up its .* Left out: \d+ of \d+ tests/));
 });
 
+it('names the timer and its handler if code needs more elections', async () => {
+  useFastClock(1000);
+
+  const code = editCode({ 'vote.timer': null });
+  const line = code.split('\n').findIndex((text) => text.startsWith('on RequestVote(')) + 1;
+  const { verdict, text } = await searchForOneSecond(code);
+  expect(verdict).toBe('slower');
+  expect(text).toContainEqual(
+    expect.stringContaining(`line ${line} of the code: S2 does not reset its election timer`),
+  );
+});
+
 it('calls an endless loop a crash, and not too costly', async () => {
   useFastClock(1000);
 

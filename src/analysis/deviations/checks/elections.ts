@@ -7,6 +7,7 @@ import {
   hearsLeader,
   isAccepted,
   isLeaderRequest,
+  leadsBriefly,
   type ServerStep,
   startsElection,
 } from '../server-step.ts';
@@ -92,17 +93,19 @@ function checkVoteIsKept(step: ServerStep, history: RunHistory, report: Report):
 }
 
 /** A candidate becomes leader when a majority has voted for it, and not before. */
-function checkMajority({ id, was, is, isRestart }: ServerStep, history: RunHistory, report: Report): void {
+function checkMajority(step: ServerStep, history: RunHistory, report: Report): void {
+  const { was, is, isRestart } = step;
   const wins = is.role === 'leader' && was.role !== 'leader' && !isRestart;
-  if (!wins && is.role !== 'candidate') return;
+  if (!wins && is.role !== 'candidate' && !leadsBriefly(step)) return;
 
-  const { voters, vote } = history.of(is).term;
-  const supporters = vote?.candidate === id ? [id, ...voters] : [...voters];
+  const supporters = history.listSupporters(is);
   const hasMajority = isQuorum(is.configuration, supporters);
   const values = { votes: supporters.length, voters: is.configuration.voters.length };
 
   if (wins && !hasMajority) report.forbid('leadsUnelected', values);
-  if (!wins && hasMajority) report.owe('neverLeads', values);
+  // No other server need notice a role that does not outlast the step, so that is not forbidden.
+  if (leadsBriefly(step) && !hasMajority) report.note('leadsUnelected', values);
+  if (is.role === 'candidate' && hasMajority) report.owe('neverLeads', values);
 }
 
 /** Only the leader of a term sends AppendEntries and InstallSnapshot in it. */

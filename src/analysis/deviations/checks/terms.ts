@@ -1,6 +1,7 @@
+import { isQuorum } from '#raft/configuration.ts';
 import type { Check, Report } from '../check.ts';
 import type { RunHistory } from '../history.ts';
-import { hearsLeader, isAccepted, isRequest, type ServerStep } from '../server-step.ts';
+import { hearsLeader, isAccepted, isRequest, leadsBriefly, type ServerStep } from '../server-step.ts';
 
 /** Figure 2: the rules for all servers, and the first rule of each RPC (§5.1). */
 export const TERM_CHECKS: readonly Check[] = [
@@ -78,7 +79,7 @@ function checkReply({ was, is, received, reply, peer }: ServerStep, _: RunHistor
 }
 
 /** Within a term, a candidate gives way to the leader, and to nobody else. */
-function checkRoleInSameTerm(step: ServerStep, _: RunHistory, report: Report): void {
+function checkRoleInSameTerm(step: ServerStep, history: RunHistory, report: Report): void {
   const { was, is, peer } = step;
   if (is.currentTerm !== was.currentTerm) return;
 
@@ -86,6 +87,8 @@ function checkRoleInSameTerm(step: ServerStep, _: RunHistory, report: Report): v
   if (hearsLeader(step)) {
     if (is.role === 'candidate') report.note('staysCandidate', { ...values, peer });
   } else if (is.role === 'follower' && (was.role === 'leader' || was.role === 'candidate')) {
-    report.note('stepsDown', values);
+    // Giving up a leadership that was never won is no mistake. `leadsUnelected` reports taking it.
+    const wasUnelected = leadsBriefly(step) && !isQuorum(is.configuration, history.listSupporters(is));
+    if (!wasUnelected) report.note('stepsDown', values);
   }
 }

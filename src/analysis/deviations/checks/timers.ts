@@ -11,11 +11,13 @@ import {
   isLeaderRequest,
   type ServerStep,
   startsElection,
+  startsElectionTimer,
 } from '../server-step.ts';
 
 /** Figure 2: election timeouts and heartbeats (§5.2). A program may use either timer for either, or count ticks. */
 export const TIMER_CHECKS: readonly Check[] = [
   { reads: ['currentTerm', 'role'], run: checkElectionTimeout },
+  { reads: ['currentTerm', 'role'], run: checkTimerOnRefusal },
   { reads: ['role'], run: checkTimerRuns },
   { reads: ['role'], run: checkHeartbeats },
 ];
@@ -43,10 +45,10 @@ function checkTimerRuns({ run, id, is }: ServerStep, _: RunHistory, report: Repo
   else report.settle('noTimer');
 }
 
-/** A server starts an election when it has heard from no leader for an election timeout, and not before. */
+/** A server starts an election when it has heard from no leader and granted no vote for an election timeout, and not before. */
 function checkElectionTimeout(step: ServerStep, history: RunHistory, report: Report): void {
   const { spec, run, is, isTimeout } = step;
-  const { leaderContact, waitingSinceUs } = history.of(is);
+  const { leaderContact, grantedVote, waitingSinceUs } = history.of(is);
   const { lowUs } = spec.electionTimeout;
   const campaigns = startsElection(step) || createsMessage(step, 'PreVoteRequest');
 
@@ -54,10 +56,22 @@ function checkElectionTimeout(step: ServerStep, history: RunHistory, report: Rep
   else if (isTimeout && is.role !== 'leader' && run.nowUs - waitingSinceUs >= lowUs) report.owe('ignoresTimeout');
 
   const timesOutByItself = campaigns && isTimeout && run.record.action === null;
-  if (!timesOutByItself || leaderContact === null || leaderContact.hasStartedTimer) return;
+  const reset = (grantedVote?.step ?? 0) > (leaderContact?.step ?? 0) ? grantedVote : leaderContact;
+  if (!timesOutByItself || reset === null || reset.hasStartedTimer) return;
 
   // A program that counts ticks starts no timer, so only a timeout that is far too early shows a missing reset.
-  if (run.nowUs - leaderContact.atUs < lowUs / 2) report.note('keepsTimer', {}, leaderContact.step);
+  if (run.nowUs - reset.atUs >= lowUs / 2) return;
+  if (reset === grantedVote) report.note('keepsTimerOnVote', { peer: reset.peer }, reset.step);
+  else report.note('keepsTimer', {}, reset.step);
+}
+
+/** A follower that could still vote keeps its timer when it refuses, or a candidate that cannot win holds it back. */
+function checkTimerOnRefusal(step: ServerStep, history: RunHistory, report: Report): void {
+  const { was, is, received, peer } = step;
+  if (received?.type !== 'RequestVoteRequest' || was.role !== 'follower' || isAccepted(step)) return;
+
+  const { vote, hasLeader } = history.of(is).term;
+  if (vote === null && !hasLeader && startsElectionTimer(step)) report.note('resetsTimerOnRefusal', { peer });
 }
 
 /** A leader sends heartbeats when it is elected, and repeats them. */

@@ -63,6 +63,7 @@ export const BUILD_STEPS = [
     teaches: [
       'noHeartbeats',
       'keepsTimer',
+      'keepsTimerOnVote',
       'leaderTimesOut',
       'staysCandidate',
       'sendsUnelected',
@@ -142,7 +143,7 @@ export const BUILD_STEPS = [
     article: 'the-stale-candidate',
     goal: 'allDone',
     tests: ['staleCandidate', 'shorterLog', 'longOldLog', 'deposedLeader'],
-    teaches: ['votesForOlderLog'],
+    teaches: ['votesForOlderLog', 'resetsTimerOnRefusal'],
   },
   {
     name: 'ownTerm',

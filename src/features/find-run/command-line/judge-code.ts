@@ -192,8 +192,13 @@ function formatTests({ subject, tests }: Judgement): string[] {
 
   // Beside a failure, being slower is not worth a line.
   const findings = (failed.length > 0 ? failed : tests).flatMap(({ finding }) => finding ?? []);
-  return [
-    `${words.passed(passed.length, listCodeTests(subject).length)}.`,
-    ...findings.map((finding) => `  ${finding.kind.padEnd(8)}${describeFinding(finding, en)}`),
-  ];
+  return [`${words.passed(passed.length, listCodeTests(subject).length)}.`, ...findings.flatMap(formatTestFinding)];
+}
+
+/** The cause of a failure is told with the verdict, but that of a cost only here. */
+function formatTestFinding(finding: CodeFinding): string[] {
+  const { kind, cause, scenario } = finding;
+  const lines = [`  ${kind.padEnd(8)}${describeFinding(finding, en)}`];
+  if (kind === 'slower' && cause !== null) lines.push(`          Cause, ${formatDeviation({ ...cause, scenario })}`);
+  return lines;
 }

@@ -121,7 +121,12 @@ function summarizePass(verdict: Judgement | null, isSearchMissing: boolean, text
   const isExercise = verdict.subject.suite !== undefined;
   if (deviation === undefined) {
     const title = isExercise ? words.passes : words.kinds.nothingFound;
-    return { tone: 'neutral', title, sentence: describePass(verdict, texts) };
+    const pass = describePass(verdict, texts);
+    const slower = verdict.tests.find(({ finding }) => finding?.cause)?.finding;
+    if (!slower?.cause) return { tone: 'neutral', title, sentence: pass };
+
+    const cause = describeObservedDeviation({ ...slower.cause, scenario: slower.scenario }, texts);
+    return { tone: 'neutral', title, sentence: pass + texts.betweenSentences + cause, show: () => showFinding(slower) };
   }
 
   const sentence = describeObservedDeviation(deviation, texts);

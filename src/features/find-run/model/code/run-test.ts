@@ -1,3 +1,4 @@
+import { findCauseOfElections } from '#analysis/deviations/cause.ts';
 import { omit } from '#base/omit.ts';
 import type { Work } from '#base/work.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -60,7 +61,8 @@ function* compareWithRaft(own: TestOutcome, scenario: Scenario, expectation: Exp
 
   const step = measure === 'messages' ? own.timesUs.length - 1 : own.settledStep;
   const costs = { own: own.costs[measure], raft: raft.costs[measure] };
-  return { kind: 'slower', measure, ...costs, scenario: own.scenario, step, cause: null };
+  const cause = measure === 'elections' ? findCauseOfElections(own.checker, step) : null;
+  return { kind: 'slower', measure, ...costs, scenario: own.scenario, step, cause };
 }
 
 function listHigherCosts({ costs: own }: TestOutcome, { costs: raft }: TestOutcome): CostMeasure[] {

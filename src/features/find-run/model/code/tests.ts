@@ -241,6 +241,20 @@ const BASIC_TESTS = {
     ],
   },
 
+  /** The same, but S2's vote is still in flight, so no entry that S1 appends as leader can make S2 refuse S3. */
+  slowVoteAndRestart: {
+    network: { links: [{ from: 'S2', to: 'S1', scriptMs: [60] }] },
+    actions: [
+      partition(5, ['S1', 'S2'], ['S3']),
+      crash(60, 'S2'),
+      { at: 60, do: 'cut', from: 'S1', to: 'S2' },
+      { at: 60, do: 'heal', from: 'S2', to: 'S3', both: true },
+      restart(70, 'S2'),
+      timeOut(80, 'S3'),
+      heal(150),
+    ],
+  },
+
   /** S1 still leads term 1 when it reaches S3, which follows S2. Later it hears from S2 itself. */
   leaderReturns: {
     actions: [

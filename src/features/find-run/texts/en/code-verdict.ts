@@ -94,6 +94,7 @@ export const codeVerdict = {
     savedLogs: 'Start from saved logs',
     smallBatches: 'Two entries per request',
     voteAfterRestart: 'Vote after a restart',
+    slowVoteAndRestart: 'Slow vote and a restart',
     leaderReturns: 'Old leader returns',
     lateVoteRequest: 'Late vote request',
     lateVote: 'Late vote',

@@ -83,6 +83,7 @@ export const codeVerdict: typeof english = {
     savedLogs: '从已保存的日志启动',
     smallBatches: '每个请求两个条目',
     voteAfterRestart: '重启后的投票',
+    slowVoteAndRestart: '选票迟到且投票者重启',
     leaderReturns: '旧领导者回来',
     lateVoteRequest: '迟到的投票请求',
     lateVote: '迟到的选票',

@@ -1,5 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
+import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import { describeFinding } from '#features/find-run/describe/code-finding.ts';
 import { type CodeFinding, pickWorse } from '#features/find-run/model/code/finding.ts';
 import { concludeJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
@@ -8,6 +9,8 @@ import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { type CodeTestName, listCodeTests } from '#features/find-run/model/code/tests.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { editDesign } from '../../../../code/designs.ts';
 import { editCode, HARMLESS_DEVIATION, RAFT_CODE } from '../../../../code/programs.ts';
 import { en } from '../../texts.ts';
@@ -16,6 +19,20 @@ beforeAll(loadInterpreter);
 
 const toSubject = (code: string) => ({ code, raft: DEFAULT_SWITCHES });
 const runTest = (name: CodeTestName, code: string) => runToCompletion(runCodeTest(name, toSubject(code))).finding;
+
+/** The leader's first request has a new entry, after which its voters refuse any other candidate. */
+const APPENDS_NO_OP = editCode({ 'start.vote': null }, { noOpOnElection: true });
+
+/** One vote is enough for a majority, so the last server's refusals do no harm. */
+const REFUSES_AND_FALLS_SILENT = editCode({
+  'tick.heartbeats': null,
+  'vote.record': 'if me > max(peers):\n  return reply(currentTerm, false)\nvotedFor = candidateId',
+});
+
+const LEADS_BRIEFLY = editCode({
+  'election.request': 'heartbeatTimer.start(1)',
+  'tick.request': 'role = leader\nif len(votes) < 2:\n  role = follower',
+});
 
 const SAVES_APPLIED = editCode({
   'persistent.log': 'log = []\ndone = 0',
@@ -39,6 +56,15 @@ it.each<[CodeTestName, string, string, string]>([
   ['slowLeaderDisk', 'unsafe', 'commitsUnsaved', editDesign(2, 'acked, disk.lastIndex', 'acked, log.lastIndex')],
   ['logRepair', 'unsafe', 'answersOther', editDesign(1, 'for i in clients.keys():', 'for i in []:')],
   ['restarts', 'unsafe', 'startsEmpty', SAVES_APPLIED],
+  ['slowVoteAndRestart', 'unsafe', 'losesState', APPENDS_NO_OP],
+  ['firstElection', 'stuck', 'noHeartbeats', REFUSES_AND_FALLS_SILENT],
+  ['firstElection', 'slower', 'keepsTimerOnVote', editCode({ 'vote.timer': null })],
+  [
+    'staleCandidate',
+    'slower',
+    'resetsTimerOnRefusal',
+    editCode({ 'vote.stale': 'resetElectionTimer()\nif term < currentTerm:' }),
+  ],
   ['deposedLeader', 'stuck', 'noTimer', editDesign(3, 'if role == leader:\n      wait()', 'pass')],
   [
     'oneCommand',
@@ -48,6 +74,15 @@ it.each<[CodeTestName, string, string, string]>([
   ],
 ])('finds in the test %s that code is %s, because it %s', (test, kind, cause, code) => {
   expect(runTest(test, code)).toMatchObject({ kind, cause: { kind: cause } });
+});
+
+it('blames a leadership without votes that ends within its event, and not its end', () => {
+  const { scenario, cause } = runTest('firstElection', LEADS_BRIEFLY) as CodeFinding;
+  expect(cause).toMatchObject({ kind: 'leadsUnelected', isForbidden: false, values: { votes: 1, voters: 3 } });
+
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  timeline.extendTo({ steps: 100 });
+  expect(cause && findDeviationLine(timeline, cause)?.code).toBe('role = leader');
 });
 
 it('does not pass a test that it has cut short', () => {
