@@ -1,3 +1,5 @@
+import './state/progress.ts';
+import { EXERCISE_PROGRAM_ID } from '#features/debugger/code/editing/programs.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
@@ -16,8 +18,6 @@ declare module '#page/store/types.ts' {
   interface CodeExercise {
     /** The step of Build Raft, counted from 1. */
     readonly step: number;
-    /** Whether the code came with a link, so that it must not replace the user's own. */
-    readonly isReceived: boolean;
     /** The code with which the step was opened, if that passed its tests. */
     readonly aheadCode: string | null;
   }
@@ -30,6 +30,10 @@ function openLab(): void {
   void session.load().then(({ openOwnWork }) => openOwnWork());
 }
 
+function openProgram(text: string, id: string | undefined): void {
+  if (id === EXERCISE_PROGRAM_ID) void session.load().then(({ replaceOwnWork }) => replaceOwnWork(text));
+}
+
 /** Build Raft: the user writes Raft in ten steps, with the debugger's editor and the verdicts of find-run. */
 export const buildRaftFeature: Feature = {
   slots: { abovePicture: CardSlot, card: StackedCardSlot, afterCourse: Invitation, homework: HomeworkButton },
@@ -37,6 +41,7 @@ export const buildRaftFeature: Feature = {
     const { title, about } = getBuildLabels(store.language);
     return kind === 'cluster' ? [createCommand('buildRaft', title, openLab, { description: about })] : [];
   },
+  openWork: { programs: openProgram },
   openLink: async (view, request) => {
     if (request?.kind === 'build') return (await session.load()).openStepLink(request.step);
     return view.build === undefined ? null : (await session.load()).openHandedInLink(view.build);

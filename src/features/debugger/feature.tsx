@@ -4,11 +4,17 @@ import { lazyModule } from '#page/loading/lazy-module.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useTexts } from '#page/store/texts.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
+import { EXERCISE_PROGRAM_ID } from './code/editing/programs.ts';
 
 const editActions = lazyModule(() => import('./code/editing/edit-actions.ts'));
 
 function tryOwnBug(rule?: RuleName): void {
   void editActions.load().then((loaded) => loaded.tryOwnBug(rule));
+}
+
+/** The exercise opens its own program. */
+function openProgram(text: string, id: string | undefined): void {
+  if (id !== EXERCISE_PROGRAM_ID) void editActions.load().then((loaded) => loaded.openProgram(text, id));
 }
 
 function OwnBugButton({ className, rule, onOpen }: FeatureSlotProps['ownBug']) {
@@ -46,7 +52,7 @@ export const debuggerFeature: Feature = {
       item('editCode', () => tryOwnBug(), { mainMenu: ['tools', 1], description: texts.menus.descriptions.editCode }),
     ];
   },
-  openWork: { programs: (text) => void editActions.load().then((loaded) => loaded.openProgram(text)) },
+  openWork: { programs: openProgram },
   leaveExample: () => void editActions.load().then((loaded) => loaded.leaveExample()),
   dialogs: {
     edit: lazyComponent(() => import('./inspector/edit-form.tsx'), 'dialog'),

@@ -15,17 +15,30 @@ const FILE_NAMES = { programs: 'raft.py', scripts: 'script.raft', scenes: 'scene
 type WorkKind = keyof typeof FILE_NAMES;
 type ListedPiece = Pick<SavedPiece, 'text' | 'title'> & Partial<SavedPiece>;
 
-function openPiece(kind: WorkKind, text: string): void {
+function openPiece(kind: WorkKind, { id }: ListedPiece, text: string): void {
   closeDialog();
   if (kind === 'scripts') void openSavedScript(text);
-  else for (const { openWork } of getFeatures()) openWork?.[kind]?.(text);
+  else for (const { openWork } of getFeatures()) openWork?.[kind]?.(text, id);
 }
 
-/** Writes all lists, since the room that this frees may let an unsaved one through. */
-function deletePiece(text: string): void {
-  savedScripts.update((texts) => texts.filter((other) => other !== text));
-  for (const list of [savedScenes, savedPrograms])
-    list.update((pieces) => pieces.filter((other) => other.text !== text));
+function getPieceKey({ id, text }: ListedPiece): string {
+  return id ?? text;
+}
+
+function deletePiece(kind: WorkKind, piece: ListedPiece): void {
+  if (kind === 'scripts') savedScripts.update((texts) => texts.filter((other) => other !== piece.text));
+  else {
+    const list = kind === 'programs' ? savedPrograms : savedScenes;
+    list.update((pieces) => pieces.filter((other) => getPieceKey(other) !== getPieceKey(piece)));
+  }
+}
+
+function deleteVersion({ id }: ListedPiece, text: string): void {
+  const withoutVersion = ({ earlier = [], ...piece }: SavedPiece): SavedPiece => ({
+    ...piece,
+    earlier: earlier.filter((version) => version.text !== text),
+  });
+  savedPrograms.update((pieces) => pieces.map((piece) => (piece.id === id ? withoutVersion(piece) : piece)));
 }
 
 /** A script is named by its first and its last line. */
@@ -40,9 +53,11 @@ export default function WorkDialog() {
   const scripts = useSyncExternalStore(savedScripts.subscribe, savedScripts.get);
   const scenes = useSyncExternalStore(savedScenes.subscribe, savedScenes.get);
 
+  const isUnsaved = useSyncExternalStore(savedPrograms.subscribe, hasUnsavedWork);
+
   return (
     <ModalDialog title={menus.work}>
-      <p className="window-note">{hasUnsavedWork() ? dialogs.work.notSaved : dialogs.work.about}</p>
+      <p className="window-note">{isUnsaved ? dialogs.work.notSaved : dialogs.work.about}</p>
       <PieceList kind="programs" pieces={programs} />
       <PieceList kind="scripts" pieces={scripts.map(toListedScript)} />
       <PieceList kind="scenes" pieces={scenes} />
@@ -52,28 +67,63 @@ export default function WorkDialog() {
 
 function PieceList({ kind, pieces }: { readonly kind: WorkKind; readonly pieces: readonly ListedPiece[] }) {
   const { work } = useTexts().dialogs;
-  const language = useAppState((state) => state.language);
-  const [textToDelete, askToDelete] = useState<string | null>(null);
   if (pieces.length === 0) return null;
 
-  const dates = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' });
   return (
     <section className="work-list" data-first>
       <h3>{work[kind]}</h3>
       <ul>
-        {pieces.map(({ text, title, savedAtMs }) => (
-          <li key={text}>
-            <Button className="work-open" onClick={() => openPiece(kind, text)}>
-              <span>{title || work.untitled}</span>{' '}
-              {savedAtMs !== undefined && <small>{dates.format(savedAtMs)}</small>}
-            </Button>
-            <Button onClick={() => downloadFile(FILE_NAMES[kind], text)}>{work.download}</Button>
-            <Button onClick={() => (textToDelete === text ? deletePiece(text) : askToDelete(text))}>
-              {textToDelete === text ? work.confirmDelete : work.delete}
-            </Button>
+        {pieces.map((piece) => (
+          <li key={getPieceKey(piece)}>
+            <VersionRow kind={kind} piece={piece} version={piece} />
+            <EarlierVersions kind={kind} piece={piece} />
           </li>
         ))}
       </ul>
     </section>
+  );
+}
+
+interface PieceProps {
+  readonly kind: WorkKind;
+  readonly piece: ListedPiece;
+}
+
+function EarlierVersions({ kind, piece }: PieceProps) {
+  const { work } = useTexts().dialogs;
+  const { earlier = [] } = piece;
+  if (earlier.length === 0) return null;
+
+  return (
+    <details>
+      <summary>{work.earlier(earlier.length)}</summary>
+      {earlier.map((version) => (
+        <VersionRow key={version.text} kind={kind} piece={piece} version={version} />
+      ))}
+    </details>
+  );
+}
+
+function VersionRow({ kind, piece, version }: PieceProps & { readonly version: ListedPiece }) {
+  const { work } = useTexts().dialogs;
+  const language = useAppState((state) => state.language);
+  const [isConfirming, setIsConfirming] = useState(false);
+  const { text, title, savedAtMs } = version;
+  const dates = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' });
+
+  const remove = (): void => {
+    if (!isConfirming) setIsConfirming(true);
+    else if (version === piece) deletePiece(kind, piece);
+    else deleteVersion(piece, text);
+  };
+
+  return (
+    <div className="work-row">
+      <Button className="work-open" onClick={() => openPiece(kind, piece, text)}>
+        <span>{title || work.untitled}</span> {savedAtMs !== undefined && <small>{dates.format(savedAtMs)}</small>}
+      </Button>
+      <Button onClick={() => downloadFile(FILE_NAMES[kind], text)}>{work.download}</Button>
+      <Button onClick={remove}>{isConfirming ? work.confirmDelete : work.delete}</Button>
+    </div>
   );
 }

@@ -14,6 +14,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import type { CommandContext, UiCommand } from './command.ts';
 import { createPageStore } from './page-store.ts';
 import type { Persisted } from './persisted.ts';
+import type { SavedPiece } from './saved-work.ts';
 import type { SearchEntry } from './search-entry.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
 import type { PaneId } from './view/pane-choice.ts';
@@ -61,10 +62,10 @@ export interface Feature {
   readonly getCourseSteps?: () => CourseStepProvider | null;
   /** Loads what the feature adds to the library's search, with texts in English and in `language`. */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
-  /** Opens a piece of "Your work" in its editor. */
-  readonly openWork?: { readonly [Kind in 'programs' | 'scenes']?: (text: string) => void };
   /** Returns true if the feature has opened a dialog, which calls `present` once the user agrees. */
   readonly askBeforePresenting?: (present: () => void) => boolean;
+  /** Opens a piece of "Your work" in its editor, if it is this feature's. `text` may be that of an earlier version. */
+  readonly openWork?: { readonly [Kind in 'programs' | 'scenes']?: (text: string, id: SavedPiece['id']) => void };
   /** Returns from a test or a counterexample to the user's own run. */
   readonly leaveExample?: () => void;
   /** Opens a page of the manual, by a path such as `scenario-format/#when`. */

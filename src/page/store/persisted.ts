@@ -1,12 +1,15 @@
-import { pageState } from '#scheduler/page-lifetime.ts';
+import { getPageSignal, pageState } from '#scheduler/page-lifetime.ts';
 
 /**
  * A value persisted in localStorage and never sent to a link, file or server. If storage is full or blocked, as it can
- * be in an iframe, the value lasts only for this visit.
+ * be in an iframe, updates wait in memory until they can be written.
  */
 export interface Persisted<T> {
   readonly get: () => T;
-  /** Re-reads the stored value before applying `edit`, since another tab may have changed it. */
+  /**
+   * Re-reads the stored value before applying `edit`, since another tab may have changed it. `edit` must be pure: until
+   * it is written, it is applied again to whatever other tabs store.
+   */
   readonly update: (edit: (current: T) => T) => void;
   /** False while the latest update is only in memory. */
   readonly isStored: () => boolean;
@@ -15,10 +18,23 @@ export interface Persisted<T> {
 }
 
 interface CachedValue<T> {
+  /** The stored text that `value` is based on. */
   text: string | null;
   value: T;
-  /** True if the latest write has failed. */
-  isUnavailable: boolean;
+  /** The edits that `value` has and the storage lacks. */
+  unwritten: ((current: T) => T)[];
+}
+
+/** Has a function for each value whose latest write has failed. */
+const getRetries = pageState(() => {
+  // Another tab may have made room, and the page may not come back once it is hidden.
+  for (const type of ['storage', 'visibilitychange', 'pagehide'])
+    addEventListener(type, retryFailedWrites, { signal: getPageSignal() });
+  return new Set<() => void>();
+});
+
+export function retryFailedWrites(): void {
+  for (const retry of [...getRetries()]) retry();
 }
 
 /** Creates a persisted value. `read` receives null if nothing is stored; if it throws, the stored text is ignored. */
@@ -28,11 +44,11 @@ export function persistedValue<T>(
   write: (value: T) => string,
 ): Persisted<T> {
   const listeners = new Set<() => void>();
-  const getCache = pageState<CachedValue<T>>(() => ({ text: null, value: read(null), isUnavailable: false }));
+  const getCache = pageState<CachedValue<T>>(() => ({ text: null, value: read(null), unwritten: [] }));
 
   const get = (): T => {
     const cache = getCache();
-    const text = cache.isUnavailable ? cache.text : readStorage(name);
+    const text = readStorage(name);
     if (text === cache.text) return cache.value;
 
     cache.text = text;
@@ -41,7 +57,22 @@ export function persistedValue<T>(
     } catch {
       cache.value = read(null);
     }
+    for (const edit of cache.unwritten) cache.value = edit(cache.value);
     return cache.value;
+  };
+
+  const flush = (): void => {
+    const cache = getCache();
+    const text = write(get());
+    try {
+      localStorage.setItem(getStorageKey(name), text);
+      cache.text = text;
+      cache.unwritten = [];
+      getRetries().delete(flush);
+    } catch {
+      getRetries().add(flush);
+    }
+    for (const listener of listeners) listener();
   };
 
   return {
@@ -49,16 +80,12 @@ export function persistedValue<T>(
     update: (edit) => {
       const cache = getCache();
       cache.value = edit(get());
-      cache.text = write(cache.value);
-      try {
-        localStorage.setItem(getStorageKey(name), cache.text);
-        cache.isUnavailable = false;
-      } catch {
-        cache.isUnavailable = true;
-      }
-      for (const listener of listeners) listener();
+      cache.unwritten.push(edit);
+      flush();
+      // A shorter value may have made room for the others.
+      if (cache.unwritten.length === 0) retryFailedWrites();
     },
-    isStored: () => !getCache().isUnavailable,
+    isStored: () => getCache().unwritten.length === 0,
     subscribe: (listener) => {
       listeners.add(listener);
       addEventListener('storage', listener);

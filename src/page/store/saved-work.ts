@@ -1,12 +1,12 @@
 import { getPageSignal } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
-import { type Persisted, persistedValue } from './persisted.ts';
+import { type Persisted, persistedValue, retryFailedWrites } from './persisted.ts';
 import { appStore } from './store.ts';
 import { openDialog } from './view/open-dialog.ts';
 
 /**
- * "Your work": what the user has written, valid or not, the latest first. A piece has no ID. An edit replaces the text
- * that it started from, so two tabs that edit the same piece end up with one piece each. Only the user deletes any.
+ * "Your work": what the user has written, valid or not, the latest first. Only the user deletes any. A script or a scene
+ * has no ID: an edit replaces the text that it started from, so two tabs that edit the same one end up with one each.
  */
 
 /** An edit that replaces more characters than this keeps the earlier text too. */
@@ -16,6 +16,10 @@ export interface SavedPiece {
   readonly text: string;
   readonly title: string;
   readonly savedAtMs: number;
+  /** Identifies a program through all its edits. Those of older releases get one when they are opened. */
+  readonly id?: string;
+  /** A program's earlier versions, the latest first. */
+  readonly earlier?: readonly SavedPiece[];
 }
 
 function isSavedPiece(value: Partial<SavedPiece> | null): value is SavedPiece {
@@ -23,7 +27,10 @@ function isSavedPiece(value: Partial<SavedPiece> | null): value is SavedPiece {
 }
 
 function readPieces(stored: string | null): readonly SavedPiece[] {
-  return (JSON.parse(stored ?? '[]') as Partial<SavedPiece>[]).filter(isSavedPiece);
+  const pieces = (JSON.parse(stored ?? '[]') as Partial<SavedPiece>[]).filter(isSavedPiece);
+  return pieces.map(({ earlier, ...piece }) =>
+    Array.isArray(earlier) ? { ...piece, earlier: earlier.filter(isSavedPiece) } : piece,
+  );
 }
 
 export const savedPrograms = persistedValue('programs', readPieces, JSON.stringify);
@@ -47,7 +54,12 @@ export function findChange(before: string, after: string): { from: number; to: n
   return { from, to: before.length - kept, insert: after.slice(from, after.length - kept) };
 }
 
-function listOutdatedTexts(text: string, before: string, maxForgottenLength: number): string[] {
+/** Returns the saved texts that an edit takes the place of. */
+export function listOutdatedTexts(
+  text: string,
+  before: string,
+  maxForgottenLength = MAX_FORGOTTEN_LENGTH.piece,
+): string[] {
   const { from, to } = findChange(before, text);
   return to - from > maxForgottenLength ? [text] : [text, before];
 }
@@ -61,7 +73,7 @@ export function saveScript(text: string, before: string): void {
   reportUnsavedWork();
 }
 
-/** Saves a program or a scene. `before` is the text that was edited, or empty if this is a new piece. */
+/** Saves a piece that has no ID. `before` is the text that was edited, or empty if this is a new piece. */
 export function savePiece(
   list: Persisted<readonly SavedPiece[]>,
   { text, title }: Omit<SavedPiece, 'savedAtMs'>,
@@ -69,11 +81,12 @@ export function savePiece(
 ): void {
   if (text.trim() === '') return;
 
+  const savedAtMs = Date.now();
   list.update((saved) => {
     // Arriving at another saved piece is no edit of the one before.
     const isKnown = saved.some((other) => other.text === text);
-    const outdated = isKnown ? [text] : listOutdatedTexts(text, before, MAX_FORGOTTEN_LENGTH.piece);
-    return [{ text, title, savedAtMs: Date.now() }, ...saved.filter((other) => !outdated.includes(other.text))];
+    const outdated = isKnown ? [text] : listOutdatedTexts(text, before);
+    return [{ text, title, savedAtMs }, ...saved.filter((other) => !outdated.includes(other.text))];
   });
   reportUnsavedWork();
 }
@@ -83,15 +96,16 @@ export function hasUnsavedWork(): boolean {
 }
 
 function confirmLeaving(event: BeforeUnloadEvent): void {
+  retryFailedWrites();
   if (hasUnsavedWork()) event.preventDefault();
 }
 
-function reportUnsavedWork(): void {
+export function reportUnsavedWork(): void {
   if (!hasUnsavedWork()) return;
 
   const { language, setNotice } = appStore.getState();
   const { dialogs, menus } = getTexts(language);
   const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
-  setNotice({ kind: 'problem', text: dialogs.work.notSaved, action });
+  setNotice({ kind: 'problem', text: dialogs.work.notSaved, action, holds: hasUnsavedWork });
   addEventListener('beforeunload', confirmLeaving, { signal: getPageSignal() });
 }

@@ -515,6 +515,7 @@ function editActions() {
       const apply = before === undefined ? commit : amend;
       apply(revise(before ?? now, now), PAUSE_AND_DESELECT);
     },
+    amendRun: (revise) => amend(revise(takeSnapshot()), PAUSE_AND_DESELECT),
     changeScenario: (change) => {
       const { scenario, source } = appStore.getState();
       const changed = change(scenario);

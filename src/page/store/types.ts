@@ -212,6 +212,8 @@ export interface AppActions {
   readonly changeScenario: (change: (scenario: Scenario) => Scenario) => void;
   /** Changes scenario and branches as one undo step. With `amends`, it goes on with the latest step. */
   readonly reviseRun: (revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot, amends: boolean) => void;
+  /** Changes the run without an undo step or a history entry. */
+  readonly amendRun: (revise: (now: UndoSnapshot) => UndoSnapshot) => void;
   readonly play: () => void;
   readonly pause: () => void;
   readonly setSpeed: (speed: number | null) => void;

@@ -196,6 +196,7 @@ export const dialogs = {
     scripts: 'Scripts',
     scenes: 'Scenes',
     untitled: 'Untitled',
+    earlier: (count: number) => `Earlier versions (${count})`,
     download: 'Save file',
     delete: 'Delete',
     confirmDelete: 'Really delete?',

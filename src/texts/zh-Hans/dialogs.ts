@@ -186,6 +186,7 @@ export const dialogs: Texts['dialogs'] = {
     scripts: '脚本',
     scenes: '场景',
     untitled: '未命名',
+    earlier: (count) => `较早的版本（${count}）`,
     download: '保存文件',
     delete: '删除',
     confirmDelete: '确定删除？',

@@ -7,7 +7,7 @@ import { runToCompletion } from '#base/work.ts';
 import { createProblem } from '#code/language/problems.ts';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { closeCodeEditor, openCodeEditor, removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
-import { editStore } from '#features/debugger/code/editing/edit-store.ts';
+import { editStore, findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { completeName } from '#features/debugger/code/editing/program-extensions.ts';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
 import { labels as ruleLabels } from '#features/rules/texts/en/labels.ts';
@@ -145,7 +145,7 @@ it('leaves a scene as it is, with Code in front', async () => {
 it('opens the editor at the error that a removal causes, and runs nothing', () => {
   openRun(PLAIN);
   removeCodeLine('mayVote');
-  const { text = '', row: number = 0 } = editStore.getState().draft ?? {};
+  const { text = '', row: number = 0 } = findDraft() ?? {};
   expect(text.split('\n')[number - 1]).toContain('mayVote');
   expect(app().branches).toHaveLength(1);
 });

@@ -5,7 +5,8 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { closeCodeEditor, openCodeEditor, restoreAll } from '#features/debugger/code/editing/edit-actions.ts';
-import { editStore, typeIntoDraft } from '#features/debugger/code/editing/edit-store.ts';
+import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
+import { typeIntoDraft } from '#features/debugger/code/editing/follow-program.ts';
 import { pythonIndentation } from '#features/debugger/code/editing/indentation.ts';
 import ProgramEditor from '#features/debugger/code/editing/program-editor.tsx';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
@@ -19,6 +20,7 @@ import { app, openRun } from '../../page/page.tsx';
 
 const PLAIN = { raftlight: 1, servers: 3 } as const;
 const getView = () => EditorView.findFromDOM(document.body) as EditorView;
+const renderEditor = () => render(<ProgramEditor programId={findDraft()?.programId ?? ''} verdict={null} />);
 const listPrograms = () => savedPrograms.get().map(({ text }) => text);
 
 /** Types at the end of a text. A line break is Enter, and a tab is Tab. */
@@ -48,24 +50,24 @@ it.each([
 it('can undo after the editor was out of sight, and after Restore all', () => {
   openRun(PLAIN);
   openCodeEditor('vote');
-  const first = render(<ProgramEditor verdict={null} />);
+  const first = renderEditor();
   act(() => getView().dispatch({ changes: { from: 0, insert: '(' } }));
   first.unmount();
 
-  render(<ProgramEditor verdict={null} />);
+  renderEditor();
   act(restoreAll);
   expect(getView().state.sliceDoc()).toBe(RAFT_CODE);
   act(() => void undo(getView()));
-  expect(editStore.getState().draft?.text).toBe(`(${RAFT_CODE}`);
+  expect(findDraft()?.text).toBe(`(${RAFT_CODE}`);
   act(() => void undo(getView()));
-  expect(editStore.getState().draft?.text).toBe(RAFT_CODE);
+  expect(findDraft()?.text).toBe(RAFT_CODE);
 });
 
 it('marks no row of a listing that differs only in comments', async () => {
   openRun(PLAIN);
   await runCode(RAFT_CODE.replace(/.+/g, '$&  # noted'));
   openCodeEditor('persistent');
-  render(<ProgramEditor verdict={null} />);
+  renderEditor();
   expect(document.querySelector('.cm-line')).toHaveTextContent('# noted');
   expect(document.querySelector('[data-changed], .program-removed')).toBeNull();
 });
@@ -79,7 +81,7 @@ it('keeps a valid text that does not fit the run', async () => {
   await whenIdle();
 
   openCodeEditor('vote');
-  render(<ProgramEditor verdict={null} />);
+  renderEditor();
   await userEvent.click(await screen.findByText(en.listing.editing.openBasicRaft));
   await act(() => vi.waitUntil(() => app().scenario.code === text, { timeout: 30_000 }));
   expect(listPrograms()).toEqual([text]);

@@ -1,6 +1,7 @@
 import { DEVIATION_KINDS, type DeviationKind } from '#analysis/deviations/kinds.ts';
 import { at } from '#base/assert.ts';
 import type { TestGoal } from '#features/find-run/model/code/expectations.ts';
+import { type Judging, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import type { CodeSubject, TestSuite } from '#features/find-run/model/code/subject.ts';
 import type { CodeTestName } from '#features/find-run/model/code/tests.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
@@ -195,4 +196,9 @@ export function getStepSuite(step: number): TestSuite {
 
 export function getStepSubject(step: number, code: string): CodeSubject {
   return { code, raft: DEFAULT_SWITCHES, suite: getStepSuite(step) };
+}
+
+/** Judges code without the search of the last step. */
+export function tryFixedTests(step: number, code: string): Judging {
+  return tryStoredRuns({ ...getStepSubject(step, code), suite: { ...getStepSuite(step), isComplete: false } });
 }

@@ -1,15 +1,26 @@
+import './passed-steps.ts';
 import { omit } from '#base/omit.ts';
 import { compileProgram } from '#code/program.ts';
 import { findDeviationLine } from '#code-paths/deviation-line.ts';
-import { saveProgram, setDraft } from '#features/debugger/code/editing/edit-store.ts';
+import { findDraft, setOpenProgram, setWantsFocus } from '#features/debugger/code/editing/edit-store.ts';
+import { followProgram } from '#features/debugger/code/editing/follow-program.ts';
+import {
+  createProgramId,
+  EXERCISE_PROGRAM_ID,
+  editProgram,
+  findProgram,
+  renameProgram,
+} from '#features/debugger/code/editing/programs.ts';
 import { cancelPendingRun } from '#features/debugger/code/editing/run-code.ts';
-import { isFlawless, type Judgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
+import { getProgramText } from '#features/debugger/model/text-edits.ts';
+import { isFlawless, type Judgement } from '#features/find-run/model/code/judge.ts';
 import { createTestRun } from '#features/find-run/model/code/tests.ts';
 import { adoptAsExercise, type Example, openExample } from '#features/find-run/state/example-run.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { waitForSeekToFinish } from '#page/sharing/share.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
+import { hasUnsavedWork } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { applyLinkView, endFirstVisit, leavePlaylist } from '#page/store/view/page-actions.ts';
@@ -17,26 +28,35 @@ import { closeRoute } from '#page/store/view/route.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { getSolution } from '../model/solution.ts';
-import { getBuildStep, getStepSubject, getStepSuite, LAST_STEP, parseStepNumber } from '../model/steps.ts';
+import { getBuildStep, getStepSuite, LAST_STEP, parseStepNumber, tryFixedTests } from '../model/steps.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { getBuildLabels } from '../texts/labels.ts';
-import { type BuildWork, buildProgress, saveProgress } from './progress.ts';
+import { buildProgress, getProgramTitle, saveProgress } from './progress.ts';
 
 function createExercise(step: number, isReceived: boolean): CodeExercise {
   const { title } = getBuildLabels(appStore.getState().language);
-  return { ...getStepSuite(step), title, step, isReceived, aheadCode: null };
+  return { ...getStepSuite(step), title, programTitle: getProgramTitle(step), step, isReceived, aheadCode: null };
+}
+
+/** Returns the texts that a step may run, the latest first. Received code is that of the current run. */
+function listTexts(isReceived: boolean): (string | undefined)[] {
+  if (isReceived) return [findDraft()?.text, appStore.getState().scenario.code];
+
+  const program = findProgram(EXERCISE_PROGRAM_ID);
+  return [program?.text, program?.ranText];
 }
 
 /** Opens a step on the run in which the code fails it, with the editor at the cause. */
-export async function openStep(step: number, { text, code }: BuildWork, isReceived: boolean): Promise<void> {
+export async function openStep(step: number, isReceived: boolean): Promise<void> {
   const navigation = beginNavigation();
   await withLoadError('rest', loadInterpreter());
 
-  const running = [text, code].find((each) => compileProgram(each, {}).ok) ?? getSolution(0);
+  const code =
+    listTexts(isReceived).find((text) => text !== undefined && compileProgram(text, {}).ok) ?? getSolution(0);
+  const programId = isReceived ? (findDraft()?.programId ?? createProgramId()) : EXERCISE_PROGRAM_ID;
   const exercise = createExercise(step, isReceived);
   // The fixed tests are enough to choose a run. The verdict then tries the rest.
-  const subject = { ...getStepSubject(step, running), suite: { ...exercise, isComplete: false } };
-  const judgement = await withProgressBar(runWork(tryStoredRuns(subject)));
+  const judgement = await withProgressBar(runWork(tryFixedTests(step, code)));
   if (navigation.isSuperseded()) return;
 
   cancelPendingRun();
@@ -46,11 +66,18 @@ export async function openStep(step: number, { text, code }: BuildWork, isReceiv
   closeRoute();
 
   const example = chooseExample(step, judgement);
-  openExample(example, { ...exercise, aheadCode: isFlawless(judgement) ? running : null });
+  openExample(example, { ...exercise, aheadCode: isFlawless(judgement) ? code : null });
 
   const line = example.cause && findDeviationLine(currentTimeline(appStore.getState()), example.cause);
-  setDraft({ text, running, row: line?.origin?.firstRow ?? 1, isOpen: !isReceived });
-  if (!isReceived) saveProgress({ step, text, code: running });
+  const running = getProgramText(currentTimeline(appStore.getState()).spec);
+  setOpenProgram({ programId, running, row: line?.origin?.firstRow ?? 1, isOpen: !isReceived });
+  if (isReceived) return;
+
+  setWantsFocus(true);
+  saveProgress({ step });
+  renameProgram(programId, getProgramTitle(step));
+  // The program may have changed while the tests ran.
+  followProgram();
 }
 
 function chooseExample(step: number, { subject, finding, observations, tests }: Judgement): Example {
@@ -65,20 +92,25 @@ function chooseExample(step: number, { subject, finding, observations, tests }: 
   return { scenario, finding: null, cause: null };
 }
 
-export function openOwnWork(step = buildProgress.get().step): Promise<void> {
-  return openStep(step, buildProgress.get(), false);
+function getLastOpenedStep(): number {
+  return parseStepNumber(String(buildProgress.get().step)) ?? 1;
 }
 
-/** Makes a program the user's own work. What it replaces is kept in "Your work". */
-export async function replaceOwnWork(step: number, code: string): Promise<void> {
-  const { text } = buildProgress.get();
-  const losesText = text !== code && text !== getSolution(0);
-  if (losesText) saveProgram(text, '');
+export function openOwnWork(step = getLastOpenedStep()): Promise<void> {
+  return openStep(step, false);
+}
 
-  await openStep(step, { text: code, code }, false);
+/** Makes a text the user's own work. What it replaces is kept as an earlier version. */
+export async function replaceOwnWork(text: string, step = getLastOpenedStep()): Promise<void> {
+  const before = findProgram(EXERCISE_PROGRAM_ID)?.text ?? getSolution(0);
+  const losesText = before !== text && before !== getSolution(0);
+  if (before !== text)
+    editProgram(EXERCISE_PROGRAM_ID, { text, title: getProgramTitle(step), before: losesText ? undefined : before });
+
+  await openOwnWork(step);
 
   const { language, setNotice } = appStore.getState();
-  if (losesText) setNotice({ kind: 'info', text: getBuildTexts(language).build.replaced });
+  if (losesText && !hasUnsavedWork()) setNotice({ kind: 'info', text: getBuildTexts(language).build.replaced });
 }
 
 function describeUnknownStep(written: string): string {
@@ -101,9 +133,8 @@ export async function openHandedInLink(written: string): Promise<string | null> 
   if (step === undefined) return describeUnknownStep(written);
 
   const { code } = appStore.getState().scenario;
-  const own = buildProgress.get();
   // A lecturer's link to a step has the empty handlers, and leads each student to their own code.
   if (code === undefined || code === getSolution(0)) await openOwnWork(step);
-  else adoptAsExercise(createExercise(step, code !== own.text));
+  else adoptAsExercise(createExercise(step, code !== findProgram(EXERCISE_PROGRAM_ID)?.text));
   return null;
 }

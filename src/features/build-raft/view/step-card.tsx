@@ -1,8 +1,7 @@
 import './step-card.css';
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import { getSiteUrl } from '#features/article/address.ts';
-import { editStore } from '#features/debugger/code/editing/edit-store.ts';
+import { findDraft, useDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { isFlawless } from '#features/find-run/model/code/judge.ts';
 import { useCodeVerdict } from '#features/find-run/state/code-verdict-store.ts';
 import { Button } from '#page/controls/button.tsx';
@@ -12,8 +11,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { getBuildStep, LAST_STEP } from '../model/steps.ts';
-import { getShownWork } from '../state/progress.ts';
-import { openOwnWork, openStep, replaceOwnWork } from '../state/session.ts';
+import { openOwnWork, replaceOwnWork } from '../state/session.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { SolutionMenu, StepMenu } from './step-menus.tsx';
 import { useLaterStep } from './use-later-step.ts';
@@ -121,10 +119,8 @@ function NextStep({ exercise: { step, aheadCode } }: Props) {
   const { build } = useFeatureTexts(getBuildTexts);
   const verdict = useCodeVerdict();
   const code = useAppState(({ scenario }) => scenario.code);
-  const isTyping = useStore(
-    editStore,
-    ({ draft }) => draft?.isOpen === true && draft.running === code && draft.text !== code,
-  );
+  const draft = useDraft();
+  const isTyping = draft?.isOpen === true && draft.text !== draft.running;
   if (verdict === null || !isFlawless(verdict) || isTyping) return null;
 
   if (step === LAST_STEP) {
@@ -141,7 +137,7 @@ function NextStep({ exercise: { step, aheadCode } }: Props) {
   return (
     <p className="build-next">
       {code === aheadCode && build.isAhead}
-      <Button className="button primary" onClick={() => void openStep(step + 1, getShownWork(), false)}>
+      <Button className="button primary" onClick={() => void openOwnWork(step + 1)}>
         {build.next}
       </Button>
     </p>
@@ -150,13 +146,14 @@ function NextStep({ exercise: { step, aheadCode } }: Props) {
 
 function ReceivedNote({ step }: { readonly step: number }) {
   const { build } = useFeatureTexts(getBuildTexts);
+  const code = useAppState(({ scenario }) => scenario.code ?? '');
 
   return (
     <>
       <p>{build.received}</p>
       <div className="text-buttons">
         <Button onClick={() => void openOwnWork()}>{build.openOwn}</Button>
-        <Button onClick={() => void replaceOwnWork(step, getShownWork().text)}>{build.adopt}</Button>
+        <Button onClick={() => void replaceOwnWork(findDraft()?.text ?? code, step)}>{build.adopt}</Button>
       </div>
     </>
   );

@@ -5,7 +5,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { getSolution, listChangedFunctions } from '../model/solution.ts';
 import { BUILD_STEPS, LAST_STEP } from '../model/steps.ts';
-import { buildProgress, getShownWork } from '../state/progress.ts';
+import { buildProgress } from '../state/progress.ts';
 import { openStep, replaceOwnWork } from '../state/session.ts';
 import { getBuildTexts } from '../texts/index.ts';
 
@@ -30,13 +30,13 @@ export function StepMenu({ exercise: { step, isReceived } }: { readonly exercise
         <Button
           key={name}
           aria-current={index + 1 === step && 'step'}
-          onClick={() => void openStep(index + 1, getShownWork(), isReceived)}
+          onClick={() => void openStep(index + 1, isReceived)}
         >
           {build.heading(index + 1, build.steps[name].title)} {index < passedStep && <small>{build.passed}</small>}
         </Button>
       ))}
       {!isReceived && (
-        <Button onClick={() => void replaceOwnWork(step, getSolution(step - 1))}>
+        <Button onClick={() => void replaceOwnWork(getSolution(step - 1), step)}>
           {step === 1 ? build.startOver : build.startFrom(step - 1)}
         </Button>
       )}
@@ -55,7 +55,7 @@ export function SolutionMenu({ step }: { readonly step: number }) {
           addedIn === step && text !== '' ? <ins key={id}>{text}</ins> : <span key={id}>{text}</span>,
         )}
       </pre>
-      <Button onClick={() => void replaceOwnWork(step, getSolution(step))}>{build.useSolution}</Button>
+      <Button onClick={() => void replaceOwnWork(getSolution(step), step)}>{build.useSolution}</Button>
     </PopoverMenu>
   );
 }

@@ -1,6 +1,5 @@
 import './code.css';
 import { useMemo, useState } from 'react';
-import { useStore } from 'zustand';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
@@ -19,7 +18,7 @@ import { CodeContext, useCodeView } from './code-context.ts';
 import { copySelectedLines } from './copy-lines.ts';
 import { openCodeEditor } from './editing/edit-actions.ts';
 import { EditStatus } from './editing/edit-status.tsx';
-import { allowsEditing, editStore, isDraftOf } from './editing/edit-store.ts';
+import { allowsEditing, useOpenProgram } from './editing/edit-store.ts';
 import { ProgramTools } from './editing/program-tools.tsx';
 import { listBreakpointLineIds } from './line-breakpoints.ts';
 import { ListingView } from './listing-view.tsx';
@@ -35,8 +34,9 @@ const ProgramEditor = lazyComponent(() => import('./editing/program-editor.tsx')
 /** Raft's code with the path of the current event. The small protocols have no code, and show only the event. */
 export default function CodePane() {
   const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
-  const isEditing = useIsEditing();
-  if (isEditing) return <EditedCode />;
+  const program = useOpenProgram();
+  const canEdit = useAppState(allowsEditing);
+  if (canEdit && program?.isOpen === true) return <EditedCode programId={program.programId} />;
 
   return isRaft ? (
     <RaftCode />
@@ -47,13 +47,6 @@ export default function CodePane() {
   );
 }
 
-function useIsEditing(): boolean {
-  const running = useStore(editStore, ({ draft }) => (draft?.isOpen === true ? draft.running : undefined));
-  const spec = useAppState((state) => currentTimeline(state).spec);
-  const isDraftOfRun = useMemo(() => running !== undefined && isDraftOf({ running }, spec), [running, spec]);
-  return useAppState(allowsEditing) && isDraftOfRun;
-}
-
 function Verdict() {
   return (
     <FeatureSlot at="codeVerdict">
@@ -62,7 +55,7 @@ function Verdict() {
   );
 }
 
-function EditedCode() {
+function EditedCode({ programId }: { readonly programId: string }) {
   const { column, isDebugging } = useLayout();
   const isPlaying = useAppState((state) => state.playing);
   return (
@@ -72,7 +65,7 @@ function EditedCode() {
         {!isPlaying && <EventSentence />}
         <StartFault />
       </div>
-      <ProgramEditor verdict={<Verdict />} />
+      <ProgramEditor key={programId} programId={programId} verdict={<Verdict />} />
     </div>
   );
 }

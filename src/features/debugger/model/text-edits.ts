@@ -22,7 +22,8 @@ export function getRaftText(rules: Rules): string {
 
 /** Names a program, valid or not, by the comment at its top, or else by its first difference from the listing. */
 export function getProgramTitle(text: string, raftText: string): string {
-  const comment = /^\s*#+ *(.+)/.exec(text)?.[1];
+  const unfenced = text.replace(/^\s*```.*/gm, '');
+  const comment = /^\s*#+ *(.+)/.exec(unfenced)?.[1];
   if (comment !== undefined) return comment;
 
   const listRows = (program: string): string[] =>
@@ -30,7 +31,7 @@ export function getProgramTitle(text: string, raftText: string): string {
       .split('\n')
       .map((row) => row.replace(/#.*/, '').trim())
       .filter(Boolean);
-  const own = listRows(text);
+  const own = listRows(unfenced);
   const raft = listRows(raftText);
   const added = own.find((row) => !raft.includes(row));
   if (added !== undefined) return added;

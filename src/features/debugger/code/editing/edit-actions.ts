@@ -8,7 +8,7 @@ import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
-import { getExampleRun } from '#page/store/current-run.ts';
+import { getCodeExercise, getExampleRun } from '#page/store/current-run.ts';
 import { restoreSession } from '#page/store/session.ts';
 import { appStore, createInitialSnapshot, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
@@ -27,9 +27,18 @@ import {
   restoreChange,
 } from '../../model/text-edits.ts';
 import { findLineOfRule } from '../find-lines.ts';
-import type { CodeDraft } from './edit-store.ts';
-import { allowsEditing, editStore, isDraftOf, saveProgram, setDraft, updateDraft } from './edit-store.ts';
+import {
+  allowsEditing,
+  type CodeDraft,
+  editStore,
+  findDraft,
+  saveEdit,
+  setOpenProgram,
+  setWantsFocus,
+} from './edit-store.ts';
 import { findUneditedBranch } from './edited-branch.ts';
+import { followProgram } from './follow-program.ts';
+import { createProgramId, EXERCISE_PROGRAM_ID, findProgram, identifyProgram } from './programs.ts';
 import { cancelPendingRun, runCode } from './run-code.ts';
 
 function getSpec(): ClusterSpec {
@@ -66,28 +75,46 @@ function openBasicRaft(removedId?: string): void {
   if (line !== undefined) removeCodeLine(line.id);
 }
 
-function findOwnDraft(): CodeDraft | null {
-  const { draft } = editStore.getState();
-  return draft !== null && isDraftOf(draft, getSpec()) ? draft : null;
-}
-
 /** Returns the text that the user sees: the editor's, or else the run's. */
 export function getShownText(): string {
-  const draft = findOwnDraft();
+  const draft = findDraft();
   return draft?.isOpen === true ? draft.text : getProgramText(getSpec());
 }
 
-/** Opens the editor with a text. If that displaces a draft that never ran, says where it is. */
-function openDraft(text: string, row: number): void {
-  const { draft } = editStore.getState();
+function isUnfinished({ text, running }: Pick<CodeDraft, 'text' | 'running'>): boolean {
+  return !equalsIgnoringBlankLines(text, running);
+}
+
+/** Returns the run's code as a program. Raft's listing is the start of a new one. */
+function createDraft(): CodeDraft {
+  const running = getProgramText(getSpec());
+  const programId = getSpec().code === undefined ? createProgramId() : identifyProgram(running);
+  return { programId, text: running, running, row: 1, isOpen: false };
+}
+
+/** Opens the editor with a program. If that displaces one that never ran, says where it is. */
+function openEditor(programId: string, row: number): void {
+  const { program } = editStore.getState();
   const { language, setNotice, pause } = appStore.getState();
   pause();
-  setDraft({ text, row, running: getProgramText(getSpec()), isOpen: true });
-  if (draft === null || draft.text === text || equalsIgnoringBlankLines(draft.text, draft.running)) return;
+  setOpenProgram({ programId, row, running: getProgramText(getSpec()), isOpen: true });
+  setWantsFocus(true);
+  followProgram();
+  if (program === null || program.programId === programId) return;
+
+  const displaced = findProgram(program.programId);
+  if (displaced === undefined || !isUnfinished({ ...program, text: displaced.text })) return;
 
   const { listing, menus } = getListingTexts(language);
   const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
   setNotice({ kind: 'info', text: listing.editing.draftIsKept, action });
+}
+
+/** The reading view shows the run's code, so an edit there leaves an unfinished program as it is. */
+function getShownDraft(): CodeDraft {
+  const draft = findDraft();
+  if (draft === null) return createDraft();
+  return draft.isOpen || !isUnfinished(draft) || draft.programId === EXERCISE_PROGRAM_ID ? draft : createDraft();
 }
 
 /** Runs a changed text or, if it is invalid, opens the editor at its first error. A presentation has no editor. */
@@ -99,10 +126,15 @@ function applyText(text: string, lineId?: string): void {
     return;
   }
 
-  saveProgram(text, getShownText());
-  if (findOwnDraft()?.isOpen === true) updateDraft({ text });
-  if (compiled.ok) void runCode(text, { lineId });
-  else openDraft(text, compiled.error[0]?.line ?? 1);
+  const draft = getShownDraft();
+  if (text !== draft.text) saveEdit(draft, text, getShownText());
+  if (!compiled.ok) {
+    openEditor(draft.programId, compiled.error[0]?.line ?? 1);
+    return;
+  }
+
+  setOpenProgram(draft);
+  void runCode(text, { lineId });
 }
 
 export function removeCodeLine(lineId: string): void {
@@ -126,9 +158,8 @@ export function chooseAuthorship(isOwn: boolean): void {
 export function openCodeEditor(lineId: string): void {
   if (reportGaps()) return;
 
-  const draft = findOwnDraft();
-  if (draft !== null && !equalsIgnoringBlankLines(draft.text, draft.running)) openDraft(draft.text, draft.row);
-  else openDraft(getProgramText(getSpec()), findRow(getSpec(), lineId));
+  const draft = findDraft() ?? createDraft();
+  openEditor(draft.programId, isUnfinished(draft) ? draft.row : findRow(getSpec(), lineId));
 }
 
 /** Shows the code from anywhere. A run that cannot be edited gives way to basic Raft. */
@@ -144,32 +175,48 @@ function showEditableCode(): void {
 export function tryOwnBug(rule: RuleName = 'voteRule'): void {
   showEditableCode();
   const spec = getSpec();
-  if (findOwnDraft()?.isOpen !== true) openCodeEditor(findLineOfRule(getListing(spec.raft, spec), rule)?.id ?? 'vote');
+  if (findDraft()?.isOpen === true) setWantsFocus(true);
+  else openCodeEditor(findLineOfRule(getListing(spec.raft, spec), rule)?.id ?? 'vote');
 }
 
-/** Opens the editor from anywhere with a program, valid or not. The editor then runs it. */
-export function openProgram(text: string): void {
+/** Opens a program from anywhere, valid or not, and runs it. If `text` is an earlier version, that becomes its text. */
+export function openProgram(text: string, programId = identifyProgram(text)): void {
   showEditableCode();
-  openDraft(text, 1);
-  saveProgram(text, '');
+  // The runs of an exercise belong to its program.
+  if (getCodeExercise(appStore.getState()) !== undefined) openBasicRaft();
+
+  const program = { programId, row: 1, running: getProgramText(getSpec()), isOpen: true };
+  if (findProgram(programId)?.text !== text) saveEdit(program, text);
+  openEditor(programId, 1);
+}
+
+/** In the exercise, a file becomes the next version of its program. Elsewhere it is a program of its own. */
+export function openFileText(text: string): void {
+  const draft = findDraft();
+  if (draft?.programId !== EXERCISE_PROGRAM_ID) {
+    openProgram(text);
+    return;
+  }
+
+  saveEdit(draft, text);
+  openEditor(draft.programId, 1);
 }
 
 /** For a draft that has no lines for something that the current run uses. */
 export function moveDraftToBasicRaft(): void {
-  const text = getShownText();
+  const { programId } = getShownDraft();
   openBasicRaft();
-  openDraft(text, 1);
-  applyText(text);
+  openEditor(programId, 1);
 }
 
 /** Switches to the reading view, and runs what was typed last. A text that cannot run stays in the draft. */
 export function closeCodeEditor(): void {
-  const draft = findOwnDraft();
+  const draft = findDraft();
   if (draft === null) return;
 
   const { text, running } = draft;
   cancelPendingRun();
-  updateDraft({ isOpen: false });
+  setOpenProgram({ ...draft, isOpen: false });
   if (!compileProgram(text, getSpec().raft).ok) return;
 
   const unedited = findUneditedBranch(appStore.getState());
@@ -185,11 +232,11 @@ export function leaveExample(): void {
   if (ownRun === null) return;
 
   const text = getProgramText(getSpec());
-  const hasDraft = findOwnDraft() !== null;
+  const draft = findDraft();
   state.reviseRun(() => omit(ownRun, 'view', 'firstVisit'), false);
   openPane('code');
 
   const running = getProgramText(getSpec());
-  if (hasDraft) updateDraft({ running });
+  if (draft !== null) setOpenProgram({ ...draft, running });
   if (text !== running) void runCode(text);
 }

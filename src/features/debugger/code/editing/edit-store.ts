@@ -1,25 +1,45 @@
+import { useMemo, useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
 import { listGaps } from '#code/gaps.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { findConcealment } from '#page/listing/line-trigger.ts';
-import { getCurrentRun } from '#page/store/current-run.ts';
+import { getCodeExercise, getCurrentRun } from '#page/store/current-run.ts';
+import { useAppState } from '#page/store/hooks.ts';
 import { createPageStore } from '#page/store/page-store.ts';
 import { getStorageKey } from '#page/store/persisted.ts';
-import { savedPrograms, savePiece } from '#page/store/saved-work.ts';
+import { savedPrograms } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
-import type { AppState } from '#page/store/types.ts';
+import type { AppState, CodeExercise } from '#page/store/types.ts';
 import { onPageStart } from '#scheduler/page-lifetime.ts';
+import { getListingTexts } from '#texts/listing.ts';
 import type { EditEffect } from '../../model/edit-effect.ts';
 import { getProgramText, getProgramTitle, getRaftText } from '../../model/text-edits.ts';
+import { EXERCISE_PROGRAM_ID, editProgram, findProgram, identifyProgram } from './programs.ts';
 
-export interface CodeDraft {
-  /** The editor's text, which may be invalid. */
-  readonly text: string;
+declare module '#page/store/types.ts' {
+  interface CodeExercise {
+    /** Whether the code came with a link, and so is not the exercise's program. */
+    readonly isReceived: boolean;
+    /** The program's name in "Your work". The history entries of older releases lack it. */
+    readonly programTitle?: string;
+  }
+}
+
+/** Which program this tab is editing. The text is in the program's record. */
+interface OpenProgram {
+  readonly programId: string;
   /** The row of the caret. */
   readonly row: number;
-  /** The last valid text. The editor is open only while the current run has this program. */
+  /** The code of the runs that the program is edited in. The exercise's program belongs to its runs, whatever their code. */
   readonly running: string;
-  /** False while the user reads the code. The drafts of version 0.10 lack this. */
-  readonly isOpen?: boolean;
+  /** False while the user reads the code. */
+  readonly isOpen: boolean;
+}
+
+/** The program that is edited in the current run. */
+export interface CodeDraft extends OpenProgram {
+  /** May be invalid. A program has no record until its first edit, and has the run's code until then. */
+  readonly text: string;
 }
 
 interface LastEdit extends EditEffect {
@@ -30,63 +50,101 @@ interface LastEdit extends EditEffect {
 }
 
 interface EditState {
-  readonly draft: CodeDraft | null;
+  readonly program: OpenProgram | null;
+  /** Whether the user has asked for the editor. One that merely comes into sight leaves the focus where it is. */
+  readonly wantsFocus: boolean;
   readonly lastEdit: LastEdit | null;
 }
 
 const DRAFT_KEY = 'codeDraft';
 
-export const editStore = createPageStore<EditState>(() => ({ draft: loadDraft(), lastEdit: null }));
+export const editStore = createPageStore<EditState>(() => ({ program: null, wantsFocus: false, lastEdit: null }));
 
-// Version 0.10 kept its draft only in the tab.
-onPageStart(() => {
-  const { draft } = editStore.getState();
-  if (draft === null || draft.isOpen !== undefined) return;
+/** Older releases stored the text in place of an ID, and version 0.10 had no `isOpen`. */
+function restoreOpenProgram(): void {
+  const { programId, text, running, row = 1, isOpen = true } = loadOpenProgram();
+  if (typeof running !== 'string') return;
 
-  saveProgram(draft.text, '');
-  updateDraft({ isOpen: true });
-});
+  const isExercise = findProgram(EXERCISE_PROGRAM_ID)?.text === (text ?? running);
+  const id = programId ?? (isExercise ? EXERCISE_PROGRAM_ID : identifyProgram(text ?? running));
+  if (text !== undefined && findProgram(id) === undefined && text !== running)
+    editProgram(id, { text, title: getTitle(text) });
+  setOpenProgram({ programId: id, running, row, isOpen });
+}
 
-function loadDraft(): CodeDraft | null {
+onPageStart(restoreOpenProgram);
+
+function loadOpenProgram(): Partial<CodeDraft> {
   try {
-    return JSON.parse(sessionStorage.getItem(getStorageKey(DRAFT_KEY)) ?? 'null') as CodeDraft | null;
+    return { ...(JSON.parse(sessionStorage.getItem(getStorageKey(DRAFT_KEY)) ?? '{}') as Partial<CodeDraft>) };
   } catch {
-    return null;
+    return {};
   }
 }
 
-export function setDraft(draft: CodeDraft | null): void {
-  editStore.setState({ draft });
+export function setOpenProgram({ programId, row, running, isOpen }: OpenProgram): void {
+  const program = { programId, row, running, isOpen };
+  editStore.setState({ program });
   try {
-    sessionStorage.setItem(getStorageKey(DRAFT_KEY), JSON.stringify(draft));
+    sessionStorage.setItem(getStorageKey(DRAFT_KEY), JSON.stringify(program));
   } catch {
-    // The text is also in "Your work", which says so if it cannot be saved.
+    // After a reload, the program is in "Your work".
   }
 }
 
-export function updateDraft(change: Partial<CodeDraft>): void {
-  const { draft } = editStore.getState();
-  if (draft !== null) setDraft({ ...draft, ...change });
+export function setWantsFocus(wantsFocus: boolean): void {
+  editStore.setState({ wantsFocus });
 }
 
-/** Keeps a program in "Your work", in place of the text `before` that it was made from. */
-export function saveProgram(text: string, before: string): void {
-  const raftText = getRaftText(currentTimeline(appStore.getState()).spec);
-  if (text !== raftText) savePiece(savedPrograms, { text, title: getProgramTitle(text, raftText) }, before);
+function findProgramOfRun(
+  program: OpenProgram | null,
+  spec: ClusterSpec,
+  exercise: CodeExercise | undefined,
+): OpenProgram | null {
+  const running = getProgramText(spec);
+  const isExerciseOpen = program?.programId === EXERCISE_PROGRAM_ID;
+  if (exercise?.isReceived === false)
+    return { programId: EXERCISE_PROGRAM_ID, row: 1, isOpen: true, ...(isExerciseOpen && program), running };
+
+  return !isExerciseOpen && program?.running === running && listGaps(spec).length === 0 ? program : null;
 }
 
-/** Takes over what the user has typed. */
-export function typeIntoDraft(text: string, row: number): void {
-  const before = editStore.getState().draft?.text ?? '';
-  if (text === before) return;
-
-  updateDraft({ text, row });
-  saveProgram(text, before);
+function toDraft(program: OpenProgram | null, programs = savedPrograms.get()): CodeDraft | null {
+  return program && { ...program, text: findProgram(program.programId, programs)?.text ?? program.running };
 }
 
-/** Whether a draft was written in a run with this code. */
-export function isDraftOf(draft: Pick<CodeDraft, 'running'>, spec: ClusterSpec): boolean {
-  return draft.running === getProgramText(spec) && listGaps(spec).length === 0;
+export function findDraft(): CodeDraft | null {
+  const state = appStore.getState();
+  return toDraft(findProgramOfRun(editStore.getState().program, currentTimeline(state).spec, getCodeExercise(state)));
+}
+
+/** Like `useDraft`, but does not render again for each key. */
+export function useOpenProgram(): OpenProgram | null {
+  const program = useStore(editStore, (state) => state.program);
+  const spec = useAppState((state) => currentTimeline(state).spec);
+  const exercise = useAppState(getCodeExercise);
+  return useMemo(() => findProgramOfRun(program, spec, exercise), [program, spec, exercise]);
+}
+
+export function useDraft(): CodeDraft | null {
+  return toDraft(useOpenProgram(), useSyncExternalStore(savedPrograms.subscribe, savedPrograms.get));
+}
+
+function getTitle(text: string): string {
+  return getProgramTitle(text, getRaftText(currentTimeline(appStore.getState()).spec));
+}
+
+/** Writes the user's edit to the program's record. `before` is the text that was edited, unless that is to be kept. */
+export function saveEdit({ programId, running }: OpenProgram, text: string, before?: string): void {
+  const state = appStore.getState();
+  const exercise = programId === EXERCISE_PROGRAM_ID ? getCodeExercise(state) : undefined;
+
+  if (exercise !== undefined)
+    editProgram(programId, { text, before, title: exercise.programTitle ?? exercise.title, ranText: running });
+  else if (text === getRaftText(currentTimeline(state).spec))
+    // Going back to Raft keeps the last edit as an earlier version.
+    editProgram(programId, { text, title: getListingTexts(state.language).listing.name });
+  else editProgram(programId, { text, before, title: getTitle(text) });
 }
 
 export function setLastEdit(lastEdit: LastEdit): void {

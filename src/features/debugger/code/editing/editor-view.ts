@@ -1,43 +1,36 @@
 import { isolateHistory } from '@codemirror/commands';
 import { type Diagnostic, linter } from '@codemirror/lint';
-import { EditorState, StateEffect } from '@codemirror/state';
+import { Annotation, EditorState, StateEffect } from '@codemirror/state';
 import { EditorView, type ViewUpdate } from '@codemirror/view';
 import { listGaps } from '#code/gaps.ts';
 import type { Position } from '#code/language/problems.ts';
 import { compileProgram } from '#code/program.ts';
-import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { findChange } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { describeGaps } from '#texts/describe/code-lines.ts';
 import { describeCodeProblem } from '#texts/describe/edits.ts';
 import type { ListingTexts } from '#texts/listing.ts';
-import { equalsIgnoringBlankLines, getProgramText } from '../../model/text-edits.ts';
-import { editStore, typeIntoDraft } from './edit-store.ts';
+import { findDraft } from './edit-store.ts';
+import { TYPING_PAUSE_MS, typeIntoDraft } from './follow-program.ts';
 import { createProgramExtensions, findRange } from './program-extensions.ts';
 import type { ProvidedNames } from './provided-names.ts';
-import { cancelPendingRun, runCode } from './run-code.ts';
 
-/** Connects CodeMirror to the draft, and runs what is typed. */
-
-/** A text is checked and run once typing has paused for this long. */
-const TYPING_PAUSE_MS = 500;
+/** Connects CodeMirror to a program's record. */
 
 export interface DraftProblem extends Diagnostic, Position {
   /** Whether the program is valid, but has no lines for something that the run uses. */
   readonly isGap?: boolean;
 }
 
-/** The editor's state outlives its view, so that undo still works after a visit to another tab. */
-const closedEditor = pageState<{ state: EditorState | null }>(() => ({ state: null }));
+/** Each program's editor state, and so its undo history, by ID. It outlives the view. */
+const editorStates = pageState(() => new Map<string, EditorState>());
 
-export function isRunning(text: string, spec: ClusterSpec): boolean {
-  // Under edited code, even an empty row counts, because a crash names its line by number.
-  return spec.code === undefined ? equalsIgnoringBlankLines(text, getProgramText(spec)) : text === getProgramText(spec);
-}
+/** Marks a change that comes from the record, and so is not written to it. */
+const fromRecord = Annotation.define<boolean>();
 
-/** Runs the editor's text if it is valid, and returns its errors and then its warnings. */
-function checkAndRun({ state: { doc } }: EditorView, texts: ListingTexts): DraftProblem[] {
+/** Returns the errors of the editor's text, and then its warnings. */
+function listProblems({ state: { doc } }: EditorView, texts: ListingTexts): DraftProblem[] {
   const text = doc.toString();
   const { spec } = currentTimeline(appStore.getState());
   const compiled = compileProgram(text, spec.raft);
@@ -45,9 +38,6 @@ function checkAndRun({ state: { doc } }: EditorView, texts: ListingTexts): Draft
   const gaps = compiled.ok ? listGaps({ ...spec, code: compiled.value }) : [];
   if (gaps.length > 0)
     return [{ line: 1, column: 1, from: 0, to: 0, severity: 'error', message: describeGaps(gaps, texts), isGap: true }];
-
-  if (isRunning(text, spec)) cancelPendingRun();
-  else if (compiled.ok) void runCode(text, { isTyped: true });
 
   const errors = compiled.ok ? [] : compiled.error;
   return [...errors, ...compiled.warnings].map((problem) => ({
@@ -58,21 +48,33 @@ function checkAndRun({ state: { doc } }: EditorView, texts: ListingTexts): Draft
   }));
 }
 
-function saveTyping({ docChanged, state: { doc, selection } }: ViewUpdate): void {
-  if (docChanged) typeIntoDraft(doc.toString(), doc.lineAt(selection.main.head).number);
+function saveTyping({ docChanged, transactions, startState, state: { doc, selection } }: ViewUpdate): void {
+  if (!docChanged || transactions.some((transaction) => transaction.annotation(fromRecord))) return;
+  typeIntoDraft(doc.toString(), doc.lineAt(selection.main.head).number, startState.doc.toString());
 }
 
-/** Takes over a text that a tool has put into the draft, as a change that can be undone. */
-function showDraft(view: EditorView): void {
+/** Takes over a text that a tool or another tab has written, as a change that can be undone. */
+export function showText(view: EditorView, text: string): void {
   const shown = view.state.doc.toString();
-  const text = editStore.getState().draft?.text ?? shown;
-  if (text !== shown) view.dispatch({ changes: findChange(shown, text), annotations: isolateHistory.of('full') });
+  if (text !== shown)
+    view.dispatch({ changes: findChange(shown, text), annotations: [isolateHistory.of('full'), fromRecord.of(true)] });
+}
+
+function placeCaret(view: EditorView, position: Position): void {
+  const { from } = findRange(view.state.doc, position);
+  view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) });
 }
 
 export function moveCaret(view: EditorView, position: Position): void {
-  const { from } = findRange(view.state.doc, position);
-  view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) });
+  placeCaret(view, position);
   view.focus();
+}
+
+/** A caret that is in the row already keeps its column. */
+export function showRow(view: EditorView, row: number): void {
+  const { head } = view.state.selection.main;
+  const caretLine = view.state.doc.lineAt(head);
+  placeCaret(view, { line: row, column: caretLine.number === row ? head - caretLine.from + 1 : 1 });
 }
 
 export function keepCaretInSight(view: EditorView): void {
@@ -93,6 +95,7 @@ export function selectMatch(view: EditorView, query: string, start: number): voi
 }
 
 interface EditorOptions {
+  readonly programId: string;
   readonly texts: ListingTexts;
   readonly provided: readonly ProvidedNames[];
   readonly onChecked: (firstProblem: DraftProblem | undefined) => void;
@@ -100,10 +103,10 @@ interface EditorOptions {
 
 export function mountEditor(
   parent: HTMLElement,
-  { texts, provided, onChecked }: EditorOptions,
+  { programId, texts, provided, onChecked }: EditorOptions,
 ): { readonly view: EditorView; readonly unmount: () => void } {
   const lint = (linted: EditorView): Diagnostic[] => {
-    const problems = checkAndRun(linted, texts);
+    const problems = listProblems(linted, texts);
     onChecked(problems[0]);
     return problems;
   };
@@ -113,24 +116,21 @@ export function mountEditor(
     EditorView.updateListener.of(saveTyping),
   ];
 
-  const { text = '', row = 1 } = editStore.getState().draft ?? {};
-  const resumed = closedEditor().state?.update({ effects: StateEffect.reconfigure.of(extensions) }).state;
+  const { text = '', row = 1 } = findDraft() ?? {};
+  const resumed = editorStates()
+    .get(programId)
+    ?.update({ effects: StateEffect.reconfigure.of(extensions) }).state;
   const view = new EditorView({ parent, state: resumed ?? EditorState.create({ doc: text, extensions }) });
-  showDraft(view);
+  showText(view, text);
+  showRow(view, row);
 
-  const { head } = view.state.selection.main;
-  const caretLine = view.state.doc.lineAt(head);
-  moveCaret(view, { line: row, column: caretLine.number === row ? head - caretLine.from + 1 : 1 });
-
-  const unsubscribe = editStore.subscribe(() => showDraft(view));
   // An error or a verdict below takes rows from the editor.
   const resizes = new ResizeObserver(() => keepCaretInSight(view));
   resizes.observe(parent);
 
   const unmount = (): void => {
-    unsubscribe();
     resizes.disconnect();
-    closedEditor().state = view.state;
+    editorStates().set(programId, view.state);
     view.destroy();
   };
   return { view, unmount };

@@ -14,15 +14,32 @@ import { setCodeEditorOpen } from '#page/store/view/view-actions.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { useCurrentEvent } from '../../event/current-event.ts';
 import { closeCodeEditor, moveDraftToBasicRaft } from './edit-actions.ts';
-import { editStore } from './edit-store.ts';
-import { type DraftProblem, isRunning, keepCaretInSight, mountEditor, moveCaret, selectMatch } from './editor-view.ts';
+import { editStore, findDraft, setWantsFocus, useDraft } from './edit-store.ts';
+import {
+  type DraftProblem,
+  keepCaretInSight,
+  mountEditor,
+  moveCaret,
+  selectMatch,
+  showRow,
+  showText,
+} from './editor-view.ts';
+import { isRunning } from './follow-program.ts';
 import { ProgramTools } from './program-tools.tsx';
 import { listProvidedNames, type ProvidedNames } from './provided-names.ts';
 import { setRunMarks } from './run-marks.ts';
 import { useRunMarks } from './use-run-marks.ts';
 
-/** The draft with the current event drawn into it, one row for its error or its verdict, and one row of tools. */
-export default function ProgramEditor({ verdict }: { readonly verdict: ReactNode }) {
+interface Props {
+  readonly programId: string;
+  readonly verdict: ReactNode;
+}
+
+/**
+ * A program with the current event drawn into it, one row for its error or its verdict, and one row of tools. Give it the
+ * program's ID as its key.
+ */
+export default function ProgramEditor({ programId, verdict }: Props) {
   const texts = useFeatureTexts(getListingTexts);
   const box = useRef<HTMLElement>(null);
   const [view, setView] = useState<EditorView | null>(null);
@@ -33,14 +50,23 @@ export default function ProgramEditor({ verdict }: { readonly verdict: ReactNode
   useLayoutEffect(() => {
     if (box.current === null) return;
 
-    const editor = mountEditor(box.current, { texts, provided, onChecked: setProblem });
+    const editor = mountEditor(box.current, { programId, texts, provided, onChecked: setProblem });
     setView(editor.view);
     setCodeEditorOpen(true);
     return () => {
       editor.unmount();
       setCodeEditorOpen(false);
     };
-  }, [texts, provided]);
+  }, [programId, texts, provided]);
+
+  const wantsFocus = useStore(editStore, (state) => state.wantsFocus);
+  useEffect(() => {
+    if (view === null || !wantsFocus) return;
+
+    setWantsFocus(false);
+    showRow(view, findDraft()?.row ?? 1);
+    view.focus();
+  }, [view, wantsFocus]);
 
   return (
     <>
@@ -58,13 +84,16 @@ export default function ProgramEditor({ verdict }: { readonly verdict: ReactNode
   );
 }
 
-/** Keeps the editor's marks up to date, and scrolls to each event unless the user is typing. */
+/** Keeps the editor's text and marks up to date, and scrolls to each event unless the user is typing. */
 function RunInEditor({ view }: { readonly view: EditorView }) {
   const { timeline, step } = useCurrentEvent();
   const isPlaying = useAppState((state) => state.playing);
-  const text = useStore(editStore, ({ draft }) =>
-    draft !== null && isRunning(draft.text, timeline.spec) ? draft.text : null,
-  );
+  const draftText = useDraft()?.text;
+  useLayoutEffect(() => {
+    if (draftText !== undefined) showText(view, draftText);
+  }, [view, draftText]);
+
+  const text = draftText !== undefined && isRunning(draftText, timeline.spec) ? draftText : null;
   const { marks, keyRow, unplacedFault } = useRunMarks(text);
 
   const moment = isPlaying ? null : step;

@@ -9,7 +9,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
 import { getListingTexts } from '#texts/listing.ts';
-import { chooseAuthorship, getShownText, openProgram, restoreAll } from './edit-actions.ts';
+import { chooseAuthorship, getShownText, openFileText, restoreAll } from './edit-actions.ts';
 
 const MAX_FILE_BYTES = LIMITS.lines * LIMITS.lineLength;
 
@@ -19,7 +19,7 @@ async function openProgramFile(file: File | undefined): Promise<void> {
   const bytes = file.size > MAX_FILE_BYTES ? null : await file.arrayBuffer().catch(() => null);
   const text = bytes && decodeFileText(new Uint8Array(bytes)).text;
   if (text !== null && !text.includes('\0')) {
-    openProgram(text.replace(/\r\n?/g, '\n'));
+    openFileText(text.replace(/\r\n?/g, '\n'));
     return;
   }
 

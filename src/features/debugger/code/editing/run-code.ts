@@ -19,7 +19,7 @@ import type { AppState, Branch, RunCursor, UndoSnapshot } from '#page/store/type
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { pageState } from '#scheduler/page-lifetime.ts';
+import { pageState, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { getListingTexts } from '#texts/listing.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
@@ -27,19 +27,29 @@ import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type EditEffect, findEditEffect } from '../../model/edit-effect.ts';
 import { equalsIgnoringBlankLines, getProgramText, getRaftText } from '../../model/text-edits.ts';
-import { editStore, isDraftOf, setLastEdit, updateDraft } from './edit-store.ts';
+import { findDraft, setLastEdit, setOpenProgram } from './edit-store.ts';
 import { findUneditedBranch, withEditedRun, withoutEdits } from './edited-branch.ts';
 
 interface EditOptions {
   /** Typing is one undo step, and stays in its what-if even while the text is the original's. */
   readonly isTyped?: boolean;
+  /** The run takes over a text that was written elsewhere, which is no undo step and no history entry. */
+  readonly isCatchingUp?: boolean;
   readonly lineId?: string | undefined;
 }
 
 const latest = pageState(() => ({ controller: new AbortController(), typedEditId: -1 }));
 
+/** For the run that an edit has made, the one that undo returns to. */
+const runsBeforeEdit = new WeakMap<Timeline, Timeline>();
+
+export function areOneEditApart(one: Timeline, other: Timeline): boolean {
+  return runsBeforeEdit.get(one) === other || runsBeforeEdit.get(other) === one;
+}
+
 /** Runs a valid program in a what-if, and goes to the first event that an edit changes. A later call supersedes this one. */
-export async function runCode(text: string, { isTyped = false, lineId }: EditOptions = {}): Promise<void> {
+export async function runCode(text: string, options: EditOptions = {}): Promise<void> {
+  const { isTyped = false, lineId } = options;
   const signal = cancelPendingRun();
   appStore.getState().pause();
 
@@ -49,7 +59,7 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
   const original = unedited?.timeline ?? current;
   const isUndone = !isTyped && equalsIgnoringBlankLines(text, getProgramText(original.spec));
   if (isUndone && unedited !== null && differsOnlyInCode(state, unedited)) {
-    showRun((now) => withoutEdits(now, unedited), false);
+    showRun((now) => withoutEdits(now, unedited), options);
     return;
   }
 
@@ -69,7 +79,7 @@ export async function runCode(text: string, { isTyped = false, lineId }: EditOpt
   const cursor = simulateTo(timeline, effect?.differs === true ? effect : state.cursor, current.endUs);
   const name = getRunName(timeline, state);
   const isVersion = getRunRules(state).action === 'line';
-  showRun((now) => withEditedRun(now, { variant: variant.value, name, cursor, isVersion }), isTyped);
+  showRun((now) => withEditedRun(now, { variant: variant.value, name, cursor, isVersion }), options);
   // The headline of a presentation then tells the event whose lines are shown.
   if (effect?.differs === true && isPresentationMode(state)) appStore.getState().seekStep(cursor.step);
   if (effect !== null) setLastEdit({ ...effect, spec: timeline.spec, lineId });
@@ -115,6 +125,11 @@ export function cancelPendingRun(): AbortSignal {
   return latest().controller.signal;
 }
 
+/** Supersedes the pending run, and is itself cancelled by the next one. */
+export function runAfterDelay(delayMs: number, run: () => void): void {
+  cancelPendingRun().addEventListener('abort', setPageTimeout(run, delayMs));
+}
+
 /** Whether the run is its script and nothing else. A what-if may have settings that the script does not state. */
 function followsScript(state: AppState): boolean {
   const { parent, isDetour = false } = findUneditedBranch(state) ?? currentBranch(state);
@@ -144,18 +159,24 @@ async function createCodeVariant(state: AppState, code: string | undefined): Pro
   });
 }
 
-function showRun(revise: (now: UndoSnapshot) => UndoSnapshot, isTyped: boolean): void {
-  const { editId, source, reviseRun } = appStore.getState();
-  const { draft } = editStore.getState();
-  const hasDraft = draft !== null && isDraftOf(draft, currentTimeline(appStore.getState()).spec);
+function showRun(
+  revise: (now: UndoSnapshot) => UndoSnapshot,
+  { isTyped = false, isCatchingUp = false }: EditOptions,
+): void {
+  const state = appStore.getState();
+  const { editId, source } = state;
+  const draft = findDraft();
+  const amends = isTyped && editId === latest().typedEditId;
 
   endFirstVisit();
-  reviseRun((_, now) => revise(now), isTyped && editId === latest().typedEditId);
-  if (isTyped) latest().typedEditId = appStore.getState().editId;
+  if (isCatchingUp) state.amendRun(revise);
+  else state.reviseRun((_, now) => revise(now), amends);
 
-  // An open editor stays open. A closed draft is outdated by a change in the reading view.
-  const running = getProgramText(currentTimeline(appStore.getState()).spec);
-  if (hasDraft && (draft.isOpen === true || draft.text === running)) updateDraft({ running });
+  const timeline = currentTimeline(appStore.getState());
+  const before = amends ? runsBeforeEdit.get(currentTimeline(state)) : currentTimeline(state);
+  if (!isCatchingUp && before !== undefined) runsBeforeEdit.set(timeline, before);
+  latest().typedEditId = isTyped && !isCatchingUp ? appStore.getState().editId : -1;
+  if (draft !== null) setOpenProgram({ ...draft, running: getProgramText(timeline.spec) });
 
   // Leaving a scene resets the panes.
   if (appStore.getState().source !== source) openPane('code');

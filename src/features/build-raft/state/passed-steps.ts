@@ -1,0 +1,47 @@
+import type { Work } from '#base/work.ts';
+import { isRunBehindProgram } from '#features/debugger/code/editing/follow-program.ts';
+import { isFlawless, type Judgement } from '#features/find-run/model/code/judge.ts';
+import { codeVerdictStore, isVerdictOn } from '#features/find-run/state/code-verdict-store.ts';
+import { getCodeExercise } from '#page/store/current-run.ts';
+import { watchStore } from '#page/store/page-store.ts';
+import { appStore } from '#page/store/store.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { LAST_STEP, tryFixedTests } from '../model/steps.ts';
+import { buildProgress, saveProgress } from './progress.ts';
+
+/** Keeps the marks of passed steps true of the user's code. A verdict covers only the open step, so this tests the others. */
+
+const checking = pageState(() => ({ controller: new AbortController() }));
+
+/** Returns the highest step up to `highest` whose fixed tests pass, given that `known` does. */
+function* findPassedStep(code: string, known: number, highest: number): Work<number> {
+  for (let step = highest; step > known; step--) if (isFlawless(yield* tryFixedTests(step, code))) return step;
+  return known;
+}
+
+function markUpTo(passedStep: number): void {
+  if (passedStep !== buildProgress.get().passedStep) saveProgress({ passedStep });
+}
+
+async function updateMarks(verdict: Judgement, step: number, signal: AbortSignal): Promise<void> {
+  const marked = Math.min(buildProgress.get().passedStep, LAST_STEP);
+  const known = isFlawless(verdict) ? step : 0;
+  const highest = isFlawless(verdict) ? Math.max(marked, step) : Math.min(marked, step - 1);
+  markUpTo(highest);
+
+  const passedStep = await runWork(findPassedStep(verdict.subject.code, known, highest), { signal });
+  if (passedStep !== undefined && !signal.aborted && passedStep < highest) markUpTo(passedStep);
+}
+
+watchStore(codeVerdictStore, (verdict) => {
+  checking().controller.abort();
+  checking().controller = new AbortController();
+
+  const state = appStore.getState();
+  const exercise = getCodeExercise(state);
+  if (exercise?.isReceived !== false || verdict?.phase !== 'done' || !isVerdictOn(verdict, state)) return;
+
+  // After Back, the run has older code for a moment.
+  if (!isRunBehindProgram()) void updateMarks(verdict, exercise.step, checking().controller.signal);
+});
