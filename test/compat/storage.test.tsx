@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { buildProgress } from '#features/build-raft/state/progress.ts';
-import { editStore } from '#features/debugger/code/editing/edit-store.ts';
+import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
+import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { isStepDone, listCourseSteps } from '#features/learn/course.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/view/lab-card.tsx';
@@ -13,6 +14,7 @@ import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { persistedPreferences } from '#page/store/view/preferences.ts';
 import { app, playUntilPaused } from '../page/page.tsx';
 import { Tab } from '../page/tab.ts';
+import { startTestPage } from '../page/test-page.ts';
 import STORED_BY_0_6 from './records/4b3821f9-storage.json' with { type: 'json' };
 import STORED_BY_0_11 from './records/4eb6c184-storage.json' with { type: 'json' };
 import TAB_OF_0_11 from './records/4eb6c184-tab-storage.json' with { type: 'json' };
@@ -104,20 +106,26 @@ it('keeps the edited code and its invalid draft when a tab of version 0.10.0 rel
   await reloadTabOfRelease(TAB_OF_0_10);
 
   expect(app().scenario.code).toContain('# resetElectionTimer()');
-  expect(editStore.getState().draft?.text).toContain('persits()');
+  expect(findDraft()?.text).toContain('persits()');
   expect(serializeDebugQueries(app())).toMatchObject({
     breakpoints: [{ line: { id: 'vote.record', servers: [] }, isOn: true }],
     watches: [expect.stringContaining('S1.commitIndex')],
   });
 });
 
-it('keeps the programs, scripts and scenes of version 0.11.0, and the progress and code of its lab', () => {
+it('keeps the programs, scripts and scenes of version 0.11.0, and the progress and code of its lab', async () => {
   fillStorage(STORED_BY_0_11);
+  const { text, code, ...progress } = JSON.parse(STORED_BY_0_11.build) as { text: string; code: string };
+  const pieces = JSON.parse(STORED_BY_0_11.programs) as { text: string }[];
+  // The second start finds what the first has migrated.
+  await startTestPage();
+  await startTestPage();
 
-  expect(savedPrograms.get()).toEqual(JSON.parse(STORED_BY_0_11.programs));
+  expect(findProgram(EXERCISE_PROGRAM_ID)).toMatchObject({ text, ranText: code, title: 'Build Raft, step 4' });
+  expect(savedPrograms.get().filter(({ id }) => id === undefined)).toEqual(pieces.filter((each) => each.text !== text));
   expect(savedScenes.get()).toEqual(JSON.parse(STORED_BY_0_11.scenes));
   expect(savedScripts.get()).toEqual(JSON.parse(STORED_BY_0_11.scripts));
-  expect(buildProgress.get()).toEqual(JSON.parse(STORED_BY_0_11.build));
+  expect(buildProgress.get()).toEqual(progress);
 });
 
 it('keeps the lab’s code and its invalid draft when a tab of version 0.11.0 reloads into this version', async () => {
@@ -125,5 +133,5 @@ it('keeps the lab’s code and its invalid draft when a tab of version 0.11.0 re
   await reloadTabOfRelease(TAB_OF_0_11);
 
   expect(app().scenario.code).toContain('# My lab work');
-  expect(editStore.getState().draft?.text).toContain('def unfinished(');
+  expect(findDraft()?.text).toContain('def unfinished(');
 });

@@ -59,3 +59,16 @@ it('lasts for this visit if storage is unavailable', () => {
   own.update((number) => number + 1);
   expect(own.get()).toBe(2);
 });
+
+it('adds an update that failed to what another tab has written, once there is room', () => {
+  const letters = persistedValue<string>('letters', (text) => text ?? '', String);
+  const write = vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+  letters.update((text) => `${text}a`);
+  expect(letters.isStored()).toBe(false);
+
+  write.mockRestore();
+  writeFromOtherTab('raftlight.letters', 'b');
+  expect([localStorage.getItem('raftlight.letters'), letters.isStored()]).toEqual(['ba', true]);
+});
