@@ -15,7 +15,11 @@ const { build } = messages;
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const getVerdict = (page: Page) => page.getByRole('region', { name: codeVerdict.name });
-const getStored = (page: Page) => page.evaluate(() => localStorage.getItem('raftlight.build'));
+const getStored = (page: Page) =>
+  page.evaluate(() => {
+    const programs = JSON.parse(localStorage.getItem('raftlight.programs') ?? '[]') as { id: string }[];
+    return [localStorage.getItem('raftlight.build'), programs.find(({ id }) => id === 'exercise')];
+  });
 
 async function paste(page: Page, text: string): Promise<void> {
   await page.getByLabel(en.listing.editing.editor).focus();
@@ -90,7 +94,7 @@ test('a handed-in link gives the same result in the terminal and on a phone, and
   await press(reader, en.listing.editing.edit);
   await paste(reader, getSolution(6));
   await expect(getVerdict(reader)).toContainText(codeVerdict.kinds.unsafe);
-  expect(await getStored(reader)).toBe(ownWork);
+  expect(await getStored(reader)).toEqual(ownWork);
   await reader.close();
 });
 

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
 import { getSolution } from '#features/build-raft/model/solution.ts';
+import { LAST_STEP } from '#features/build-raft/model/steps.ts';
 import { messages } from '#features/build-raft/texts/en/index.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';
@@ -18,9 +19,9 @@ async function runCommand(tab: Page, query: string): Promise<void> {
   await tab.keyboard.press('Enter');
 }
 
-async function openLab(tab: Page, step: number | '' = ''): Promise<void> {
+async function openLab(tab: Page, step = 1): Promise<void> {
   await tab.goto(`./#/build/${step}`);
-  await expect(tab).toHaveURL(/build=/);
+  await expect(tab.getByRole('button', { name: build.stepList(step, LAST_STEP) })).toBeVisible();
   await expect(tab.locator('.build-task')).toBeVisible();
   await waitUntilIdle(tab);
 }

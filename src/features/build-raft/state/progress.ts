@@ -32,7 +32,7 @@ export function getProgramTitle(step: number): string {
   return getBuildLabels(appStore.getState().language).programTitle(step);
 }
 
-/** Moves the code of an older release into the program's record. It never displaces a text that is there. */
+/** Moves the code of an older release into the program's record. A tab of that release may have written it since the last move. */
 function migrateCode(): void {
   const { step, text, code } = buildProgress.get();
   if (typeof text !== 'string' || typeof code !== 'string') return;
@@ -40,10 +40,8 @@ function migrateCode(): void {
   const isTwin = (piece: { readonly id?: string; readonly text: string }): boolean =>
     piece.id === undefined && piece.text === text;
   const twin = savedPrograms.get().find(isTwin);
-  const savedAtMs = Math.min(
-    twin?.savedAtMs ?? Date.now(),
-    (findProgram(EXERCISE_PROGRAM_ID)?.savedAtMs ?? Infinity) - 1,
-  );
+  // Only its twin in "Your work" tells when it was written. Without one, it does not displace the record's text.
+  const savedAtMs = twin?.savedAtMs ?? (findProgram(EXERCISE_PROGRAM_ID)?.savedAtMs ?? Date.now()) - 1;
   addVersions(EXERCISE_PROGRAM_ID, [{ text, ranText: code, title: getProgramTitle(step), savedAtMs }]);
   savedPrograms.update((programs) => programs.filter((piece) => !isTwin(piece)));
 
