@@ -30,15 +30,15 @@ const getLab = () => findProgram(EXERCISE_PROGRAM_ID);
 const listLabVersions = () => [getLab(), ...(getLab()?.earlier ?? [])].map((version) => version?.text);
 
 /** Does something, and waits until the page has come to rest. */
-const perform = (action: () => unknown) => act(async () => void (await Promise.all([action(), tab.settle()])));
+const perform = (action: () => unknown) => act(() => Promise.all([action(), tab.settle()]));
 const type = (text: string) => perform(() => typeIntoDraft(text, 1));
 
 /** Makes writes to localStorage fail. Returns the function that frees it. */
 function fillStorage(): () => void {
-  const { setItem } = Storage.prototype;
+  const writeToSession = sessionStorage.setItem.bind(sessionStorage);
   const write = vi.spyOn(Storage.prototype, 'setItem').mockImplementation(function (this: Storage, key, text) {
     if (this === localStorage) throw new DOMException('full', 'QuotaExceededError');
-    setItem.call(this, key, text);
+    writeToSession(key, text);
   });
   return () => write.mockRestore();
 }
