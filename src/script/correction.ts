@@ -1,6 +1,6 @@
 import { editDistance, isWithinEdits } from '#base/closest-name.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
-import { listAddedServers } from './added-servers.ts';
+import { listAddedServers, listAskedServers } from './added-servers.ts';
 import { castExample, castServers } from './example-cast.ts';
 import { type PartialMatch, readClauses } from './grammar/clauses.ts';
 import { LINES } from './grammar/lines.ts';
@@ -38,6 +38,7 @@ const ADVICE: readonly (readonly [ProblemKey, ...string[]])[] = [
   ['noCount', 'keep', 'timing campaigning sending restarting'],
   ['howToAnswerClient', 'replies replied responds responded answers answered acknowledges acks', 'client c1'],
   ['howToAskApplied', 'apply applied execute', 'has have did does ?'],
+  ['howToAskCommitIndex', 'know knew learn learnt aware', 'commit committed'],
   ['noState', 'apply know learn overwrite truncate'],
 ];
 const NEGATIONS = ['not', 'never', 'cannot', 'without'];
@@ -147,7 +148,7 @@ function showSimilarLine(
   const example = findOpenQuestion(tokens) ?? findSimilarExample(tokens, bestMatches);
   const expects = isQuestion(tokens) ? 'question' : 'step';
   // The example replaces the line, so it cannot rely on a server that only this line introduces.
-  const added = listAddedServers(source.text);
+  const added = [...listAddedServers(source.text), ...listAskedServers(source.text)];
   const known = names.filter((name) => !added.includes(name));
   const hint =
     example === null ? ({ expects } as const) : { similar: castExample(example, castServers(source.text, known)) };

@@ -21,6 +21,7 @@ export type ProblemKey =
   | 'oneMemberPerLine'
   | 'howToAnswerClient'
   | 'howToAskApplied'
+  | 'howToAskCommitIndex'
   | 'noRetries'
   | 'noReach'
   | 'whichReply'

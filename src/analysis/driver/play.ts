@@ -7,7 +7,7 @@ import { resolvePlaceholders } from './placeholders.ts';
 import { isAction } from './procedures/actions.ts';
 import { explainHeldRequests, playAndExplain } from './procedures/assumptions.ts';
 import { answerQuestion } from './procedures/questions.ts';
-import { explainSideEffects } from './procedures/side-effects.ts';
+import { explainSideEffects, explainUncommittableChange } from './procedures/side-effects.ts';
 import { answerForecast, answerWhoWillWin } from './procedures/will-questions.ts';
 import type { Answer, Remark } from './remarks.ts';
 import { type DriverStart, startDriver } from './start.ts';
@@ -112,6 +112,10 @@ function* answerByTrial(driver: ScriptDriver, line: Line, isForecast: boolean): 
     driver.answers.push(works ? 'yes' : 'no');
     if (works && isForecast) driver.remarks.push(...explainHeldRequests(driver));
   }
+
+  const last = line.at(-1)?.instructions.at(-1);
+  if (works && (last?.kind === 'changeMembers' || last?.kind === 'setMembers'))
+    driver.remarks.push(...explainUncommittableChange(trial, last.server));
   driver.entries.mentionIfKnown(trial.entries.lastMentioned);
 }
 

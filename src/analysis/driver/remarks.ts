@@ -84,6 +84,7 @@ type RemarkKey =
   | 'alsoCommitsEarlier'
   | 'alsoCopiesEarlier'
   | 'alsoDeletes'
+  | 'changeStaysUncommitted'
   | 'countsOwnEntry'
   | 'timesOutFirst'
   | 'requestsWait'

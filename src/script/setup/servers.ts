@@ -1,6 +1,6 @@
 import { formatAddress } from '#engine/cluster/names.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
-import { listAddedServers } from '../added-servers.ts';
+import { listAddedServers, listAskedServers } from '../added-servers.ts';
 import { parseCount } from '../grammar/tokens.ts';
 import { expandNumber, findServer, isKeyword } from '../grammar/vocabulary.ts';
 import { readEachLine } from '../parse.ts';
@@ -100,7 +100,8 @@ export function adviseServerCount(
   if (problem.key !== 'unknownServer' || !/^s[4-9]\b/i.test(String(problem.found))) return problem;
   if (setup.some(({ kind }) => kind === 'servers' || kind === 'log')) return problem;
   // A server that a line adds must not be a member from the start.
-  if (instructions.some(({ text }) => listAddedServers(text).length > 0)) return problem;
+  if (instructions.some(({ text }) => listAddedServers(text).length + listAskedServers(text).length > 0))
+    return problem;
 
   const mentions = [...setup, ...instructions].flatMap(({ text }) => text.match(/\bs[4-9]\b/gi) ?? []);
   const numbers = [String(problem.found), ...mentions].map((name) => Number(name[1]));
@@ -130,8 +131,8 @@ export function readServers(
   });
 
   const memberCount = names.length;
-  readEachLine(instructions, problems, (line) => {
-    for (const name of listAddedServers(line.text)) {
+  const addNewNames = (line: SourceLine, added: readonly string[]): void => {
+    for (const name of added) {
       if (findServer(names, name) !== null) continue;
       if (name.toLowerCase() === 'leader') throw new ScriptError({ key: 'keywordName', found: name });
       const looksLikeEntry = /^[xyz]$/.test(name) && !names.some((other) => /^[u-z]$/i.test(other));
@@ -140,7 +141,10 @@ export function readServers(
       addName(names, name, line);
       names = arrange(names);
     }
-  });
+  };
+  readEachLine(instructions, problems, (line) => addNewNames(line, listAddedServers(line.text)));
+  // These come last, so that a question does not renumber the servers that later lines add.
+  readEachLine(instructions, problems, (line) => addNewNames(line, listAskedServers(line.text)));
 
   const items = splitItems(declaration?.value ?? '');
   const isNumeric = items.length > 1 && items.every((item) => expandNumber(item) !== item);

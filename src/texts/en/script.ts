@@ -109,6 +109,7 @@ export const scriptTexts = {
     alsoCommitsEarlier: '{server} also commits everything before that, from index {value}.',
     alsoCopiesEarlier: 'For this, {server} also has to send earlier entries to {others}.',
     alsoDeletes: '{others} also {count:deletes entries from its log|delete entries from their logs}.',
+    changeStaysUncommitted: 'But the change cannot be committed.',
     countsOwnEntry:
       'Copies of an older term’s entry do not count, so {server} has to commit entry {value} from its own term.',
     timesOutFirst: '{server} times out first.',
@@ -310,6 +311,8 @@ export const scriptTexts = {
       'Change one server per line, and write “the leader commits the change” after each. To change several at once, list all the voters after “the leader changes the members to”.',
     howToAnswerClient: 'A leader replies to the client when it commits the command. Write “{A} commits x=1”.',
     howToAskApplied: 'Ask “what is {A}’s lastApplied?”. A server has applied every entry up to that index.',
+    howToAskCommitIndex:
+      'Ask “what is {A}’s commitIndex?”. A server knows that every entry up to that index is committed. A follower learns this when “the leader sends a heartbeat”.',
     noRetries:
       'A client in a script sends each command once. Retries and sessions belong in a scenario: see “Scenario format” in the manual.',
     whichReply:

@@ -103,6 +103,7 @@ export const scriptTexts = {
     alsoCommitsEarlier: '{server} 还会提交在它之前、从索引 {value} 起的所有条目。',
     alsoCopiesEarlier: '为此，{server} 还必须把较早的条目发给 {others}。',
     alsoDeletes: '{others} 还会从日志中删除条目。',
+    changeStaysUncommitted: '但这次变更无法提交。',
     countsOwnEntry: '旧任期条目的副本不算数，所以 {server} 必须提交本任期的条目 {value}。',
     timesOutFirst: '{server} 先超时。',
     requestsWait: '请求仍在途中，直到出现“… votes for {server}”这样的一行。',
@@ -290,6 +291,8 @@ export const scriptTexts = {
       '每行只变更一台服务器，并在其后写“the leader commits the change”。要同时变更多台，请在“the leader changes the members to”之后列出所有投票成员。',
     howToAnswerClient: '领导者在提交命令时答复客户端。请写“{A} commits x=1”。',
     howToAskApplied: '请问“what is {A}’s lastApplied?”。服务器已应用到该索引为止的所有条目。',
+    howToAskCommitIndex:
+      '请问“what is {A}’s commitIndex?”。服务器知道到该索引为止的所有条目都已提交。要让跟随者得知，请写“the leader sends a heartbeat”。',
     noRetries: '脚本中的客户端每条命令只发送一次。重试和会话要写在场景文件中，见手册的“Scenario format”。',
     whichReply:
       '提交需要跟随者的应答。请写“{A} commits x=1, client’s reply lost”；如果指跟随者的应答，请写“{A} appends x=1”和“{A} replicates to {B}, reply lost”。',

@@ -18,7 +18,13 @@ import { formatScript, type RandomScript } from './scripts.ts';
 /** Holds every sentence of a script's verdicts, and the finding of every violation, against a replay on the engine. */
 
 /** The reasons that follow one of these are about a copy of the run. The same code gives those of a line that is played. */
-const TRIAL_OPENINGS: readonly Remark['key'][] = ['trialWorks', 'trialFails', 'cannotWin', 'forced'];
+const TRIAL_OPENINGS: readonly Remark['key'][] = [
+  'trialWorks',
+  'trialFails',
+  'changeStaysUncommitted',
+  'cannotWin',
+  'forced',
+];
 const FAULT_REMARKS = ['haveCrashed', 'areFrozen', 'cannotReach', 'cannotReply', 'condition linked'];
 
 function getKind(remark: Remark): string {

@@ -486,6 +486,7 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   alsoCommitsEarlier: ANSWER,
   alsoCopiesEarlier: ANSWER,
   alsoDeletes: ANSWER,
+  changeStaysUncommitted: ANSWER,
   canWin: ANSWER,
   cannotWin: ANSWER,
   nobodyCanWin: ANSWER,

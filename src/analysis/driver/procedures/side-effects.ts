@@ -1,9 +1,12 @@
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { KnownEntry } from '../entries.ts';
+import { InstructionError } from '../instruction-error.ts';
 import type { Instruction } from '../instructions.ts';
-import type { Remark } from '../remarks.ts';
-import { findRequiredOwnIndex } from './commands.ts';
+import { Refusal, type Remark } from '../remarks.ts';
+import { commitEntry, findRequiredOwnIndex } from './commands.ts';
 
 /** Says what a successful trial did beyond its instruction, because no picture shows a trial. */
 export function explainSideEffects(before: ScriptDriver, after: ScriptDriver, instruction: Instruction): Remark[] {
@@ -18,6 +21,23 @@ export function explainSideEffects(before: ScriptDriver, after: ScriptDriver, in
       return explainRepeatedElection(after, instruction);
     default:
       return [];
+  }
+}
+
+/** A leader can append a configuration without a majority. Says so if the one that a trial ended with has none. */
+export function explainUncommittableChange(trial: ScriptDriver, server: ServerId): Remark[] {
+  const leader = server === LEADER_PLACEHOLDER ? findCurrentLeader(trial.run)?.raft : trial.serverAt(server);
+  const entry = trial.entries.lastMentioned;
+  if (leader?.role !== 'leader' || entry === null || entry.index <= leader.commitIndex) return [];
+
+  try {
+    commitEntry(trial.copy(), leader.id, [], entry);
+    return [];
+  } catch (error) {
+    if (error instanceof Refusal) return [{ key: 'changeStaysUncommitted' }, ...error.remarks];
+    // The commit is no part of the line, so a limit that it reaches must not fail the script.
+    if (error instanceof InstructionError) return [];
+    throw error;
   }
 }
 
