@@ -44,7 +44,8 @@ export function parseScenarioText(text: string): Result<ScenarioWithWarnings, re
   if (text.length > MAX_TEXT_LENGTH) {
     return fail([{ path: '', message: `the text has ${text.length} characters; the limit is ${MAX_TEXT_LENGTH}` }]);
   }
-  const json = parseLenientJson(stripMarkdownFence(text));
+  // Node's `readFile` keeps a byte order mark in the text.
+  const json = parseLenientJson(stripMarkdownFence(text.replace(/^\ufeff/, '')));
   if (!json.ok) return json;
   const { value, repeated, locate } = json.value;
 

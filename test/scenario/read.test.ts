@@ -142,3 +142,17 @@ it.each([
     error: [{ path: '', message: 'the text is too large; the limit is 1000000 values' }],
   });
 });
+
+it.each([
+  ['a byte order mark', `\ufeff${CLEAN}`],
+  ['a byte order mark before a fence', `\ufeff\`\`\`json\n${CLEAN}\`\`\``],
+  ['no-break spaces', CLEAN.replace(/^ +|(?<=:) /gm, (spaces) => '\u00a0'.repeat(spaces.length))],
+  ['other spaces after a comment with a quote', CLEAN.replace('{', '{ // 3" disks').replace(/^ +/gm, '\u3000\u200b')],
+])('reads a text with %s like a clean one', (_, text) => {
+  expect(parseScenarioText(text)).toEqual(parseScenarioText(CLEAN));
+});
+
+it('keeps a no-break space in a string', () => {
+  const read = parseScenarioText('{\u00a0"raftlight": 1, "servers": 3, "title": "a\\"\u00a0b" }');
+  expect(read).toMatchObject({ value: { scenario: { title: 'a"\u00a0b' } } });
+});

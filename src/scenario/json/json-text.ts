@@ -30,8 +30,21 @@ function hasTooManyValues(text: string): boolean {
   return count > MAX_VALUES;
 }
 
-/** Parses hand-written JSON, allowing comments and trailing commas. */
-export function parseLenientJson(text: string): Result<ParsedJsonText, readonly ScenarioProblem[]> {
+/** White space that JSON does not know. Web pages and word processors indent with it. */
+const UNUSUAL_SPACE = /[^\S \t\r\n]|[\u200b\u2060]/;
+const STRING_OR_COMMENT = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)/;
+
+/** Replaces unusual white space outside strings, and keeps all positions. */
+function normalizeSpaces(text: string): string {
+  if (!UNUSUAL_SPACE.test(text)) return text;
+
+  const pattern = new RegExp(`(${STRING_OR_COMMENT.source})|${UNUSUAL_SPACE.source}`, 'g');
+  return text.replace(pattern, (_, kept?: string) => kept ?? ' ');
+}
+
+/** Parses hand-written JSON, allowing comments, trailing commas and any white space. */
+export function parseLenientJson(written: string): Result<ParsedJsonText, readonly ScenarioProblem[]> {
+  const text = normalizeSpaces(written);
   if (hasTooManyValues(text)) {
     return fail([{ path: '', message: `the text is too large; the limit is ${MAX_VALUES} values` }]);
   }
