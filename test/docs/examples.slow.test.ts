@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '#scenario/parse.ts';
 import PACKAGE from '../../package.json' with { type: 'json' };
+import { editCode, RAFT_CODE } from '../code/programs.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 import { listManualPages } from '../project-files.ts';
 import { splitArguments } from '../split-arguments.ts';
@@ -73,11 +74,32 @@ function outputPattern(printed: string): RegExp {
   return new RegExp(printed === '' ? '.' : `^${parts.join('[\\s\\S]*')}\\n?$`);
 }
 
+function listFiles(page: string): Record<string, string> {
+  const blocks = listCodeBlocks(page).filter(({ file }) => file !== '');
+  return Object.fromEntries(blocks.map(({ file, text }) => [file, text]));
+}
+
 const examples = PAGES.flatMap((page) => {
   const blocks = listCodeBlocks(page);
-  const files = Object.fromEntries(blocks.filter(({ file }) => file !== '').map(({ file, text }) => [file, text]));
+  const files = listFiles(page);
   const typed = blocks.filter(({ language, text }) => language === 'sh' || text.startsWith('$ '));
   return typed.flatMap(({ text }) => listCommands(text)).map((command) => ({ page, files, ...command }));
+});
+
+/** The commands in running text that this file cannot run, each with the reason. */
+const NOT_RUN_FROM_TEXT: Readonly<Record<string, string>> = {
+  'VERB --help': 'VERB is a placeholder.',
+  'VERB FILE': 'VERB is a placeholder.',
+  'run bug:NAME': 'NAME is a placeholder.',
+  'experiment figure:9.5 --runs 10000': 'It takes minutes.',
+  'logs --format lab.json out.log': "It needs the reader's own logs.",
+};
+
+/** The commands with arguments in running text. A verb alone only names its command. */
+const commandsInText = PAGES.flatMap((page) => {
+  const prose = readFileSync(page, 'utf8').replace(/^```[\s\S]*?^```/gm, '');
+  const found = prose.matchAll(/`(?:(?:npx )?raftlight|npm run sim --) (\S+ [^`]+)`/g);
+  return [...found].map(([, line = '']) => ({ page, line }));
 });
 
 describe('the examples in the manual behave as documented', () => {
@@ -90,6 +112,20 @@ describe('the examples in the manual behave as documented', () => {
     expect({ exit, errors }).toEqual({ exit: line.startsWith('search') ? 3 : usualExit, errors: '' });
     expect(output).toMatch(outputPattern(printed));
   });
+
+  it.each(commandsInText.filter(({ line }) => !Object.hasOwn(NOT_RUN_FROM_TEXT, line)))(
+    '$page, in its text: raftlight $line',
+    async ({ page, line }) => {
+      // A search ends soonest if it finds something.
+      const code = line.startsWith('search') ? editCode({ 'vote.record': null }) : RAFT_CODE;
+      const files = {
+        ...listFiles(page),
+        FILE: line.includes('--code FILE') ? code : '{ "raftlight": 1, "servers": 3 }',
+      };
+      const { exit, errors } = await runCliInMemory(splitArguments(line), files);
+      expect(exit, errors).toBe(line.startsWith('search') ? 3 : 0);
+    },
+  );
 
   it('npm run more lists the rare commands', () => {
     expect(execSync('npm run more', { encoding: 'utf8' })).toContain('manual-pictures');
