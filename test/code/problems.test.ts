@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
+import { formatLines } from '#code/language/lines.ts';
+import { getListing } from '#code/listing.ts';
 import { compileProgram } from '#code/program.ts';
-import { compileOrThrow, editCode, RAFT_CODE } from './programs.ts';
+import { DESIGNS } from './designs.ts';
+import { CORRECT_VARIATIONS, compileOrThrow, editCode, IDIOMATIC_CODE, RAFT_CODE } from './programs.ts';
 
 function listErrors(text: string) {
   const compiled = compileProgram(text, {});
@@ -117,4 +120,99 @@ it.each([
   '_, votedFor = 1, candidateId',
 ])('does not warn of %s', (code) => {
   expect(compileOrThrow(editCode({ 'vote.record': code })).warnings).toEqual([]);
+});
+
+const listWarnings = (text: string) => compileOrThrow(text).warnings.map(({ kind }) => kind);
+
+const HELPERS = `
+def box(key):
+  return acks[key]
+def open(key):
+  fresh = set()
+  acks[key] = fresh
+  return fresh
+def snapshotOf(key):
+  return set(acks[key])
+def keep(servers):
+  acks[1] = servers
+`;
+
+/** Returns Raft's code with these lines in a handler, a table `acks`, a list `queue`, and more functions. */
+const withCopies = (code: string, functions = '') =>
+  `acks = {}\nqueue = []\n${editCode({ 'vote.record': code })}${HELPERS}${functions}`;
+
+it.each([
+  's = box(1)\ns.add(me)',
+  's = open(1)\ns.add(me)',
+  's = acks.get(1) or set()\ns.add(me)',
+  's = set()\nacks[1] = s\ns.add(5)',
+  's = []\nqueue.append(s)\ns += [5]',
+  's = set()\nacks = {1: s}\ns.add(5)',
+  's = acks[1]\nacks[1].add(5)\ncommitIndex = len(s)',
+  'old = queue\nqueue.clear()\nfor item in old: pass',
+  'queue = votes\nqueue.append(me)',
+  's = acks[1]\ns += peers',
+  's = box(1)\ns.add(me)\nif term > 1: acks[1] = s',
+])('warns that Python would share the value in %s', (code) => {
+  expect(listWarnings(withCopies(code))).toEqual(['copiedValue']);
+});
+
+it.each([
+  's = box(1)\ns.add(me)\nacks[1] = s',
+  's = box(1)\ns.add(me)\nkeep(s)',
+  's = snapshotOf(1)\ns.add(me)',
+  's = set()\nacks[1] = s\ns = set()\ns.add(5)',
+  's = acks[1]\nacks[2].add(5)\ncommitIndex = len(s)',
+  's = acks[1]\ncommitIndex = len(s)\nacks[1].add(5)',
+  's = acks[1]\nif term > 1:\n  acks[1].add(5)\n  return\ncommitIndex = len(s)',
+  'old = queue\nqueue = []\nqueue.append(1)\nfor item in old: pass',
+  'n = matchIndex[sender]\nmatchIndex[sender] += 1\ncommitIndex = n',
+])('does not warn of a copy in %s', (code) => {
+  expect(listWarnings(withCopies(code))).toEqual([]);
+});
+
+it.each([
+  ['grow(queue, acks[1])', '', ['copiedArgument']],
+  ['grow(acks[1], ys=peers)', '', ['copiedArgument']],
+  ['queue = grow(queue, peers)', '  return xs', []],
+  ['grow(commitIndex, 1)', '', []],
+])('knows whether += changes the argument of %s', (code, end, expected) => {
+  expect(listWarnings(withCopies(code, `def grow(xs, ys):\n  xs += ys\n${end}`))).toEqual(expected);
+});
+
+it.each([
+  ['repeatedList', editCode({ 'vote.record': 'matchIndex = [0] * len(peers)' })],
+  ['repeatedList', `seen = 5 * [false]\n${RAFT_CODE}`],
+  ['numericVote', editCode({ 'vote.record': 'currentTerm, votedFor = term, -1' })],
+  ['numericVote', `NOBODY = -1\n${editCode({ 'vote.record': 'votedFor = NOBODY' })}`],
+  ['negativeCounter', editCode({ 'volatile.commit': 'commitIndex = -1' })],
+  ['numericRole', `LEADER = 2\n${editCode({ 'lead.role': 'role = LEADER' })}`],
+  ['hidesRole', `leader = none\n${RAFT_CODE}`],
+  ['hidesRole', `${RAFT_CODE}\ndef isRival(candidate):\n  return role in (candidate, leader)`],
+])('warns of a value from another implementation: %s', (kind, text) => {
+  expect(listWarnings(text)).toEqual([kind]);
+});
+
+const SWITCHES = ['snapshots', 'noOpOnElection', 'conflictHint', 'preVote', 'checkQuorum'];
+
+it.each([
+  ...DESIGNS,
+  ...Object.entries(CORRECT_VARIATIONS),
+  ['idiomatic code', IDIOMATIC_CODE],
+  ...SWITCHES.map((name) => [name, formatLines(getListing({ [name]: true }).lines)]),
+])('has no warning for a correct program: %s', (_, text) => {
+  expect(listWarnings(text)).toEqual([]);
+});
+
+it('reads full-width signs like their ASCII forms, and leaves comments alone', () => {
+  const typed = RAFT_CODE.replace(/[():,=<>+1[\]]/g, (sign) => String.fromCharCode(sign.charCodeAt(0) + 0xfee0));
+  const listCode = (text: string) => compileOrThrow(text).listing.lines.map(({ code }) => code);
+  expect(listCode(typed)).toEqual(listCode(RAFT_CODE));
+
+  const [, line] = compileOrThrow('on start（）：\n  assert true，"好：＂" ＃ 一，二').listing.lines;
+  expect(line).toMatchObject({ code: 'assert true,"好：＂"', origin: { comment: '一，二' } });
+});
+
+it.each(['pass # \u001b[0m', 'assert \u0007', '"abcdef\u0000"'])('locates the control character in %j', (code) => {
+  expect(listErrors(`on start():\n  ${code}`)).toMatchObject([{ kind: 'controlCharacter', line: 2, column: 10 }]);
 });

@@ -24,8 +24,10 @@ import type { Listing } from '../listing.ts';
 import { listWrittenNames, PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '../runtime/builtins.ts';
 import { HANDLER_PARAMETERS, REPLY_SIGNATURES } from '../runtime/messages.ts';
 import { getEngineVariables } from '../runtime/variables.ts';
+import { warnOfAliases } from './aliases.ts';
 import { checkCopies } from './copies.ts';
 import { ProblemList } from './problem-list.ts';
+import { warnOfStateValues } from './state-values.ts';
 import {
   listMissingNameWarnings,
   normalizeName,
@@ -51,6 +53,8 @@ export function checkListing(listing: Listing, syntax: SyntaxErrors): CheckResul
   warnOfMissedHandlers(listing, checker.warnings);
   warnOfLogAsList(listing, checker.warnings);
   warnOfWrongReplies(listing, checker.warnings);
+  warnOfStateValues(listing, checker.warnings);
+  if (syntax.errors.length === 0) warnOfAliases(listing, checker.warnings);
 
   const errors = checker.errors.toSorted();
   const warnings = checker.warnings.toSorted().filter(({ line }) => !errors.some((error) => error.line === line));

@@ -11,7 +11,7 @@ import {
 } from '../language/syntax.ts';
 import type { ProblemList } from './problem-list.ts';
 
-/** Assignment copies, so changing a value under a second name does not do what it does in Python. This finds such changes. */
+/** Assignment copies, so changing a value under a second name does not do what it does in Python. This rejects such changes. */
 
 /** The local variables that may hold a copy, each with the variable that it came from, or null if that is unknown. */
 type Copies = Map<string, string | null>;

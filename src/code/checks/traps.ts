@@ -168,7 +168,7 @@ export function warnOfPaths(definition: Block, assignedLocals: readonly string[]
 }
 
 /** Groups each `if` with its `elif` and `else`. Any other line is a group of its own. */
-function groupBranches(blocks: readonly Block[]): Block[][] {
+export function groupBranches(blocks: readonly Block[]): Block[][] {
   const groups: Block[][] = [];
   for (const block of blocks) {
     if (isAlternative(block.statement)) groups.at(-1)?.push(block);

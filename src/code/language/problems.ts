@@ -25,6 +25,7 @@ const MESSAGES = {
   outsideLoop: '“{name}” works only inside a loop.',
   number: '“{found}” is not a valid number. Write up to 15 digits, and up to 3 more after the point.',
   dash: '“{found}” is a typographic dash. Type a minus sign (-) instead.',
+  controlCharacter: 'Here is an invisible control character ({found}), as in a terminal’s colour codes. Remove it.',
   semicolon: 'A semicolon cannot join statements. Put each on a line of its own.',
   backslash: 'A backslash cannot continue a line. Put the expression in parentheses instead.',
   lineNumbers: 'The code was pasted with its line numbers. Remove them.',
@@ -73,6 +74,16 @@ const MESSAGES = {
   replyFields: 'This reply to {handler} would crash the server. Write {signature}.',
   replyIndex:
     'This reply would crash the server. Write reply(term, success, index), where index is prevLogIndex + len(entries) on success, and otherwise prevLogIndex.',
+  copiedValue:
+    'This changes only {name}, because a value is copied when it is assigned or returned. In Python, {other} would change too. Keep the value in one variable, or assign it again after the change.',
+  copiedArgument:
+    'This changes only this function’s copy of {name}. In Python, the caller’s value would change too. Return {name}, and assign the result.',
+  repeatedList:
+    'Multiplying a list would crash the server. Write {table} for one value per server, or {list} for a list.',
+  numericRole: 'A role is not a number. Write follower, candidate or leader, which are provided.',
+  numericVote: 'votedFor holds a server, not a number. Write none for “no vote”.',
+  negativeCounter: '{name} cannot be negative. Start it at 0: terms and log entries count from 1.',
+  hidesRole: 'The variable “{name}” hides the role {name}. Rename the variable, for example to {name}Id.',
 
   // Running
   unassigned: '{name} has no value yet.',
@@ -120,6 +131,23 @@ export interface CodeProblem extends Position {
   readonly values: ProblemValues;
   /** In English. Other languages are built from `kind` and `values`. */
   readonly message: string;
+}
+
+/** `--strict` accepts these warnings, because it has accepted programs that get them. Every new warning belongs here. */
+const NOTE_KINDS: readonly ProblemKind[] = [
+  'copiedValue',
+  'copiedArgument',
+  'repeatedList',
+  'numericRole',
+  'numericVote',
+  'negativeCounter',
+  'hidesRole',
+];
+
+/** Separates the warnings that the command line prints as notes. */
+export function splitWarnings(all: readonly CodeProblem[]): { warnings: CodeProblem[]; notes: CodeProblem[] } {
+  const isNote = ({ kind }: CodeProblem): boolean => NOTE_KINDS.includes(kind);
+  return { warnings: all.filter((problem) => !isNote(problem)), notes: all.filter(isNote) };
 }
 
 export function createProblem(kind: ProblemKind, values: ProblemValues, { line, column }: Position): CodeProblem {

@@ -26,12 +26,42 @@ function normalizeSpaces(row: string): string {
   return row.replace(/^\f+|\p{Cf}/gu, '').replace(/[^\S\t]/g, ' ');
 }
 
+/** Letters are left out, since a name may consist of full-width ones. */
+const FULL_WIDTH_SIGN = /(?!\p{L})[\uff01-\uff5e]/gu;
+
+/** Replaces what a Chinese input method types for signs and digits. Strings and the comment stay as they are. */
+function normalizeSigns(row: string): string {
+  return row.replace(/("[^"]*"|'[^']*')|[#＃](.*)|[^"'#＃]+/g, (part, string?: string, comment?: string) => {
+    if (comment !== undefined) return `#${comment}`;
+    if (string !== undefined) return string;
+    return part
+      .replace(FULL_WIDTH_SIGN, (sign) => sign.normalize('NFKC'))
+      .replaceAll('【', '[')
+      .replaceAll('】', ']');
+  });
+}
+
+/** Finds an ASCII control character that is no white space, also in a string or a comment. */
+function findControlCharacter(rows: readonly string[]): CodeProblem | null {
+  for (const [index, row] of rows.entries()) {
+    const offset = row.search(/[^\s -\uffff]/);
+    if (offset < 0) continue;
+
+    const found = `U+${row.charCodeAt(offset).toString(16).toUpperCase().padStart(4, '0')}`;
+    return createProblem('controlCharacter', { found }, { line: index + 1, column: offset + 1 });
+  }
+  return null;
+}
+
 function isFence(row: string): boolean {
   return row.trimStart().startsWith('```');
 }
 
 export function readRows(text: string): Result<SourceRow[], CodeProblem> {
   const texts = text.split(/\r\n?|\n/).map(normalizeSpaces);
+  const control = findControlCharacter(texts);
+  if (control !== null) return fail(control);
+
   const rows: SourceRow[] = [];
   let isOutsideFence = texts.filter(isFence).length >= 2;
   const hasFences = isOutsideFence;
@@ -65,7 +95,7 @@ export function readRows(text: string): Result<SourceRow[], CodeProblem> {
 }
 
 function parseRow(text: string, number: number, isOutsideFence: boolean): SourceRow {
-  const [beforeComment = '', ...commentParts] = text.split('#');
+  const [beforeComment = '', ...commentParts] = normalizeSigns(text).split('#');
   const indented = beforeComment.replace(/;\s*$/, '').trimEnd();
   const code = indented.trimStart();
   const tokens = tokenize(indented, number);

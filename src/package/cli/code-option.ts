@@ -35,14 +35,19 @@ export async function applyCodeOption(
 
   await loadInterpreter();
   const compiled = getInterpreter().compileProgram(code, loaded.scenario.raft ?? {});
-  const codeWarnings = locate(compiled.warnings);
-  if (!compiled.ok) return fail([...locate(compiled.error), ...codeWarnings.map((line) => `warning: ${line}`)]);
+  const ofCode = getInterpreter().splitWarnings(compiled.warnings);
+  const codeWarnings = locate(ofCode.warnings);
+  const codeNotes = locate(ofCode.notes);
+  if (!compiled.ok) {
+    const remarks = [...codeWarnings.map((line) => `warning: ${line}`), ...codeNotes.map((line) => `note: ${line}`)];
+    return fail([...locate(compiled.error), ...remarks]);
+  }
 
   const changed = withCode(loaded.scenario, code);
   if (!changed.ok) return fail(formatScenarioProblems(`with --code ${path}`, changed.error));
 
   const { broken = [], code: ownCode } = loaded.scenario;
-  const notes = [...loaded.notes];
+  const notes = [...loaded.notes, ...codeNotes];
   if (ownCode !== undefined) notes.push("--code replaces the scenario's own code");
   if (broken.length > 0) notes.push(`--code replaces the scenario's broken rules: ${broken.join(', ')}`);
 

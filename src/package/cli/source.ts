@@ -54,11 +54,13 @@ export async function loadScenarioArgument(
     return fail([`${file}: this file contains a link; pass the link itself, in quotes`]);
   if (!read.ok) return fail(formatScenarioProblems(file, read.error));
 
-  const { scenario, notes } = read.value;
+  const { scenario } = read.value;
   const prepared = await prepareScenario(ok(scenario));
   if (!prepared.ok) return fail(formatScenarioProblems(file, prepared.error));
 
-  const warnings = [...read.value.warnings, ...listCodeWarnings(scenario)];
+  const ofCode = listCodeWarnings(scenario);
+  const warnings = [...read.value.warnings, ...ofCode.warnings];
+  const notes = [...read.value.notes, ...ofCode.notes];
   const unused = findUnusedInput(scenario).map((input) => `${file}: ${describeUnusedInput(input, texts)}`);
   return loaded(scenario, formatScenarioProblems(file, warnings), [...formatScenarioProblems(file, notes), ...unused]);
 }

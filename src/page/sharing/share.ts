@@ -469,7 +469,8 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
 
   const prepared = await prepareScenario(ok(scenario));
   if (!prepared.ok) return { kind: 'problem', message: prepared.error.map(formatScenarioProblem).join('\n') };
-  const warnings = [...read.value.warnings, ...listCodeWarnings(scenario), ...read.value.notes];
+  const ofCode = listCodeWarnings(scenario);
+  const warnings = [...read.value.warnings, ...ofCode.warnings, ...ofCode.notes, ...read.value.notes];
 
   const problem = await runWork(validateQuestions(scenario));
   if (problem !== null) return { kind: 'problem', message: problem };

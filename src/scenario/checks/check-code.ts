@@ -1,7 +1,7 @@
 import { fail } from '#base/result.ts';
 import { getInterpreter } from '../code.ts';
 import { scheduledActionsFromJson } from '../json/action-json.ts';
-import type { ParsedScenario } from '../parse.ts';
+import type { ParsedScenario, ScenarioWithWarnings } from '../parse.ts';
 import { MAX_PROBLEMS, type ScenarioProblem } from '../problem.ts';
 import { loadProtocol } from '../protocols.ts';
 import { scenarioToSpec } from '../spec.ts';
@@ -24,9 +24,13 @@ export function checkCode(parsed: ParsedScenario): ParsedScenario {
   return problems.length === 0 ? parsed : fail(problems.slice(0, MAX_PROBLEMS));
 }
 
-export function listCodeWarnings({ code, raft = {} }: Scenario): ScenarioProblem[] {
-  const compiled = code === undefined ? null : getInterpreter().compileProgram(code, raft);
-  return compiled?.ok === true ? compiled.value.warnings.map(toScenarioProblem) : [];
+export function listCodeWarnings({ code, raft = {} }: Scenario): Omit<ScenarioWithWarnings, 'scenario'> {
+  if (code === undefined) return { warnings: [], notes: [] };
+
+  const { compileProgram, splitWarnings } = getInterpreter();
+  const compiled = compileProgram(code, raft);
+  const { warnings, notes } = splitWarnings(compiled.ok ? compiled.warnings : []);
+  return { warnings: warnings.map(toScenarioProblem), notes: notes.map(toScenarioProblem) };
 }
 
 /** The position goes into the message, because it is one in the program and not in the scenario's file. */

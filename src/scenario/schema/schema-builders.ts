@@ -103,6 +103,12 @@ export function textSchema(max: number) {
   });
 }
 
+/** A program's text. Its compiler reports control characters, with their line and column. */
+export function codeSchema(max: number) {
+  const accepts = (value: unknown): boolean => typeof value === 'string' && value.length <= max;
+  return customSchema<string>(accepts, `a string of at most ${max} characters`, { type: 'string', maxLength: max });
+}
+
 function hasControl(value: string): boolean {
   for (let index = 0; index < value.length; index++) {
     const code = value.charCodeAt(index);

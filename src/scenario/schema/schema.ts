@@ -7,6 +7,7 @@ import { BROKEN_RULES_IN_CANONICAL_ORDER, SCENARIO_DEFAULTS } from './published.
 import {
   booleanSchema,
   clientRefSchema,
+  codeSchema,
   customSchema,
   eitherSchema,
   enumSchema,
@@ -598,7 +599,7 @@ export const scenarioSchema = objectSchema({
     {},
   ),
   /** A whole program that the servers run in place of Raft's code. With it, the run does not count as Raft. */
-  code: optionalSchema(textSchema(100_000)),
+  code: optionalSchema(codeSchema(100_000)),
   /** Hides from the user which rules are broken. */
   secret: optionalSchema(booleanSchema, false),
   network: optionalSchema(network, {}),

@@ -24,6 +24,7 @@ export const codeProblems: Readonly<Record<string, string>> = {
   outsideLoop: '“{name}”只能用在循环中。',
   number: '“{found}”不是有效的数字。整数部分最多 15 位，小数部分最多 3 位。',
   dash: '“{found}”是排版用的横线。请改用减号（-）。',
+  controlCharacter: '这里有一个不可见的控制字符（{found}），可能来自终端的颜色代码。请删掉它。',
   semicolon: '不能用分号连接语句。请每行写一条。',
   backslash: '不能用反斜杠续行。请把表达式放在括号中。',
   lineNumbers: '粘贴的代码带有行号。请删掉行号。',
@@ -67,6 +68,15 @@ export const codeProblems: Readonly<Record<string, string>> = {
   replyFields: '这样回复 {handler} 会使服务器崩溃。请写 {signature}。',
   replyIndex:
     '这条回复会使服务器崩溃。请写 reply(term, success, index)：成功时 index 是 prevLogIndex + len(entries)，否则是 prevLogIndex。',
+  copiedValue:
+    '值在赋值或返回时会被复制，所以这里只改变 {name}。在 Python 中，{other} 也会改变。请只用一个变量保存这个值，或在修改后重新赋值。',
+  copiedArgument:
+    '这里只改变本函数中 {name} 的副本。在 Python 中，调用方的值也会改变。请返回 {name}，并把结果赋给原变量。',
+  repeatedList: '对列表做乘法会使服务器崩溃。要为每台服务器保存一个值，请写 {table}；要得到列表，请写 {list}。',
+  numericRole: '角色不是数字。请写内置的 follower、candidate 或 leader。',
+  numericVote: 'votedFor 保存的是服务器，不是数字。“尚未投票”请写 none。',
+  negativeCounter: '{name} 不能是负数。请从 0 开始：任期和日志条目都从 1 开始编号。',
+  hidesRole: '变量“{name}”遮蔽了角色 {name}。请给变量改名，例如 {name}Id。',
 
   unassigned: '{name} 还没有值。',
   operands: '无法计算 {operation}。',

@@ -26,6 +26,23 @@ it('locates errors and warnings in the file of --code', async () => {
   expect((await run('run a.json --strict', 'on start():\n  x = 1')).errors).toContain('my.py:2:3: “x” is never read');
 });
 
+it('prints a note that --strict accepts, for --code and for the code of a scenario', async () => {
+  const code = `def unused():\n  votedFor = -1\n${RAFT_CODE}`;
+  const given = await run('run a.json --until 1s --strict', code);
+  const own = await runCliInMemory('run a.json --until 1s --strict', { 'a.json': { code } });
+
+  expect([given.exit, own.exit]).toEqual([0, 0]);
+  expect(given.errors).toMatch(/^note: my\.py:2:3: votedFor/);
+  expect(own.errors).toMatch(/^note: .*line 2, column 3: votedFor/);
+});
+
+it('locates a control character, wherever the code comes from', async () => {
+  const code = 'on start():\n  pass # \u001b[0m';
+  expect((await run('run a.json', code)).errors).toContain('my.py:2:10: ');
+  expect((await runCliInMemory('run a.json', { 'a.json': { code } })).errors).toContain('line 2, column 10: ');
+  await expect(openRun({ raftlight: 1, servers: 3, code })).rejects.toThrow('line 2, column 10: ');
+});
+
 it.each([
   [{ raft: { pipelining: true } }, 'pipelining'],
   [{ rules: { win: 'votes > 0' } }, 'custom rule'],
