@@ -98,7 +98,7 @@ const NOT_RUN_FROM_TEXT: Readonly<Record<string, string>> = {
 /** The commands with arguments in running text. A verb alone only names its command. */
 const commandsInText = PAGES.flatMap((page) => {
   const prose = readFileSync(page, 'utf8').replace(/^```[\s\S]*?^```/gm, '');
-  const found = prose.matchAll(/`(?:(?:npx )?raftlight|npm run sim --) (\S+ [^`]+)`/g);
+  const found = prose.matchAll(/`(?:(?:npx )?raftlight|npm run sim --) (\w+ [^`]+)`/g);
   return [...found].map(([, line = '']) => ({ page, line }));
 });
 
