@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { formatLines } from '#code/language/lines.ts';
+import { splitWarnings } from '#code/language/problems.ts';
 import { getListing } from '#code/listing.ts';
 import { compileProgram } from '#code/program.ts';
+import { BUG_PATCHES } from '#code/source/bugs.ts';
+import { LISTED_SWITCHES } from '#code/source/switches.ts';
 import { DESIGNS } from './designs.ts';
 import { CORRECT_VARIATIONS, compileOrThrow, editCode, IDIOMATIC_CODE, RAFT_CODE } from './programs.ts';
 
@@ -193,15 +196,18 @@ it.each([
   expect(listWarnings(text)).toEqual([kind]);
 });
 
-const SWITCHES = ['snapshots', 'noOpOnElection', 'conflictHint', 'preVote', 'checkQuorum'];
-
 it.each([
   ...DESIGNS,
   ...Object.entries(CORRECT_VARIATIONS),
   ['idiomatic code', IDIOMATIC_CODE],
-  ...SWITCHES.map((name) => [name, formatLines(getListing({ [name]: true }).lines)]),
+  ...LISTED_SWITCHES.map((name) => [name, formatLines(getListing({ [name]: true }).lines)]),
 ])('has no warning for a correct program: %s', (_, text) => {
   expect(listWarnings(text)).toEqual([]);
+});
+
+it.each(Object.keys(BUG_PATCHES) as (keyof typeof BUG_PATCHES)[])('has no note for the patch of %s', (rule) => {
+  const { warnings } = compileProgram(formatLines(getListing({}, { broken: [rule] }).lines), {});
+  expect(splitWarnings(warnings).notes).toEqual([]);
 });
 
 it('reads full-width signs like their ASCII forms, and leaves comments alone', () => {
