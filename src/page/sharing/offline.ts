@@ -22,7 +22,10 @@ export function registerServiceWorker(): void {
     const adopt = ({ installing, waiting, active }: ServiceWorkerRegistration): void => {
       ownWorker ??= installing ?? waiting ?? active;
     };
-    navigator.serviceWorker.register('./service-worker.js').then(adopt, () => undefined);
+    navigator.serviceWorker
+      .register('./service-worker.js')
+      .then(adopt)
+      .catch(() => undefined);
   } catch {
     // Service workers are unavailable over plain HTTP and in frames with an opaque origin.
   }
