@@ -26,8 +26,8 @@ export default function UnsavedScenesDialog({ request }: { readonly request: Dia
 
   return (
     <ModalDialog title={unsaved.title}>
-      <p>{unsaved.about}</p>
       <div className="window-options" data-first>
+        <p>{unsaved.about}</p>
         {request.scenes.map((scene) => (
           <Button key={formatSceneRef(scene)} className="button" onClick={() => openChanges(scene)}>
             {unsaved.open(getTitle(scene))}
