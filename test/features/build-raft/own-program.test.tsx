@@ -43,7 +43,7 @@ function fillStorage(): () => void {
   return () => write.mockRestore();
 }
 
-function typeInOtherTab(text: string): Promise<void> {
+function typeInOtherTab(text: string): Promise<unknown> {
   const [stored] = JSON.parse(localStorage.getItem(KEY) ?? '') as object[];
   localStorage.setItem(KEY, JSON.stringify([{ ...stored, text, savedAtMs: (getLab()?.savedAtMs ?? 0) + 1 }]));
   return perform(() => dispatchEvent(new StorageEvent('storage', { key: KEY })));
