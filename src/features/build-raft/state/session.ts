@@ -9,7 +9,6 @@ import {
   EXERCISE_PROGRAM_ID,
   editProgram,
   findProgram,
-  renameProgram,
 } from '#features/debugger/code/editing/programs.ts';
 import { cancelPendingRun } from '#features/debugger/code/editing/run-code.ts';
 import { getProgramText } from '#features/debugger/model/text-edits.ts';
@@ -75,7 +74,6 @@ export async function openStep(step: number, isReceived: boolean): Promise<void>
 
   setWantsFocus(true);
   saveProgress({ step });
-  renameProgram(programId, getProgramTitle(step));
   // The program may have changed while the tests ran.
   followProgram();
 }

@@ -51,11 +51,6 @@ export function editProgram(id: string, { before, ...edit }: ProgramEdit): void 
   addVersions(id, [{ ...edit, savedAtMs }], before === undefined ? [] : listOutdatedTexts(edit.text, before));
 }
 
-export function renameProgram(id: string, title: string): void {
-  const isNamed = (findProgram(id)?.title ?? title) === title;
-  if (!isNamed) updateProgram(id, (programs) => programs.map((each) => (each.id === id ? { ...each, title } : each)));
-}
-
 /**
  * The latest version becomes the program's text, in whatever order the writes arrive. So if two tabs edit without seeing
  * each other, as when the storage is full, the other's text stays as an earlier version.
