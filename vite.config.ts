@@ -63,9 +63,9 @@ const served = {
       ),
       chunkGroup('what-if', 8, 'page/headline/received-changes.tsx'),
       // Scripts and demonstrations need these without the menus and the panels. Each further file costs a phone time.
-      chunkGroup('driver', 7, 'analysis/driver/play.ts', 'story/story.ts'),
-      chunkGroup('source-lines', 6, 'script/source-lines.ts'),
-      chunkGroup('parser', 5, 'page/sharing/open-script.ts', 'page/store/script/open-script.ts'),
+      chunkGroup('driver', 7, 'languages/driver/model/play.ts', 'story/story.ts'),
+      chunkGroup('source-lines', 6, 'languages/script/model/source-lines.ts'),
+      chunkGroup('parser', 5, 'languages/script/page/open-script.ts', 'languages/script/page/open-compiled.ts'),
       chunkGroup('diagram', 4, 'picture/space-time/diagram.ts'),
       chunkGroup('menus', 3, 'page/menus/context-menu.tsx'),
       // A route page needs these styles, and must not wait for the panels that also import them.

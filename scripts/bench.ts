@@ -6,7 +6,6 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { buildLogTableAt } from '#analysis/driver/entry-fate.ts';
 import { List } from '#base/list.ts';
 import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
@@ -16,19 +15,20 @@ import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts'
 import { INVARIANTS_IN_CHECK_ORDER } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { buildLogTableAt } from '#languages/driver/model/entry-fate.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { PRESETS } from '#scenario/presets.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { compileScript } from '#script/compile.ts';
 import { buildStory } from '#story/story.ts';
 import { describeStoryItem } from '#texts/describe/story/story.ts';
 import { en } from '#texts/en/index.ts';
 import { findDivergenceStep, replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { findHitsBetween } from '#timeline/query-scan.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { withCode } from '../test/code/programs.ts';
+import { withCode } from '../test/languages/code/programs.ts';
 
 const SECOND = 1_000_000;
 

@@ -1,9 +1,9 @@
 import { messages as debuggerTexts } from '#features/debugger/texts/en/index.ts';
 import { messages as editorTexts } from '#features/editor/texts/en/index.ts';
 import { messages as whyNotTexts } from '#features/why-not/texts/en/index.ts';
+import { listing } from '#languages/code/texts/en/listing.ts';
+import { summary } from '#languages/code/texts/en/summary.ts';
 import { en as core } from '#texts/en/index.ts';
-import { listing } from '#texts/en/listing.ts';
-import { summary } from '#texts/en/summary.ts';
 import { mergeTexts } from '#texts/texts.ts';
 
 /** The English texts of the core and of the features that fill its panes. */

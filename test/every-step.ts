@@ -2,7 +2,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterSpec, TraceEvent } from '#engine/cluster/types.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { editCode, withCode } from './code/programs.ts';
+import { editCode, withCode } from './languages/code/programs.ts';
 
 /** A run with the actions that only a user takes and the swarm never does. */
 const MANUAL_ACTIONS = scenarioToSpec({

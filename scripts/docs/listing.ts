@@ -1,8 +1,8 @@
 import { structuredPatch } from 'diff';
-import { formatLines, type Line } from '#code/language/lines.ts';
-import { getListing } from '#code/listing.ts';
-import { LISTED_SWITCHES, type ListedSwitch } from '#code/source/switches.ts';
-import { listing } from '#texts/en/listing.ts';
+import { formatLines, type Line } from '#languages/code/model/language/lines.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { LISTED_SWITCHES, type ListedSwitch } from '#languages/code/model/source/switches.ts';
+import { listing } from '#languages/code/texts/en/listing.ts';
 
 function formatWithComments(lines: readonly Line[]): string {
   const comments: Partial<Record<string, string>> = listing.comments;

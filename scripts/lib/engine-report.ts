@@ -22,10 +22,10 @@ import { primaryBackupProtocol } from '#engine/protocols/replicas.ts';
 import { ringElectionProtocol } from '#engine/protocols/ring.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { withCode } from '../../test/code/programs.ts';
 import { hashInternalState } from '../../test/engine/cluster/internal-hash.ts';
 import { WITH_OWN_VARIABLES, WITHOUT_TRUNCATION } from '../../test/golden/edited-code.ts';
 import { simulateToStep } from '../../test/golden/world-at.ts';
+import { withCode } from '../../test/languages/code/programs.ts';
 
 const STEPS = 400;
 

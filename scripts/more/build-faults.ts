@@ -2,12 +2,13 @@
  * Plants small faults in the lines that each step of Build Raft adds. Of the faults that the last step catches in the
  * finished program, counts those that already fail in the step that asks for the line.
  */
-import { compileProgram } from '#code/program.ts';
+
 import { getSolution, listSolutionLines } from '#features/build-raft/model/solution.ts';
 import { getStepSubject, LAST_STEP } from '#features/build-raft/model/steps.ts';
 import { judgeCode } from '#features/find-run/model/code/judge.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
 import { loadInterpreter } from '#scenario/code.ts';
-import { plantFaults } from '../../test/code/designs.ts';
+import { plantFaults } from '../../test/languages/code/designs.ts';
 
 /** Returns what a step holds against the code, or null if it passes. */
 function findFlaw(step: number, code: string): string | null {

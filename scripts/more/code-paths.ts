@@ -1,17 +1,17 @@
 // npm run more -- code-paths: how many of the servers' events have a path through the listing, and how long a line
 // breakpoint takes to search a million events. With --presets, it stops after the presets.
 import { runToCompletion } from '#base/work.ts';
-import { LineScan } from '#code-paths/line-scan.ts';
-import { canHavePaths, traceEvent } from '#code-paths/path.ts';
-import { type HandledInput, replayInputs } from '#code-paths/replay.ts';
+import { LineScan } from '#languages/code/model/paths/line-scan.ts';
+import { canHavePaths, traceEvent } from '#languages/code/model/paths/path.ts';
+import { type HandledInput, replayInputs } from '#languages/code/model/paths/replay.ts';
+import { compileIfValid, replayScript } from '#languages/script/model/transcription/transcribe.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES } from '#raft/switches.ts';
 import { PRESETS } from '#scenario/presets.ts';
-import { compileIfValid, replayScript } from '#script/transcription/transcribe.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { readCases, TRANSCRIPT_FILES } from '../../test/languages/script/transcripts.ts';
 import { runTimeline } from '../../test/run-timeline.ts';
 import { ALL_SCENES } from '../../test/scenes/answer-keys.ts';
 import { loadScene, simulateWholeScene } from '../../test/scenes/support.ts';
-import { readCases, TRANSCRIPT_FILES } from '../../test/script/transcripts.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
 

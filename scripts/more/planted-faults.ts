@@ -7,14 +7,14 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 import { haveSameState } from '#analysis/broken-rules/broken-rule-effects.ts';
-import { compileProgram } from '#code/program.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { type CodeFinding, failsAsCluster } from '#features/find-run/model/code/finding.ts';
 import { tryStoredRuns } from '#features/find-run/model/code/judge.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { loadInterpreter, toServerProgram } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { plantFaults } from '../../test/code/designs.ts';
+import { plantFaults } from '../../test/languages/code/designs.ts';
 
 const { values, positionals: files } = parseArgs({
   options: { every: { type: 'string', default: '1' }, first: { type: 'boolean' } },

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { at } from '#base/assert.ts';
-import { hasType, isList, type Value } from '#code/language/values.ts';
-import { runStart } from '../../test/code/run-start.ts';
+import { hasType, isList, type Value } from '#languages/code/model/language/values.ts';
+import { runStart } from '../../test/languages/code/run-start.ts';
 import { generatePrograms } from '../lib/python-programs.ts';
 
 /** Reads a JSON list of programs. For each, prints its value in the form of `encode`, or the name of its exception. */

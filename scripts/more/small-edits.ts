@@ -12,7 +12,7 @@ import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { buildStory } from '#story/story.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { listSmallEdits } from '../../test/code/programs.ts';
+import { listSmallEdits } from '../../test/languages/code/programs.ts';
 
 const { values, positionals } = parseArgs({ options: { 'no-search': { type: 'boolean' } }, allowPositionals: true });
 const pattern = new RegExp(positionals[0] ?? '');

@@ -1,12 +1,12 @@
 import { runToCompletion } from '#base/work.ts';
 import { BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { writeCounterexample } from '#features/find-run/model/counterexample-script.ts';
+import { writeRun } from '#languages/script/model/transcription/write-run.ts';
 import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { mergeSpecIntoScenario } from '#scenario/spec.ts';
-import { writeRun } from '#script/transcription/write-run.ts';
 import { createRandomHarmSearch } from '../../test/features/find-run/model/harm.ts';
-import { compareKnownAndTold } from '../../test/script/transcription/known-and-told.ts';
-import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/script/transcription/runs.ts';
+import { compareKnownAndTold } from '../../test/languages/script/transcription/known-and-told.ts';
+import { interruptReplication, listRaftSceneRuns, playFreely } from '../../test/languages/script/transcription/runs.ts';
 
 // npm run more -- written-runs free 1000 5001
 // Writes that many random runs of free play as scripts, from that seed on.

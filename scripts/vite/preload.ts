@@ -7,8 +7,8 @@ const ROUTE_PAGE = 'src/page/shell/route-page.tsx';
 const PARTS: { readonly [part: string]: readonly string[] } = {
   links: ['src/page/shell/deferred.ts'],
   whatIf: ['src/page/headline/received-changes.tsx'],
-  parser: ['src/page/sharing/open-script.ts'],
-  script: ['src/page/script/runtime.ts'],
+  parser: ['src/languages/script/page/open-script.ts'],
+  script: ['src/languages/script/page/runtime.ts'],
   editor: ['src/features/editor/script-pane.tsx'],
   debugger: ['src/page/shell/debugger-column.tsx', 'src/features/debugger/story/story-pane.tsx'],
   demonstration: [ROUTE_PAGE, 'src/features/find-run/view/demonstration-page.tsx'],

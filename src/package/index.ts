@@ -1,11 +1,11 @@
+import { readScript } from '#languages/script/describe/script.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { formatScenario } from '#scenario/format.ts';
+import { isScript } from '#scenario/is-script.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
 import { readDemonstrationFile } from '#scenario/library/demonstrations.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '#scenario/parse.ts';
-import { isScript } from '#script/detect.ts';
-import { readScript } from '#texts/describe/script/script.ts';
 import { en } from '#texts/en/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { createPlayedRun } from './played-run.ts';

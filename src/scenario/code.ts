@@ -1,6 +1,6 @@
 import { assert } from '#base/assert.ts';
-import type * as Interpreter from '#code/index.ts';
 import type { ServerProgram } from '#engine/cluster/types.ts';
+import type * as Interpreter from '#languages/code/model/index.ts';
 import type { Scenario } from './types.ts';
 
 /** Most runs have no edited code, so the interpreter is loaded when a scenario first needs it. */
@@ -14,7 +14,7 @@ export function setCodeNotesLoader(load: () => Promise<unknown>): void {
 }
 
 export async function loadInterpreter(): Promise<void> {
-  [interpreter] = await Promise.all([interpreter ?? import('#code/index.ts'), loadCodeNotes?.()]);
+  [interpreter] = await Promise.all([interpreter ?? import('#languages/code/model/index.ts'), loadCodeNotes?.()]);
 }
 
 export function getInterpreter(): typeof Interpreter {

@@ -1,4 +1,3 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { listNewlyHeldSends } from '#engine/cluster/held-sends.ts';
@@ -13,6 +12,7 @@ import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
 import { findScriptLine, isScaffoldingStep, isWithinScript } from '#timeline/source-map.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import type { Deviation } from './deviation-kinds.ts';
 import { getDifferenceTopic } from './differences.ts';
 import { RaftTwin } from './raft-twin.ts';
 import type { DifferenceFromRaft, StoryStep, Transit } from './story-step.ts';

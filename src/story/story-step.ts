@@ -1,4 +1,3 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { clamp } from '#base/clamp.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
@@ -9,6 +8,7 @@ import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address, NetworkLink } from '#engine/simulation/types.ts';
 import type { Entry, Log } from '#raft/log.ts';
 import type { Role, Server } from '#raft/server.ts';
+import type { Deviation } from './deviation-kinds.ts';
 
 /**
  * One step of a run, with everything that a story says about it. Changes are read from the states before and after,

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { canonicalScenario } from '#scenario/format.ts';
-import { compileScript } from '#script/compile.ts';
 import { en } from '#texts/en/index.ts';
 import { INPUTS, type Input, SCRIPTS } from '../page/random-use/inputs.ts';
 import { expect, test } from './fixture.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { serveStaticFiles } from '../browser/serve.ts';
-import { editCode } from '../code/programs.ts';
 import { en } from '../english.ts';
+import { editCode } from '../languages/code/programs.ts';
 import { sampleCases } from '../level.ts';
 import { CURRENT } from './releases.ts';
 

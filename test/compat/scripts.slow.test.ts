@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import * as compiler from '#languages/script/model/compile.ts';
 import * as library from '#package/index.ts';
-import * as compiler from '#script/compile.ts';
+import { readCases } from '../languages/script/transcripts.ts';
 import { atLevel } from '../level.ts';
-import { readCases } from '../script/transcripts.ts';
 import { buildRelease, RELEASES, readRecords } from './releases.ts';
 import { observeMarks, observeStates, recordScripts, type ScriptRecord } from './scripts.ts';
 
@@ -12,7 +12,7 @@ import { observeMarks, observeStates, recordScripts, type ScriptRecord } from '.
  */
 
 /** The scripts that a release has misread. The changelog names their kinds. */
-const CORRECTED = readCases('test/script/testdata/corrected.txt').map(({ script }) => script);
+const CORRECTED = readCases('test/languages/script/testdata/corrected.txt').map(({ script }) => script);
 
 const isPromised = ({ script }: ScriptRecord): boolean => !CORRECTED.includes(script);
 

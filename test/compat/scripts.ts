@@ -3,11 +3,11 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runnerImport } from 'vite';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import type * as Compiler from '#languages/script/model/compile.ts';
 import type * as Raftlight from '#package/index.ts';
-import type * as Compiler from '#script/compile.ts';
 import { scenes } from '../../scripts/lib/scenes.mjs';
-import { writeScriptWithOddNames } from '../script/random-lines.ts';
-import { readCases } from '../script/transcripts.ts';
+import { writeScriptWithOddNames } from '../languages/script/random-lines.ts';
+import { readCases } from '../languages/script/transcripts.ts';
 import { CURRENT, importLibrary, isSince, manualBlocks, releaseFolder } from './releases.ts';
 
 /** The lines of a script that a version has played. A refused line is left out, because it may succeed later. */
@@ -29,7 +29,10 @@ function locateInRelease(release: string, top: 'src' | 'test', path: string): st
 function listScripts(release: string): string[] {
   const fromManual = manualBlocks(release).filter(({ file }) => file.endsWith('.raft'));
 
-  const folders = [join(CURRENT, 'test/script/testdata'), locateInRelease(release, 'test', 'script/testdata')];
+  const folders = [
+    join(CURRENT, 'test/languages/script/testdata'),
+    locateInRelease(release, 'test', 'script/testdata'),
+  ];
   const paths = folders.filter(existsSync).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
   const fromTests = paths.flatMap(readCases).map(({ script }) => script);
 

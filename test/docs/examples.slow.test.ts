@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '#scenario/parse.ts';
 import PACKAGE from '../../package.json' with { type: 'json' };
-import { editCode, RAFT_CODE } from '../code/programs.ts';
+import { editCode, RAFT_CODE } from '../languages/code/programs.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 import { listManualPages } from '../project-files.ts';
 import { splitArguments } from '../split-arguments.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { unpackCode } from '#code/packing/packed-code.ts';
+import { unpackCode } from '#languages/code/model/packing/packed-code.ts';
 import type { Scenario } from '#scenario/types.ts';
 
 /** The frozen listing, since today's may change. */

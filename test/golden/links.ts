@@ -2,7 +2,7 @@ import { defaultScenario } from '#scenario/defaults.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
 import type { Playlist } from '#scenario/library/playlist.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { compileScript } from '#script/compile.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { LAB_PROGRAM, WITH_OWN_VARIABLES, WITHOUT_TRUNCATION } from './edited-code.ts';
 
 // A small protocol and the interpreter must be loaded before their scenarios run.

@@ -1,12 +1,12 @@
 import { assert } from 'vitest';
 import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { at } from '#base/assert.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { compileScript } from '#script/compile.ts';
 import { en } from '#texts/en/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
 

@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { parseCommand } from '#engine/cluster/parse-command.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { readLines } from '#languages/script/model/read.ts';
+import { normalizeScriptText, splitLines } from '#languages/script/model/source-lines.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import { parseRule } from '#scenario/conditions/rule.ts';
+import { isScript } from '#scenario/is-script.ts';
 import { isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { parseLink } from '#scenario/links/link.ts';
 import { parseScenarioText } from '#scenario/parse.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { isScript } from '#script/detect.ts';
-import { readLines } from '#script/read.ts';
-import { normalizeScriptText, splitLines } from '#script/source-lines.ts';
+import { readCases, TRANSCRIPT_FILES } from '../languages/script/transcripts.ts';
 import { firstSeed, sampleSize } from '../level.ts';
-import { readCases, TRANSCRIPT_FILES } from '../script/transcripts.ts';
 
 /** Inserts a long run of characters into ordinary input, and compares the CPU time for two lengths of that run. */
 

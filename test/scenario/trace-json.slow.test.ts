@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { FACT_FIELDS } from '#engine/cluster/fact-fields.ts';
 import { openRun } from '#package/index.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
-import { editCode } from '../code/programs.ts';
 import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
+import { editCode } from '../languages/code/programs.ts';
 import { loadScene, SimulatedScene } from '../scenes/support.ts';
 
 it('writes every kind of event', async () => {

@@ -8,6 +8,8 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { playDemonstration } from '#features/find-run/demonstration.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { splitLines } from '#languages/script/model/source-lines.ts';
 import {
   DEMONSTRATIONS,
   type Demonstration,
@@ -19,8 +21,6 @@ import {
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { compileScript } from '#script/compile.ts';
-import { splitLines } from '#script/source-lines.ts';
 import { en } from '#texts/en/index.ts';
 import { findStops } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { SCENES } from 'virtual:scenes';
 import { assert, describe, expect, it } from 'vitest';
-import { readScript, VERDICT_MARKS } from '#texts/describe/script/script.ts';
+import { readScript, VERDICT_MARKS } from '#languages/script/describe/script.ts';
 import { en } from '#texts/en/index.ts';
 import { isUpdatingSnapshots } from '../snapshot-mode.ts';
 

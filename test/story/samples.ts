@@ -1,6 +1,6 @@
+import { compileScript } from '#languages/script/model/compile.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
 import { en } from '#texts/en/index.ts';
 import { createFigureInputAt } from '../picture/moments.ts';
 import { parseOrThrow, runTimeline } from '../run-timeline.ts';

@@ -9,9 +9,9 @@ import type { StopJson } from '#scenario/types.ts';
 import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causality.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { Instruction } from '../driver/instructions.ts';
 import { computeSafeLogIndex } from '../logs/entry-verdict.ts';
 import { couldWinElection } from '../logs/winners.ts';
+import type { Instruction } from './instructions.ts';
 
 /** The correct answer to a question, as determined by the run. */
 export type CorrectAnswer =

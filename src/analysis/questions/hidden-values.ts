@@ -1,8 +1,8 @@
 import { parseAddressOrThrow } from '#engine/cluster/names.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { type Address, isClient, LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
-import type { InstructionKind } from '../driver/instructions.ts';
 import type { RunStop } from './answer.ts';
+import type { InstructionKind } from './instructions.ts';
 
 export type ServerValue = 'role' | 'term' | 'votedFor' | 'log';
 

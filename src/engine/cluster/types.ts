@@ -123,7 +123,7 @@ export interface ProgramState {
   encode(): Json;
 }
 
-/** Edited code, which the servers run in place of `src/raft`. `src/code` implements it. */
+/** Edited code, which the servers run in place of `src/raft`. `src/languages/code/model` implements it. */
 export interface ServerProgram {
   readonly text: string;
   /** Whether it has lines for snapshots. Without them, its runs must not have any. */

@@ -1,6 +1,6 @@
 import { type EditorState, type Range, StateEffect, StateField, type Text, type Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
-import type { PlayedLine } from '#script/compile.ts';
+import type { PlayedLine } from '#languages/script/model/compile.ts';
 
 export interface NoteAction {
   readonly label: string;

@@ -10,7 +10,7 @@ function ScriptPlaceholder() {
   );
 }
 
-/** The script editor, and the table that answers typed logs. src/page/script keeps the text and its run in step. */
+/** The script editor, and the table that answers typed logs. src/languages/script/page keeps the text and its run in step. */
 export const editorFeature: Feature = {
   panes: {
     script: lazyComponent(() => import('./script-pane.tsx'), 'component', ScriptPlaceholder),

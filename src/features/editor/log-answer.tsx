@@ -2,44 +2,44 @@ import { listCounted } from '#analysis/tallies/tally.ts';
 import { openClickedMark } from '#page/input/pointing.ts';
 import './log-answer.css';
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
-import { findEntryFateAt } from '#analysis/driver/entry-fate.ts';
-import type { Ending, EntryEndings, LogTable } from '#analysis/driver/fate-types.ts';
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import type { EntryVerdict } from '#analysis/logs/entry-verdict.ts';
-import { observeMoment } from '#analysis/logs/observed-moment.ts';
 import { findLatestConfiguration } from '#analysis/preconditions/stall.ts';
 import { EndingCards } from '#features/why-not/view/ending-cards.tsx';
-import { Button } from '#page/controls/button.tsx';
-import { useElementSize } from '#page/hooks/use-size.ts';
-import { useWork } from '#page/hooks/use-work.ts';
-import { useLayout } from '#page/layout/use-layout.ts';
-import { insertAtCurrentLine } from '#page/script/inserting.ts';
+import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
+import type { Ending, EntryEndings, LogTable } from '#languages/driver/model/fate-types.ts';
+import { observeMoment } from '#languages/driver/model/observed-moment.ts';
+import { describeEntryFate, formatEnding } from '#languages/script/describe/entry-fate.ts';
+import {
+  describeOutlook,
+  describeTableVerdicts,
+  describeTableWinners,
+  getOutlookHeading,
+} from '#languages/script/describe/log-table.ts';
+import { buildAskedTable } from '#languages/script/model/asked-table.ts';
+import type { PlayedLine } from '#languages/script/model/compile.ts';
+import { insertAtCurrentLine } from '#languages/script/page/inserting.ts';
 import {
   getRunScript,
   hasUnreadLogs,
   isLogAnswerHidden,
   isVerdictPartHidden,
   revealAnswers,
-} from '#page/script/log-answer-state.ts';
+} from '#languages/script/page/log-answer-state.ts';
+import { buildVerdictTable } from '#languages/script/picture/verdict-table.ts';
+import { Button } from '#page/controls/button.tsx';
+import { useElementSize } from '#page/hooks/use-size.ts';
+import { useWork } from '#page/hooks/use-work.ts';
+import { useLayout } from '#page/layout/use-layout.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
-import { buildVerdictTable } from '#picture/logs/verdict-table.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { isQuorum } from '#raft/configuration.ts';
-import { buildAskedTable } from '#script/asked-table.ts';
-import type { PlayedLine } from '#script/compile.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
-import { describeEntryFate, formatEnding } from '#texts/describe/script/entry-fate.ts';
-import {
-  describeOutlook,
-  describeTableVerdicts,
-  describeTableWinners,
-  getOutlookHeading,
-} from '#texts/describe/script/log-table.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';

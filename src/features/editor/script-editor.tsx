@@ -15,16 +15,16 @@ import {
   leaveEditor,
   translatePhrases,
 } from '#features/debugger/code/editing/editor-setup.ts';
+import { searchRuleLines } from '#languages/script/describe/rule-search.ts';
+import { normalizeLineBreaks } from '#languages/script/model/source-lines.ts';
+import { endTypedEdit } from '#languages/script/page/editing.ts';
+import { getMoment } from '#languages/script/page/inserting.ts';
+import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '#languages/script/page/typing.ts';
 import { useElementSize } from '#page/hooks/use-size.ts';
-import { endTypedEdit } from '#page/script/editing.ts';
-import { getMoment } from '#page/script/inserting.ts';
-import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '#page/script/typing.ts';
 import { findChange, saveScript } from '#page/store/saved-work.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { normalizeLineBreaks } from '#script/source-lines.ts';
-import { searchRuleLines } from '#texts/describe/script/rule-search.ts';
 import { type Annotations, annotate, annotationField, hasAnnotations } from './decorations.ts';
 import { listCompletions } from './model/completion.ts';
 import { type EditorTexts, getEditorTexts } from './texts/index.ts';

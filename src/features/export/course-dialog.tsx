@@ -1,7 +1,6 @@
-import { withoutNotes } from '#script/writing/student-copy.ts';
+import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { quizToCsv, quizToGift } from '#analysis/questions/quiz-files.ts';
 import { at } from '#base/assert.ts';
 import { escapeHtml } from '#base/escape-html.ts';
 import type { AsyncWork } from '#base/work.ts';
@@ -25,6 +24,7 @@ import { getHostNamer } from '#texts/host-namer.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { type PrintJob, PrintJobView } from './handout.tsx';
 import { buildPrintedStops, buildPrintedStory, type PrintedScene } from './printed-stops.ts';
+import { quizToCsv, quizToGift } from './quiz/quiz-files.ts';
 import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
 
 type CourseRequest = Extract<DialogRequest, { readonly kind: 'course' }>;

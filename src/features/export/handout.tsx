@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { SelectField } from '#page/controls/fields.tsx';
 import { openPrintDialog, PrintOnlyContent } from '#page/controls/print-layout.tsx';
-import { PrintedAnswer, PrintedQuestion } from '#page/sharing/printed-question.tsx';
 import { fitsInQrCode, QrCode } from '#page/sharing/qr-code.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { sceneHasQuestions } from '#page/store/scene/scene-stops.ts';
@@ -21,6 +20,7 @@ import {
   type PrintedStop,
   splitQuestionsIntoSheets,
 } from './printed-stops.ts';
+import { PrintedAnswer, PrintedQuestion } from './quiz/printed-question.tsx';
 import { getPicturesTexts } from './texts/index.ts';
 
 /** What to print: a handout with questions, its answer key, all stops as a picture strip, or one picture as a slide. */

@@ -1,11 +1,9 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
 import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
-import type { QuizItem } from '#analysis/questions/quiz-item.ts';
 import { formatFixedMs } from '#base/time.ts';
 import { getTimestampMode } from '#page/scene/diagram-options.ts';
 import { findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
-import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import type { PageTextContext } from '#page/store/texts.ts';
@@ -19,6 +17,8 @@ import { figureToSvg } from '#picture/svg/svg.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from './formats/picture.ts';
+import type { QuizItem } from './quiz/quiz-item.ts';
+import { buildQuizItems } from './quiz/quiz-items.ts';
 
 /** A scene's stop, prepared for printing. */
 export interface PrintedStop {

@@ -1,5 +1,6 @@
 import './playlists.css';
 import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react';
+import { hasNotes } from '#languages/script/model/writing/student-copy.ts';
 import { Button } from '#page/controls/button.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getActivePlaylist, openPlaylist, persistedUserPlaylist, updateUserPlaylist } from '#page/scene/playlist.ts';
@@ -27,7 +28,6 @@ import {
 } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { isLinkTooLong } from '#scenario/links/link.ts';
-import { hasNotes } from '#script/writing/student-copy.ts';
 import { getTexts } from '#texts/index.ts';
 import { CardMenu } from './card-menu.tsx';
 import { getLearnTexts } from './texts/index.ts';

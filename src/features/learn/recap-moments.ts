@@ -1,4 +1,4 @@
-import type { ClauseId } from '#code-paths/clauses.ts';
+import type { ClauseId } from '#languages/code/model/paths/clauses.ts';
 import type { CoursePart } from '#scenario/library/course.ts';
 
 /** A stop of a scene, counted from 0. */

@@ -1,5 +1,6 @@
 import './recap.css';
-import { CLAUSES, type ClauseId } from '#code-paths/clauses.ts';
+import { CLAUSES, type ClauseId } from '#languages/code/model/paths/clauses.ts';
+import { getSummaryTexts } from '#languages/code/texts/summary.ts';
 import { Button } from '#page/controls/button.tsx';
 import { openSceneByRef } from '#page/scene/playlist.ts';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
@@ -8,7 +9,6 @@ import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { COURSE_PARTS, type CoursePart } from '#scenario/library/course.ts';
-import { getSummaryTexts } from '#texts/summary.ts';
 import { findNextOpenStep, getBaseKind, isStepDone, listCourseSteps, openCourseStep } from './course.ts';
 import { askAgain, listMissedQuestions } from './missed-questions.ts';
 import { RECAP_MOMENTS, type RecapMoment, type RecapMoments } from './recap-moments.ts';

@@ -1,12 +1,12 @@
-import type { LogTable } from '#analysis/driver/fate-types.ts';
 import type { EntryVerdict } from '#analysis/logs/entry-verdict.ts';
 import { listCounted } from '#analysis/tallies/tally.ts';
+import type { LogTable } from '#languages/driver/model/fate-types.ts';
 import {
   describeOutlook,
   describeTableVerdicts,
   describeTableWinners,
   getOutlookHeading,
-} from '#texts/describe/script/log-table.ts';
+} from '#languages/script/describe/log-table.ts';
 import { en as texts } from '#texts/en/index.ts';
 import type { HostNamer } from '#texts/types.ts';
 

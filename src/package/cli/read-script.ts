@@ -1,5 +1,5 @@
-import { normalizeScriptText } from '#script/source-lines.ts';
-import { readScript } from '#texts/describe/script/script.ts';
+import { readScript } from '#languages/script/describe/script.ts';
+import { normalizeScriptText } from '#languages/script/model/source-lines.ts';
 import { en as texts } from '#texts/en/index.ts';
 
 let latest: {

@@ -17,6 +17,7 @@ import {
 } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import type { DescribedLine } from '#languages/script/describe/script.ts';
 import { formatOnOneLine } from '#scenario/conditions/tokens.ts';
 import { scheduledActionsFromJson, triggerFromJson } from '#scenario/json/action-json.ts';
 import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '#scenario/json/state-json.ts';
@@ -24,7 +25,6 @@ import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, getStops, type Scenario } from '#scenario/types.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
-import type { DescribedLine } from '#texts/describe/script/script.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { en as texts } from '#texts/en/index.ts';
 import { getNamerAt } from '#texts/host-namer.ts';

@@ -1,8 +1,8 @@
 import { at } from '#base/assert.ts';
 import { US_PER_SECOND } from '#base/time.ts';
-import type { UncheckedSteps } from '#code-paths/line-scan.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { UncheckedSteps } from '#languages/code/model/paths/line-scan.ts';
 import { findProducingStep } from '#story/origins.ts';
 import { findStoryStep } from '#story/rows.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';

@@ -1,7 +1,7 @@
 import { ok } from '#base/result.ts';
+import type { ExampleName } from '#languages/script/model/writing/examples.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import type { ExampleName } from '#script/writing/examples.ts';
 import { loadTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { lateBindings } from '../store/late-bindings.ts';
@@ -17,7 +17,7 @@ import { followPlayback } from './playback.ts';
 
 export const scriptRuntime = lazyModule(async () => {
   // Knip cannot follow an import that is an element of `Promise.all`, and would call its exports unused.
-  const chunk = import('./runtime.ts');
+  const chunk = import('#languages/script/page/runtime.ts');
   const [runtime] = await Promise.all([chunk, loadTexts('en')]);
   lateBindings.getScriptStops = runtime.getScriptStops;
   return runtime;

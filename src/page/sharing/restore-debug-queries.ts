@@ -1,6 +1,6 @@
+import { createLineTrigger } from '#languages/code/page/line-trigger.ts';
 import { parseClaim, parseCondition, parseQuery, type Query } from '#scenario/conditions/compile.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
-import { createLineTrigger } from '../listing/line-trigger.ts';
 import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '../store/breakpoints/condition-trigger.ts';
 import { combineQueries, type SerializedDebugQueries, setClaims } from '../store/breakpoints/debug-queries.ts';

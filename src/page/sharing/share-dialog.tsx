@@ -1,12 +1,12 @@
-import { hasNotes } from '#script/writing/student-copy.ts';
+import { hasNotes } from '#languages/script/model/writing/student-copy.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getCurrentRun } from '../store/current-run.ts';
-import { getDraft } from '../store/script/script-drafts.ts';
 import { useRoute } from '../store/view/route.ts';
 import './share-dialog.css';
 import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
+import { formatScriptAsMarkdown } from '#languages/script/describe/script-draft.ts';
 import { withoutLinkOriginal } from '#scenario/links/link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
-import { formatScriptAsMarkdown } from '#texts/describe/script/script-draft.ts';
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField } from '../controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '../controls/modal-dialog.tsx';

@@ -5,6 +5,7 @@ import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { listCodeWarnings, prepareScenario } from '#scenario/checks/check-code.ts';
 import { findUnusedInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
 import { formatScenario } from '#scenario/format.ts';
+import { isScript } from '#scenario/is-script.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
 import { formatPlaylist, hasOwnScenes, type Playlist } from '#scenario/library/playlist.ts';
 import { isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
@@ -37,7 +38,6 @@ import { finalServerCount, getStops, type Scenario, withStops } from '#scenario/
 import { deflateCompression } from '#scheduler/compression.ts';
 import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { isScript } from '#script/detect.ts';
 import { describeQueryError, summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts, loadTexts, matchLanguageTag } from '#texts/index.ts';
 import { listLanguages } from '#texts/languages.ts';
@@ -349,7 +349,7 @@ async function* openHandwrittenLink(
   const opened = { kind: 'written', slips, request } as const;
   if (script !== undefined) {
     // The caller retries a link whose files fail to load.
-    const { openScript, reportCorrectedScript } = await import('./open-script.ts');
+    const { openScript, reportCorrectedScript } = await import('#languages/script/page/open-script.ts');
     const result = await openScript(script, { kind: 'link' }, navigation);
     if (result.kind !== 'fine') return result;
     reportCorrectedScript(script, version !== undefined);
@@ -459,7 +459,7 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   }
 
   if (isScript(text, file.name)) {
-    const { openScript } = await loadWithRetry('file', () => import('./open-script.ts'));
+    const { openScript } = await loadWithRetry('file', () => import('#languages/script/page/open-script.ts'));
     return openScript(text, { kind: 'file', name: file.name }, navigation);
   }
 

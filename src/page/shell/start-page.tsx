@@ -150,4 +150,4 @@ async function startDeferredModules(loadFeatures: PageOptions['loadFeatures']): 
   return deferred;
 }
 
-setCodeNotesLoader(() => withTranslations(import('../listing/deviations.ts')));
+setCodeNotesLoader(() => withTranslations(import('#languages/code/page/deviations.ts')));

@@ -1,5 +1,4 @@
 import { findBrokenRulesAffectingStep } from '#analysis/broken-rules/broken-rule-effects.ts';
-import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { groupBy } from '#base/arrays.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
@@ -10,6 +9,7 @@ import { type Decision, evaluate } from '#raft/rules.ts';
 import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type CustomDeviation, findCustomDeviation, type RuleSources } from '../custom-rules.ts';
+import type { Deviation } from '../deviation-kinds.ts';
 import { findCommittedPart, findObjection, isRefusal, type Objection } from '../reasons.ts';
 import {
   type DifferenceFromRaft,

@@ -1,5 +1,6 @@
 /** Re-exports all text files of the language. */
 
+export * from '#languages/script/texts/en/index.ts';
 export * from './decisions.ts';
 export * from './diagrams.ts';
 export * from './dialogs.ts';
@@ -16,7 +17,6 @@ export * from './palette.ts';
 export * from './playlists.ts';
 export * from './present.ts';
 export * from './questions.ts';
-export * from './script.ts';
 export * from './script-editor.ts';
 export * from './story.ts';
 export * from './tallies.ts';

@@ -1,4 +1,4 @@
-import type { ProblemKind } from '#code/language/problems.ts';
+import type { ProblemKind } from '#languages/code/model/language/problems.ts';
 
 export const codeProblems: Readonly<Record<string, string>> = {
   empty: '代码中没有处理函数。请从 Raft 的代码开始修改。',

@@ -1,4 +1,6 @@
 /** 这种语言的全部文字，每个文件一行。 */
+
+export * from '#languages/script/texts/zh-Hans/index.ts';
 export * from './action-bar.ts';
 export * from './actions.ts';
 export * from './branches.ts';
@@ -27,7 +29,6 @@ export * from './protocols/labels.ts';
 export * from './questions.ts';
 export * from './rules.ts';
 export * from './scenes.ts';
-export * from './script.ts';
 export * from './script-editor.ts';
 export * from './server-table.ts';
 export * from './story.ts';

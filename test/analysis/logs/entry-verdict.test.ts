@@ -1,11 +1,11 @@
 import { assert, expect, test } from 'vitest';
-import { findEntryFateAt } from '#analysis/driver/entry-fate.ts';
 import { computeSafeLogIndex, judgeEntry, surveyLogs } from '#analysis/logs/entry-verdict.ts';
 import { runToCompletion } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
 import { sampleSeeds } from '../../level.ts';
 import { listAllFutureWinners, listWinners } from './naive-model.ts';
 import { createMoment, HARD_TABLES, listVerdicts, listVerdictsByWinners } from './tables.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findEntryFateAt } from '#analysis/driver/entry-fate.ts';
 import { runToCompletion } from '#base/work.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
 import { atLevel, sampleCases, sampleSize } from '../../level.ts';
 import { isConsistent, listAllFutureWinners, listWinners, type Terms } from './naive-model.ts';
 import { createMoment, drawTable, HARD_TABLES, listVerdicts, listVerdictsByWinners } from './tables.ts';

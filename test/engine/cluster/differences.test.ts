@@ -3,7 +3,7 @@ import { diffWorlds, type WorldDifference } from '#engine/cluster/differences.ts
 import { loadInterpreter } from '#scenario/code.ts';
 import { DifferenceFinder } from '#timeline/editing/comparison.ts';
 import { findDivergenceStep } from '#timeline/editing/edit.ts';
-import { editCode } from '../../code/programs.ts';
+import { editCode } from '../../languages/code/programs.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const scenario = { raftlight: 1, seed: 1, servers: 3, clients: 1, raft: { noOpOnElection: true } };

@@ -6,8 +6,8 @@ import { runToCompletion } from '#base/work.ts';
 import { renderManualPages } from '#features/article/build/manual-page.tsx';
 import { listManualEntries } from '#features/article/search-entries.ts';
 import { labels } from '#features/article/texts/en/labels.ts';
-import { readDraft } from '#script/draft.ts';
-import { describeDraft } from '#texts/describe/script/script-draft.ts';
+import { describeDraft } from '#languages/script/describe/script-draft.ts';
+import { readDraft } from '#languages/script/model/draft.ts';
 import { en } from '#texts/en/index.ts';
 import { listManualPages } from '../../project-files.ts';
 

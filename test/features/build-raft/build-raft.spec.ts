@@ -4,7 +4,7 @@ import { getSolution } from '#features/build-raft/model/solution.ts';
 import { messages } from '#features/build-raft/texts/en/index.ts';
 import { labels } from '#features/build-raft/texts/en/labels.ts';
 import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
-import { did } from '#texts/en/deviations.ts';
+import { did } from '#languages/code/texts/en/deviations.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';

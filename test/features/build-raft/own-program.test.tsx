@@ -15,8 +15,8 @@ import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import { savedPrograms } from '#page/store/saved-work.ts';
 import { setCodeEditorOpen } from '#page/store/view/view-actions.ts';
-import { editCode, RAFT_CODE } from '../../code/programs.ts';
 import { en } from '../../english.ts';
+import { editCode, RAFT_CODE } from '../../languages/code/programs.ts';
 import { app } from '../../page/page.tsx';
 import { Tab } from '../../page/tab.ts';
 

@@ -11,8 +11,8 @@ import {
 } from '#features/build-raft/model/steps.ts';
 import { isFlawless, judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { loadInterpreter } from '#scenario/code.ts';
-import { DESIGNS } from '../../code/designs.ts';
-import { compileOrThrow, RAFT_CODE } from '../../code/programs.ts';
+import { DESIGNS } from '../../languages/code/designs.ts';
+import { compileOrThrow, RAFT_CODE } from '../../languages/code/programs.ts';
 import { atLevel } from '../../level.ts';
 
 beforeAll(loadInterpreter);

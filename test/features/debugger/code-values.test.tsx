@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it } from 'vitest';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { loadInterpreter } from '#scenario/code.ts';
-import { editCode } from '../../code/programs.ts';
 import { en } from '../../english.ts';
+import { editCode } from '../../languages/code/programs.ts';
 import { openRun, seekStep } from '../../page/page.tsx';
 
 beforeAll(loadInterpreter);

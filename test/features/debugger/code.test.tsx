@@ -2,13 +2,14 @@ import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
-import { BUG_PATCHES } from '#code/source/bugs.ts';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';
 import MistakeDiff from '#features/debugger/code/mistake-diff.tsx';
 import { openMistake } from '#features/debugger/code/open-mistake.ts';
 import { openExercise } from '#features/rules/state/editor.ts';
+import { BUG_PATCHES } from '#languages/code/model/source/bugs.ts';
+import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { listEventCommands } from '#page/commands/event-commands.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { showRuleInCode, toggleDebugger } from '#page/layout/panes.ts';
@@ -19,7 +20,6 @@ import { createCommandContext } from '#page/store/command.ts';
 import { followServers, jumpToStep } from '#page/store/view/view-actions.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { compileIfValid } from '#script/transcription/transcribe.ts';
 import { en } from '../../english.ts';
 import {
   app,

@@ -6,8 +6,8 @@ import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';
 import { createInputMethod } from '../../browser/input-methods.ts';
 import { openScenePage } from '../../browser/raftlight.ts';
-import { editCode, RAFT_CODE } from '../../code/programs.ts';
 import { en } from '../../english.ts';
+import { editCode, RAFT_CODE } from '../../languages/code/programs.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 
 const { editing } = en.listing;

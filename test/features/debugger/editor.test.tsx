@@ -14,8 +14,8 @@ import { addStopAtCursor, changeScene } from '#features/lecture/editing.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { savedPrograms, savedScenes, savedScripts, saveScript } from '#page/store/saved-work.ts';
 import { whenIdle } from '#scheduler/busy.ts';
-import { editCode, RAFT_CODE } from '../../code/programs.ts';
 import { en } from '../../english.ts';
+import { editCode, RAFT_CODE } from '../../languages/code/programs.ts';
 import { app, openRun } from '../../page/page.tsx';
 
 const PLAIN = { raftlight: 1, servers: 3 } as const;

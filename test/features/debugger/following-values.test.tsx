@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
 import { goToStep } from '#features/debugger/story/story-controls.tsx';
+import { openText } from '#languages/script/page/editing.ts';
 import { HistoryList } from '#page/cards/history-list.tsx';
 import { stepOut } from '#page/commands/stepping.ts';
-import { openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import {
   app,

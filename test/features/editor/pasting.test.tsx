@@ -3,10 +3,10 @@ import { act, render, renderHook } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { ScriptEditor } from '#features/editor/script-editor.tsx';
 import { useNotes } from '#features/editor/use-notes.ts';
-import { openText } from '#page/script/editing.ts';
+import { openText } from '#languages/script/page/editing.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
+import { finishPendingEdit } from '#languages/script/page/typing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
-import { finishPendingEdit } from '#page/script/typing.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { app } from '../../page/page.tsx';
 
 beforeEach(async () => {

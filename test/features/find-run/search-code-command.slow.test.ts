@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { listCodeTests } from '#features/find-run/model/code/tests.ts';
-import { editCode, HARMLESS_DEVIATION, makeCostly, RAFT_CODE } from '../../code/programs.ts';
+import { editCode, HARMLESS_DEVIATION, makeCostly, RAFT_CODE } from '../../languages/code/programs.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 it('judges a file of code alone, and saves a run that fails again', async () => {

@@ -1,8 +1,8 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { CLAUSES } from '#code-paths/clauses.ts';
 import { RECAP_MOMENTS } from '#features/learn/recap-moments.ts';
+import { CLAUSES } from '#languages/code/model/paths/clauses.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';

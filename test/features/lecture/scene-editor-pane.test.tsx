@@ -5,6 +5,7 @@ import { addStopAtCursor, startOwnRun } from '#features/lecture/editing.ts';
 import { closeSceneEditor, updateSceneEditor } from '#features/lecture/editor-state.ts';
 import SceneEditorPane from '#features/lecture/scene-editor-pane.tsx';
 import { messages as lectureTexts } from '#features/lecture/texts/en/index.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getCrashCommand } from '#page/commands/bar-commands.ts';
 import {
   getAdjacentScene,
@@ -21,7 +22,6 @@ import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { closeScriptEditor } from '#page/store/script/script.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { usePins } from '#page/timeline/pin-list.ts';

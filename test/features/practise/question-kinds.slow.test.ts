@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { checkStateReachability } from '#analysis/reachability/reachability.ts';
-import type { LogEntryTerms } from '#analysis/reachability/tree.ts';
 import { runToCompletion } from '#base/work.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { buildRandomQuestionTexts } from '#features/practise/describe.ts';
@@ -11,6 +9,8 @@ import {
   RANDOM_QUESTION_KINDS,
   type RandomQuestion,
 } from '#features/practise/model/random/question.ts';
+import { checkStateReachability } from '#languages/driver/model/reachability/reachability.ts';
+import type { LogEntryTerms } from '#languages/driver/model/reachability/tree.ts';
 import { encodeRunLink, isLinkTooLong } from '#scenario/links/link.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';

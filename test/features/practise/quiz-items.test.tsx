@@ -1,11 +1,11 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { QuizItem } from '#analysis/questions/quiz-item.ts';
+import type { QuizItem } from '#features/export/quiz/quiz-item.ts';
+import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
 import { QuestionSheet } from '#features/practise/view/question-sheet.tsx';
 import { SceneQuestionList } from '#features/practise/view/questions.tsx';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
-import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { downloadFile } from '#page/sharing/save-file.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import LivePicture from '#page/shell/live-picture.tsx';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { getRandomSpec } from '../code-paths/random-inputs.ts';
-import { sampleSeeds } from '../level.ts';
-import { runTimeline } from '../run-timeline.ts';
+import { sampleSeeds } from '../../level.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { getRandomSpec } from './paths/random-inputs.ts';
 import { CORRECT_VARIATIONS, editCode, RAFT_CODE, withCode } from './programs.ts';
 
 it.each(Object.entries({ 'is unchanged': RAFT_CODE, ...CORRECT_VARIATIONS }))(

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-const FOLDER = 'test/code/designs';
+const FOLDER = 'test/languages/code/designs';
 
 /** Correct programs of six designs, by name. A model wrote them, which had seen neither the listing nor the checks. */
 export const DESIGNS: ReadonlyMap<string, string> = new Map(

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { compileProgram } from '#code/program.ts';
-import { findPathAt } from '#code-paths/path.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
-import { getRandomSpec } from '../code-paths/random-inputs.ts';
-import { firstSeed, sampleCases, sampleSize } from '../level.ts';
-import { runTimeline } from '../run-timeline.ts';
+import { findPathAt } from '#languages/code/model/paths/path.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
+import { firstSeed, sampleCases, sampleSize } from '../../level.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { getRandomSpec } from './paths/random-inputs.ts';
 import { IDIOMATIC_CODE, listSmallEdits, withCode } from './programs.ts';
 
 /** Every sixteenth seed has none of the listed switches. */

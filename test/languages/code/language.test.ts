@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { isChangedLine } from '#code/language/lines.ts';
-import { quoteValue } from '#code/language/values.ts';
+import { isChangedLine } from '#languages/code/model/language/lines.ts';
+import { quoteValue } from '#languages/code/model/language/values.ts';
 import { compileOrThrow, editCode, RAFT_CODE } from './programs.ts';
 import { runStart } from './run-start.ts';
 

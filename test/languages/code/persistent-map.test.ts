@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { PersistentMap } from '#code/language/persistent-map.ts';
+import { PersistentMap } from '#languages/code/model/language/persistent-map.ts';
 
 const EMPTY = PersistentMap.empty<number>((key) => key);
 

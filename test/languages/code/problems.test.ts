@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { formatLines } from '#code/language/lines.ts';
-import { splitWarnings } from '#code/language/problems.ts';
-import { getListing } from '#code/listing.ts';
-import { compileProgram } from '#code/program.ts';
-import { BUG_PATCHES } from '#code/source/bugs.ts';
-import { LISTED_SWITCHES } from '#code/source/switches.ts';
+import { formatLines } from '#languages/code/model/language/lines.ts';
+import { splitWarnings } from '#languages/code/model/language/problems.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
+import { BUG_PATCHES } from '#languages/code/model/source/bugs.ts';
+import { LISTED_SWITCHES } from '#languages/code/model/source/switches.ts';
 import { DESIGNS } from './designs.ts';
 import { CORRECT_VARIATIONS, compileOrThrow, editCode, IDIOMATIC_CODE, RAFT_CODE } from './programs.ts';
 

@@ -1,7 +1,7 @@
-import { formatLines } from '#code/language/lines.ts';
-import { getListing, type ListingSwitches } from '#code/listing.ts';
-import { compileProgram } from '#code/program.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { formatLines } from '#languages/code/model/language/lines.ts';
+import { getListing, type ListingSwitches } from '#languages/code/model/listing.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
 
 export const RAFT_CODE = formatLines(getListing({}).lines);
 

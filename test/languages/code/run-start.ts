@@ -1,8 +1,8 @@
-import type { Value } from '#code/language/values.ts';
-import { compileProgram } from '#code/program.ts';
-import type { Memory } from '#code/runtime/server-turn.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ServerMember } from '#engine/cluster/types.ts';
+import type { Value } from '#languages/code/model/language/values.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
+import type { Memory } from '#languages/code/model/runtime/server-turn.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 
 const SPEC = scenarioToSpec({ raftlight: 1, servers: 3 });

@@ -1,12 +1,12 @@
 import { beforeAll, expect, it } from 'vitest';
-import { quoteValue } from '#code/language/values.ts';
-import type { Memory } from '#code/runtime/server-turn.ts';
-import { findLineHits } from '#code-paths/line-scan.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ServerMember, TraceEvent } from '#engine/cluster/types.ts';
+import { quoteValue } from '#languages/code/model/language/values.ts';
+import { findLineHits } from '#languages/code/model/paths/line-scan.ts';
+import type { Memory } from '#languages/code/model/runtime/server-turn.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { runTimeline } from '../run-timeline.ts';
+import { runTimeline } from '../../run-timeline.ts';
 import { editCode, IDIOMATIC_CODE, RAFT_CODE } from './programs.ts';
 
 beforeAll(loadInterpreter);

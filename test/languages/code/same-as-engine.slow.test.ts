@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import { haveSameState } from '#analysis/broken-rules/broken-rule-effects.ts';
 import { runToCompletion } from '#base/work.ts';
-import { listGaps } from '#code/gaps.ts';
-import { BUG_PATCHES } from '#code/source/bugs.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { encodeWorld } from '#engine/cluster/encode.ts';
 import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import { listGaps } from '#languages/code/model/gaps.ts';
+import { BUG_PATCHES } from '#languages/code/model/source/bugs.ts';
+import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { compileIfValid } from '#script/transcription/transcribe.ts';
-import { getRandomSpec } from '../code-paths/random-inputs.ts';
-import { sampleSeeds, sampleSize } from '../level.ts';
-import { ALL_SCENES } from '../scenes/answer-keys.ts';
+import { sampleSeeds, sampleSize } from '../../level.ts';
+import { ALL_SCENES } from '../../scenes/answer-keys.ts';
+import { getRandomSpec } from './paths/random-inputs.ts';
 import { withCode } from './programs.ts';
 
 const describeState = (run: ClusterRun): unknown =>

@@ -1,13 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
-import { listGaps } from '#code/gaps.ts';
-import { traceEvent } from '#code-paths/path.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
+import { listGaps } from '#languages/code/model/gaps.ts';
+import { traceEvent } from '#languages/code/model/paths/path.ts';
 import { checkCode } from '#scenario/checks/check-code.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { PRESETS } from '#scenario/presets.ts';
-import { listInputs } from '../code-paths/random-inputs.ts';
-import { runTimeline } from '../run-timeline.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { listInputs } from './paths/random-inputs.ts';
 import { editCode, editSnapshotCode, RAFT_CODE } from './programs.ts';
 
 beforeAll(loadInterpreter);

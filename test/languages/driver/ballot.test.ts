@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
+import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 function flatten(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {

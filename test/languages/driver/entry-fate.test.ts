@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest';
-import { findEntryFateAt } from '#analysis/driver/entry-fate.ts';
-import type { Ending } from '#analysis/driver/fate-types.ts';
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
-import { observeMoment } from '#analysis/logs/observed-moment.ts';
 import { runToCompletion } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
@@ -10,8 +7,11 @@ import { type ClusterAction, type ClusterPlacedAction, ELECTION_TIMER, type Worl
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { CLIENT_ADDRESS_BASE, LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import { createEndingTimeline } from '#features/why-not/model/ending-timeline.ts';
-import { parseLine } from '#script/parse.ts';
-import { formatEnding } from '#texts/describe/script/entry-fate.ts';
+import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
+import type { Ending } from '#languages/driver/model/fate-types.ts';
+import { observeMoment } from '#languages/driver/model/observed-moment.ts';
+import { formatEnding } from '#languages/script/describe/entry-fate.ts';
+import { parseLine } from '#languages/script/model/parse.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';

@@ -1,14 +1,14 @@
 import { assert, expect, test } from 'vitest';
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
 import { surveyLogs } from '#analysis/logs/entry-verdict.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { runToCompletion } from '#base/work.ts';
 import { findForcedLine } from '#features/editor/model/allow-line.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { LINES } from '#languages/script/model/grammar/lines.ts';
+import { parseLine } from '#languages/script/model/parse.ts';
+import { formatLine } from '#languages/script/model/writing/format-instructions.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
-import { LINES } from '#script/grammar/lines.ts';
-import { parseLine } from '#script/parse.ts';
-import { formatLine } from '#script/writing/format-instructions.ts';
-import { runCliInMemory } from '../package/cli/memory-io.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const TWO_CANDIDATES = 'servers: A B C\nA times out\nC times out\nB votes for A';
 const STALE_LEADER = 'servers: A B C\nA wins\nA appends x=1\nB wins with C';

@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { compileScript } from '#script/compile.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 
 const LOGS = ['A: 1 1', 'B: 1', 'C: 1'];
 

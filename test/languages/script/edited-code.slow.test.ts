@@ -1,17 +1,17 @@
 import { beforeAll, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
-import { listGaps } from '#code/gaps.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { getProgramText } from '#features/debugger/model/text-edits.ts';
+import { listGaps } from '#languages/code/model/gaps.ts';
+import { describeScript, readScript } from '#languages/script/describe/script.ts';
+import { compileDraft } from '#languages/script/model/compile.ts';
+import { readDraft } from '#languages/script/model/draft.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileDraft } from '#script/compile.ts';
-import { readDraft } from '#script/draft.ts';
-import { describeScript, readScript } from '#texts/describe/script/script.ts';
+import { en } from '../../english.ts';
+import { simulateToStep } from '../../golden/world-at.ts';
+import { sampleCases } from '../../level.ts';
 import { editCode, listSmallEdits, RAFT_CODE } from '../code/programs.ts';
-import { en } from '../english.ts';
-import { simulateToStep } from '../golden/world-at.ts';
-import { sampleCases } from '../level.ts';
 import { readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 
 beforeAll(loadInterpreter);

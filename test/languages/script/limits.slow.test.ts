@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
-import { compileScript } from '#script/compile.ts';
 
 test('names the line at which the actions run out', () => {
   expect(compileScript('heal\nS1 wins in term 99999')).toMatchObject({

@@ -1,9 +1,9 @@
 import { assert, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
+import { compileDraft, compileScript } from '#languages/script/model/compile.ts';
+import { EXAMPLE_SCRIPTS } from '#languages/script/model/writing/examples.ts';
+import { writeMessageFate } from '#languages/script/model/writing/message-fate.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileDraft, compileScript } from '#script/compile.ts';
-import { EXAMPLE_SCRIPTS } from '#script/writing/examples.ts';
-import { writeMessageFate } from '#script/writing/message-fate.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { Timeline } from '#timeline/timeline.ts';
 

@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest';
+import { readScript } from '#languages/script/describe/script.ts';
+import { splitLines } from '#languages/script/model/source-lines.ts';
 import { formatScript } from '#package/cli/script.ts';
-import { splitLines } from '#script/source-lines.ts';
-import { readScript } from '#texts/describe/script/script.ts';
 import { en } from '#texts/en/index.ts';
 
 test.each([

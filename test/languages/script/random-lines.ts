@@ -1,6 +1,6 @@
 import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
-import { SPELLINGS } from '#script/grammar/vocabulary.ts';
-import type { Spelling } from '#script/spelling.ts';
+import { SPELLINGS } from '#languages/script/model/grammar/vocabulary.ts';
+import type { Spelling } from '#languages/script/model/spelling.ts';
 
 /** Writes a clause in any spelling of the table of lines. */
 export function writeRandomClause(dice: RandomStream, names: readonly string[]): string {

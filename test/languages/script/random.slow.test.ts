@@ -4,17 +4,17 @@ import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { type CompiledScript, compileScript } from '#languages/script/model/compile.ts';
+import { LINES } from '#languages/script/model/grammar/lines.ts';
 import { membersOf } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { formatScenario } from '#scenario/format.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { PRESETS } from '#scenario/presets.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { type CompiledScript, compileScript } from '#script/compile.ts';
-import { LINES } from '#script/grammar/lines.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { sampleSeeds, sampleSize } from '../level.ts';
+import { sampleSeeds, sampleSize } from '../../level.ts';
 
 /** A line, and what must be true in the replayed run if it gets a ✓. */
 type Claim = readonly [text: string, holds: (after: World, before: World) => boolean];

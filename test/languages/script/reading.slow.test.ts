@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
-import { compileScript } from '#script/compile.ts';
-import { castServers } from '#script/example-cast.ts';
-import { isKeyword, SPELLINGS } from '#script/grammar/vocabulary.ts';
-import { parseLine } from '#script/parse.ts';
-import { parseSetupLine } from '#script/setup/lines.ts';
-import { listWords } from '#script/spelling.ts';
-import { scriptTexts as english } from '#texts/en/script.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { castServers } from '#languages/script/model/example-cast.ts';
+import { isKeyword, SPELLINGS } from '#languages/script/model/grammar/vocabulary.ts';
+import { parseLine } from '#languages/script/model/parse.ts';
+import { parseSetupLine } from '#languages/script/model/setup/lines.ts';
+import { listWords } from '#languages/script/model/spelling.ts';
+import { scriptTexts as english } from '#languages/script/texts/en/index.ts';
+import { scriptTexts as chinese } from '#languages/script/texts/zh-Hans/index.ts';
 import { fillTemplateUnchecked } from '#texts/template.ts';
-import { scriptTexts as chinese } from '#texts/zh-Hans/script.ts';
-import { sampleSize } from '../level.ts';
+import { sampleSize } from '../../level.ts';
 import { writeRandomClause } from './random-lines.ts';
 
 const CLUSTERS = [

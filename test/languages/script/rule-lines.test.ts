@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { type ClusterRules, rewriteRuleLines } from '#languages/script/model/writing/rule-lines.ts';
 import { PRESETS } from '#scenario/presets.ts';
-import { compileScript } from '#script/compile.ts';
-import { type ClusterRules, rewriteRuleLines } from '#script/writing/rule-lines.ts';
 
 function compile(text: string) {
   const compiled = compileScript(text);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { readScript } from '#languages/script/describe/script.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
-import { readScript } from '#texts/describe/script/script.ts';
 import { en } from '#texts/en/index.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
-import { runCliInMemory } from '../package/cli/memory-io.ts';
-import { createFigureInputAt } from '../picture/moments.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { createFigureInputAt } from '../../picture/moments.ts';
 
 const SCRIPT = `servers: A B C
 A becomes leader

@@ -8,22 +8,22 @@ import { describeWhyNotAnswer } from '#features/why-not/describe/why-answer.ts';
 import { diagnoseWhyNotAt } from '#features/why-not/model/finding.ts';
 import { WhyNotForecast } from '#features/why-not/model/forecast.ts';
 import { getWhyNotTexts } from '#features/why-not/texts/index.ts';
+import { describeCondition } from '#languages/driver/describe/why-not.ts';
+import { describeScript } from '#languages/script/describe/script.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { buildSpaceTimeFigure } from '#picture/space-time/diagram.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
 import { buildStory } from '#story/story.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
-import { describeScript } from '#texts/describe/script/script.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
-import { describeCondition } from '#texts/describe/why-not.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { loadTexts } from '#texts/index.ts';
 import { isScaffoldingStep } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
-import { writeRandomClause } from '../../script/random-lines.ts';
+import { writeRandomClause } from './random-lines.ts';
 
 const NAMES = ['A', 'B', 'C'];
 const SETUPS = [

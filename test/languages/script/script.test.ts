@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
+import { type DescribedScript, readScript } from '#languages/script/describe/script.ts';
+import { describeDraft, formatScriptAsMarkdown } from '#languages/script/describe/script-draft.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { readDraft } from '#languages/script/model/draft.ts';
+import { LINES } from '#languages/script/model/grammar/lines.ts';
+import { parseLine } from '#languages/script/model/parse.ts';
 import { buildFileHash } from '#package/cli/page.ts';
 import { openRun, parseScenario } from '#package/index.ts';
 import { formatScenario } from '#scenario/format.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
-import { readDraft } from '#script/draft.ts';
-import { LINES } from '#script/grammar/lines.ts';
-import { parseLine } from '#script/parse.ts';
-import { type DescribedScript, readScript } from '#texts/describe/script/script.ts';
-import { describeDraft, formatScriptAsMarkdown } from '#texts/describe/script/script-draft.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { findScriptEnd, findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
-import { runCliInMemory } from '../package/cli/memory-io.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const toText = (lines: string): string => `servers: A B C\n${lines.replaceAll(' / ', '\n')}`;
 

@@ -1,13 +1,13 @@
 import { assert, expect, test } from 'vitest';
-import { playLines } from '#analysis/driver/play.ts';
 import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { playLines } from '#languages/driver/model/play.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { parseLine } from '#languages/script/model/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
-import { parseLine } from '#script/parse.ts';
-import { sampleSeeds } from '../level.ts';
+import { sampleSeeds } from '../../level.ts';
 import { readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 
 /** Plays a script with another seed. Returns the servers after each line, and the verdicts of `time passes`. */

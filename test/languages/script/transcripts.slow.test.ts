@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { readScript } from '#languages/script/describe/script.ts';
+import type { CompiledScript } from '#languages/script/model/compile.ts';
 import { formatPlayedLines } from '#package/cli/script.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
-import type { CompiledScript } from '#script/compile.ts';
-import { readScript } from '#texts/describe/script/script.ts';
 import { en } from '#texts/en/index.ts';
 import { formatCase, readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 

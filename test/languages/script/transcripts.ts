@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 
 /**
  * Reads the files in `testdata`. Each case is a line `=== its name`, a script, a line `---`, and the expected
- * transcript. To add a case, write the first two parts and run `npx vitest run test/script -u`.
+ * transcript. To add a case, write the first two parts and run `npx vitest run test/languages/script -u`.
  */
 
 export interface TranscriptCase {
@@ -11,7 +11,7 @@ export interface TranscriptCase {
   readonly script: string;
 }
 
-const FOLDER = resolve('test/script/testdata');
+const FOLDER = resolve('test/languages/script/testdata');
 
 export const TRANSCRIPT_FILES = readdirSync(FOLDER).map((name) => ({ name, path: join(FOLDER, name) }));
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { messages } from '#features/why-not/texts/en/index.ts';
 import { openRun, parseScenario } from '#package/index.ts';
-import { editCode, RAFT_CODE } from '../../code/programs.ts';
+import { editCode, RAFT_CODE } from '../../languages/code/programs.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 const NO_DELETE = editCode({ 'append.delete': null });

@@ -1,5 +1,7 @@
 import { act, render } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
+import { openText } from '#languages/script/page/editing.ts';
+import { goToLine } from '#languages/script/page/stepping.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { Headline } from '#page/headline/headline.tsx';
 import { LogsView } from '#page/logs/logs-view.tsx';
@@ -7,9 +9,7 @@ import { ActionBar } from '#page/menus/action-bar.tsx';
 import { getRequestedView } from '#page/scene/focus.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { revealAnswerWithoutGuess } from '#page/scene/quiz.ts';
-import { openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
-import { goToLine } from '#page/script/stepping.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { app, openDefaultRun, openSceneAt, playUntilPaused, seekStep, seekToMs } from '../page.tsx';

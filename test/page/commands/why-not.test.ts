@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { openText } from '#languages/script/page/editing.ts';
 import { listWhyNotQuestions } from '#page/commands/why-not.ts';
-import { openText } from '#page/script/editing.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';

@@ -8,7 +8,7 @@ import { appStore } from '#page/store/store.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { RAFT_CODE } from '../../code/programs.ts';
+import { RAFT_CODE } from '../../languages/code/programs.ts';
 import { ANY, consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
 

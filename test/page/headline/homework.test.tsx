@@ -1,11 +1,11 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { advanceScene, isAtSceneEnd, seekToStop } from '#page/scene/presenting.ts';
 import { REVEALED_WITHOUT_GUESS, resetQuestion, submitGuess } from '#page/scene/quiz.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';

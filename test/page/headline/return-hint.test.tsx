@@ -1,9 +1,9 @@
 import { act, render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { openText } from '#languages/script/page/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { navigateByArrowKey } from '#page/commands/arrow-keys.ts';
 import { WhatIfActions } from '#page/headline/headline-actions.tsx';
-import { openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';

@@ -1,10 +1,10 @@
 import { render } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { loadScriptStops } from '#page/script/open.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { resizeViewport } from '#page/store/view/page-actions.ts';
 import type { ScreenSize } from '#page/store/view/view-types.ts';
 import { app, goToNextStop, mountLazyComponents } from '../page.tsx';

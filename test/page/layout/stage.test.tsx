@@ -1,11 +1,11 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { arrangeStage } from '#page/layout/stage.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { loadScriptStops } from '#page/script/open.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, goToNextStop, mountLazyComponents, openSceneAt, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

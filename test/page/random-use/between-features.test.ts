@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { applyEdit } from '#languages/script/page/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
-import { applyEdit } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { getStepAfterLine } from '#page/store/script/script.ts';

@@ -1,5 +1,4 @@
 import { runToCompletion } from '#base/work.ts';
-import { getListing } from '#code/listing.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { removeCodeLine, restoreAll } from '#features/debugger/code/editing/edit-actions.ts';
 import { allowsEditing } from '#features/debugger/code/editing/edit-store.ts';
@@ -8,6 +7,9 @@ import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { getCodeSubject } from '#features/find-run/model/code/subject.ts';
 import { showTest } from '#features/find-run/state/example-run.ts';
 import { addStopAtCursor } from '#features/lecture/editing.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { applyEdit, endTypedEdit } from '#languages/script/page/editing.ts';
+import { followCaret } from '#languages/script/page/typing.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
 import { listCommands } from '#page/commands/commands.ts';
 import { flipDecision, moveScriptLine } from '#page/commands/edit-commands.ts';
@@ -16,8 +18,6 @@ import { getScenarioSettings, withSettings } from '#page/commands/settings-form.
 import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts';
 import { getAnswerKeyHandler } from '#page/scene/quiz.ts';
-import { applyEdit, endTypedEdit } from '#page/script/editing.ts';
-import { followCaret } from '#page/script/typing.ts';
 import { ActionEdit } from '#page/store/branches/action-edit.ts';
 import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '#page/store/command.ts';

@@ -3,6 +3,7 @@ import { expect, vi } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { LineNote } from '#features/editor/decorations.ts';
 import { useNotes } from '#features/editor/use-notes.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { WhatIfActions } from '#page/headline/headline-actions.tsx';
 import { buildHeadline } from '#page/headline/headline-content.ts';
 import { getPlaylistLinkView } from '#page/scene/playlist.ts';
@@ -13,7 +14,6 @@ import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts'
 import { createCommandContext } from '#page/store/command.ts';
 import { getCurrentRun, hasStops } from '#page/store/current-run.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { app, timeline, world } from '../page.tsx';

@@ -2,7 +2,7 @@ import { act, within } from '@testing-library/react';
 import { afterEach, expect, it, type MockInstance, onTestFinished, vi } from 'vitest';
 import type { Work } from '#base/work.ts';
 import { quizStore } from '#features/practise/state/quiz-session.ts';
-import { hasPendingEdit, scheduleEdit } from '#page/script/typing.ts';
+import { hasPendingEdit, scheduleEdit } from '#languages/script/page/typing.ts';
 import { getFeatures } from '#page/store/feature.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';

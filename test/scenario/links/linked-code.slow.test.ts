@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { hash64 } from '#base/hash.ts';
-import { LISTING_1 } from '#code/packing/listing-1.ts';
-import { LISTING_2_EDITS } from '#code/packing/listing-2.ts';
-import { packCode, unpackCode } from '#code/packing/packed-code.ts';
+import { LISTING_1 } from '#languages/code/model/packing/listing-1.ts';
+import { LISTING_2_EDITS } from '#languages/code/model/packing/listing-2.ts';
+import { packCode, unpackCode } from '#languages/code/model/packing/packed-code.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import {
   appendLinkOriginal,
@@ -14,8 +14,8 @@ import {
 import { createScenarioPatch } from '#scenario/links/link-screen.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { editCode, listSmallEdits, RAFT_CODE } from '../../code/programs.ts';
-import { EDITABLE_FLAGS } from '../../code-paths/random-inputs.ts';
+import { EDITABLE_FLAGS } from '../../languages/code/paths/random-inputs.ts';
+import { editCode, listSmallEdits, RAFT_CODE } from '../../languages/code/programs.ts';
 
 const PLAIN = defaultScenario;
 const EDITED = { ...PLAIN, code: editCode({ 'vote.persist': '# 不保存\npass' }) };

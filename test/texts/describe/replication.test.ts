@@ -1,7 +1,7 @@
 import { assert, expect, it } from 'vitest';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { FactType } from '#engine/cluster/types.ts';
-import { readScript } from '#texts/describe/script/script.ts';
+import { readScript } from '#languages/script/describe/script.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { en } from '#texts/en/index.ts';
 import { runTimeline } from '../../run-timeline.ts';

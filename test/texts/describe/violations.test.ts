@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { INVARIANTS, type InvariantName, type Violation } from '#engine/safety/invariants.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';

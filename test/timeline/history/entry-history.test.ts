@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
 import { searchEntryHistory } from '#timeline/history/value-history.ts';
 import { runTimeline } from '../../run-timeline.ts';
 

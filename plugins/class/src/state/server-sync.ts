@@ -1,4 +1,5 @@
 import { stateHash } from '#engine/cluster/encode.ts';
+import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
 import {
   type AppState,
   appStore,
@@ -11,7 +12,6 @@ import { encodeRunLink } from '#scenario/links/link.ts';
 import type { Scenario, TranslatedTextJson } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { pageState, unlessPageEnds } from '#scheduler/page-lifetime.ts';
-import { withoutNotes } from '#script/writing/student-copy.ts';
 import type { Language } from '#texts/index.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { sumCounts } from '../model/poll.ts';

@@ -3,6 +3,8 @@ import { type CorrectAnswer, evaluateQuestion, type RunStop } from '#analysis/qu
 import { findHiddenValues, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { findSceneEnd, type StopPositions, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { readScript } from '#languages/script/describe/script.ts';
+import { listScriptStops } from '#languages/script/describe/script-stops.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import { type Figure, groupAt } from '#picture/marks/mark.ts';
@@ -14,8 +16,6 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { getChoiceText, getStops, type Scenario, type StopJson } from '#scenario/types.ts';
 import { listStoryRows } from '#story/rows.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
-import { readScript } from '#texts/describe/script/script.ts';
-import { listScriptStops } from '#texts/describe/script/script-stops.ts';
 import { en } from '#texts/en/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { drawTablePanel } from '../pictures/moments.ts';

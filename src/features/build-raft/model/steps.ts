@@ -1,10 +1,10 @@
-import { DEVIATION_KINDS, type DeviationKind } from '#analysis/deviations/kinds.ts';
 import { at } from '#base/assert.ts';
 import type { TestGoal } from '#features/find-run/model/code/expectations.ts';
 import { type Judging, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import type { CodeSubject, TestSuite } from '#features/find-run/model/code/subject.ts';
 import type { CodeTestName } from '#features/find-run/model/code/tests.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
+import { DEVIATION_KINDS, type DeviationKind } from '#story/deviation-kinds.ts';
 
 interface BuildStep {
   /** The key of its texts. */

@@ -1,7 +1,5 @@
 import './passed-steps.ts';
 import { omit } from '#base/omit.ts';
-import { compileProgram } from '#code/program.ts';
-import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import { findDraft, setOpenProgram, setWantsFocus } from '#features/debugger/code/editing/edit-store.ts';
 import { followProgram } from '#features/debugger/code/editing/follow-program.ts';
 import {
@@ -15,6 +13,8 @@ import { getProgramText } from '#features/debugger/model/text-edits.ts';
 import { isFlawless, type Judgement } from '#features/find-run/model/code/judge.ts';
 import { createTestRun } from '#features/find-run/model/code/tests.ts';
 import { adoptAsExercise, type Example, openExample } from '#features/find-run/state/example-run.ts';
+import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { waitForSeekToFinish } from '#page/sharing/share.ts';
 import { beginNavigation } from '#page/store/navigation.ts';

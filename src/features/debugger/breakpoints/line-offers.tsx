@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { getListing } from '#code/listing.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { createLineTrigger, findConcealment } from '#languages/code/page/line-trigger.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
-import { createLineTrigger, findConcealment } from '#page/listing/line-trigger.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { canRun } from '../code/code-line.tsx';
 import { searchLines } from '../code/find-lines.ts';
 import { setLineBreakpoint } from '../code/line-breakpoints.ts';

@@ -1,10 +1,10 @@
 import { type CSSProperties, memo, useMemo, useState } from 'react';
-import type { Pass, Visit } from '#code/language/interpreter.ts';
-import type { Block, Line } from '#code/language/lines.ts';
-import { getFunctionName, type Listing } from '#code/listing.ts';
+import type { Pass, Visit } from '#languages/code/model/language/interpreter.ts';
+import type { Block, Line } from '#languages/code/model/language/lines.ts';
+import { getFunctionName, type Listing } from '#languages/code/model/listing.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import type { ShownVisit } from '../model/code-path.ts';
 import { countShownLines, isDecisive, pickRound } from '../model/code-path.ts';
 import { useCodeView } from './code-context.ts';

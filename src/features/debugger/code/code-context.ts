@@ -1,6 +1,6 @@
 import { createContext, use } from 'react';
 import { assert } from '#base/assert.ts';
-import type { Listing } from '#code/listing.ts';
+import type { Listing } from '#languages/code/model/listing.ts';
 
 /** What all lines of the code pane share. It does not change from one event to the next. */
 interface CodeView {

@@ -1,8 +1,8 @@
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useRef } from 'react';
-import type { Line } from '#code/language/lines.ts';
+import type { Line } from '#languages/code/model/language/lines.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { useCodeView } from './code-context.ts';
 import { CodeText, getChangeMark } from './code-text.tsx';
 import { isPartlySelected } from './copy-lines.ts';

@@ -1,5 +1,6 @@
 import './code.css';
 import { useMemo, useState } from 'react';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
@@ -9,7 +10,6 @@ import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
 import { EventDetails, EventHeader, EventPanel, EventSentence } from '../event/event-panel.tsx';
 import FollowBar from '../story/follow-bar.tsx';

@@ -1,10 +1,10 @@
 import './code-text.css';
 import { Fragment, type ReactNode } from 'react';
-import { isChangedLine, type Line } from '#code/language/lines.ts';
+import { formatCode, getLineComment } from '#languages/code/describe/code-lines.ts';
+import { isChangedLine, type Line } from '#languages/code/model/language/lines.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { formatCode, getLineComment } from '#texts/describe/code-lines.ts';
-import { getListingTexts } from '#texts/listing.ts';
 
 /** The group makes `split` keep the keywords, at the odd positions. */
 export const KEYWORD =

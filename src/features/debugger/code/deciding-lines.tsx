@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
 import { at } from '#base/assert.ts';
-import { getFunctionName } from '#code/listing.ts';
-import type { HandlerPath } from '#code-paths/path.ts';
+import { getFunctionName } from '#languages/code/model/listing.ts';
+import type { HandlerPath } from '#languages/code/model/paths/path.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
 import { listDecidingRows } from '../model/deciding-lines.ts';
 import { getMark, getRowKey, RestoreButton, Values } from './code-block.tsx';

@@ -1,7 +1,7 @@
-import { CLAUSE_IDS, CLAUSES, type ClauseId, EXTENSION_BOXES } from '#code-paths/clauses.ts';
+import { CLAUSE_IDS, CLAUSES, type ClauseId, EXTENSION_BOXES } from '#languages/code/model/paths/clauses.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
+import { getSummaryTexts } from '#languages/code/texts/summary.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { getListingTexts } from '#texts/listing.ts';
-import { getSummaryTexts } from '#texts/summary.ts';
 import { useCodeView } from './code-context.ts';
 
 const ROW_PREFIX = 'clause:';

@@ -1,13 +1,13 @@
 import { createWeakCache } from '#base/memoize.ts';
-import type { Line } from '#code/language/lines.ts';
-import { getFunctionName, type Listing } from '#code/listing.ts';
-import { LISTED_SWITCHES, type ListedSwitch } from '#code/source/switches.ts';
-import { CLAUSES, findClauseForRule } from '#code-paths/clauses.ts';
+import { describeLine, getLineComment } from '#languages/code/describe/code-lines.ts';
+import type { Line } from '#languages/code/model/language/lines.ts';
+import { getFunctionName, type Listing } from '#languages/code/model/listing.ts';
+import { CLAUSES, findClauseForRule } from '#languages/code/model/paths/clauses.ts';
+import { LISTED_SWITCHES, type ListedSwitch } from '#languages/code/model/source/switches.ts';
+import type { ListingTexts } from '#languages/code/texts/listing.ts';
 import { SearchIndex } from '#page/search/search-index.ts';
 import type { SearchDocument } from '#page/store/search-entry.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
-import { describeLine, getLineComment } from '#texts/describe/code-lines.ts';
-import type { ListingTexts } from '#texts/listing.ts';
 
 type LineIndex = SearchIndex<SearchDocument & { readonly line: Line }>;
 

@@ -1,9 +1,9 @@
-import type { Pass, Visit } from '#code/language/interpreter.ts';
-import { type Detail, formatItems, hasType, isList, type Value } from '#code/language/values.ts';
-import type { HandledInput } from '#code-paths/replay.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { Pass, Visit } from '#languages/code/model/language/interpreter.ts';
+import { type Detail, formatItems, hasType, isList, type Value } from '#languages/code/model/language/values.ts';
+import type { HandledInput } from '#languages/code/model/paths/replay.ts';
+import type { ListingTexts } from '#languages/code/texts/listing.ts';
 import { relabelHost } from '#texts/host-namer.ts';
-import type { ListingTexts } from '#texts/listing.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { SentDetail } from '../model/code-path.ts';
 

@@ -1,5 +1,5 @@
 import type { Address } from '#engine/simulation/types.ts';
-import { createLineTrigger } from '#page/listing/line-trigger.ts';
+import { createLineTrigger } from '#languages/code/page/line-trigger.ts';
 import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';

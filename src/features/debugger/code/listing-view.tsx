@@ -1,8 +1,8 @@
-import { getFunctionName } from '#code/listing.ts';
-import type { HandlerPath } from '#code-paths/path.ts';
+import { getFunctionName } from '#languages/code/model/listing.ts';
+import type { HandlerPath } from '#languages/code/model/paths/path.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { EventActions } from '../event/event-panel.tsx';
 import { UnlistedChecks } from '../event/handler-view.tsx';
 import { CodeBlock, getRowKey } from './code-block.tsx';

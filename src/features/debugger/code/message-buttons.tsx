@@ -1,5 +1,5 @@
 import { type MouseEvent, useMemo } from 'react';
-import type { Visit } from '#code/language/interpreter.ts';
+import type { Visit } from '#languages/code/model/language/interpreter.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, findSteppingLimit, findVisibleStep } from '#page/store/store.ts';

@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
-import { getFunctionName } from '#code/listing.ts';
-import type { ListedSwitch } from '#code/source/switches.ts';
+import { getFunctionName } from '#languages/code/model/listing.ts';
+import type { ListedSwitch } from '#languages/code/model/source/switches.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { definesName } from '../model/text-edits.ts';
 import { getRowKey } from './code-block.tsx';
 import { useCodeView } from './code-context.ts';

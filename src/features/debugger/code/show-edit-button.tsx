@@ -1,7 +1,7 @@
 import { groupBy } from '#base/arrays.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { getRowKey } from './code-block.tsx';
 import { useCodeView } from './code-context.ts';
 

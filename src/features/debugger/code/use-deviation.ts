@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
-import { findDeviationLine } from '#code-paths/deviation-line.ts';
+import { describeDeviation } from '#languages/code/describe/deviation.ts';
+import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
+import { findDeviationAt } from '#languages/code/page/deviations.ts';
+import { findConcealment } from '#languages/code/page/line-trigger.ts';
+import { getDeviationTexts } from '#languages/code/texts/deviations.ts';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
-import { findDeviationAt } from '#page/listing/deviations.ts';
-import { findConcealment } from '#page/listing/line-trigger.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { describeDeviation } from '#texts/describe/deviation.ts';
-import { getDeviationTexts } from '#texts/deviations.ts';
 
 export interface DeviationNote {
   readonly sentence: string;

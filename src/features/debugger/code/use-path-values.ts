@@ -1,10 +1,10 @@
-import type { Visit } from '#code/language/interpreter.ts';
-import type { HandlerPath } from '#code-paths/path.ts';
+import type { Visit } from '#languages/code/model/language/interpreter.ts';
+import type { HandlerPath } from '#languages/code/model/paths/path.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { JumpSubject } from '#page/store/view/view-types.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { findCrashStack, findLastVisit, listSends } from '../model/code-path.ts';
 import type { ValueContext } from './format-values.ts';
 import { useDeviation } from './use-deviation.ts';

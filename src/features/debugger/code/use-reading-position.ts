@@ -1,7 +1,7 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Listing } from '#code/listing.ts';
-import { findClauseForRule } from '#code-paths/clauses.ts';
+import type { Listing } from '#languages/code/model/listing.ts';
+import { findClauseForRule } from '#languages/code/model/paths/clauses.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { requestRule } from '#page/store/view/view-actions.ts';

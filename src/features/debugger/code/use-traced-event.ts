@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { getListing } from '#code/listing.ts';
-import { findPathAt } from '#code-paths/path.ts';
-import { findConcealment } from '#page/listing/line-trigger.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { findPathAt } from '#languages/code/model/paths/path.ts';
+import { findConcealment } from '#languages/code/page/line-trigger.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { useCurrentEvent } from '../event/current-event.ts';

@@ -1,7 +1,7 @@
-import type { Pass, Visit } from '#code/language/interpreter.ts';
-import { isChangedLine } from '#code/language/lines.ts';
-import type { Detail } from '#code/language/values.ts';
-import type { HandlerPath } from '#code-paths/path.ts';
+import type { Pass, Visit } from '#languages/code/model/language/interpreter.ts';
+import { isChangedLine } from '#languages/code/model/language/lines.ts';
+import type { Detail } from '#languages/code/model/language/values.ts';
+import type { HandlerPath } from '#languages/code/model/paths/path.ts';
 
 /** How much a line that ran adds to the interest of its round. Each weight outranks any number of the next. */
 const WEIGHTS = { breakpoint: 1e9, deviation: 1e6, outcome: 1e3, plain: 1 };

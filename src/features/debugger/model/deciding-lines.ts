@@ -1,6 +1,6 @@
-import type { Pass, Visit } from '#code/language/interpreter.ts';
-import { type Block, isChangedLine } from '#code/language/lines.ts';
-import { findPathAt } from '#code-paths/path.ts';
+import type { Pass, Visit } from '#languages/code/model/language/interpreter.ts';
+import { type Block, isChangedLine } from '#languages/code/model/language/lines.ts';
+import { findPathAt } from '#languages/code/model/paths/path.ts';
 import { listRowFacts } from '#story/facts/row-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { isRefusal } from '#story/reasons.ts';

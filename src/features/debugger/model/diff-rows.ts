@@ -1,5 +1,5 @@
-import { isChangedLine, type Line } from '#code/language/lines.ts';
-import type { Listing } from '#code/listing.ts';
+import { isChangedLine, type Line } from '#languages/code/model/language/lines.ts';
+import type { Listing } from '#languages/code/model/listing.ts';
 
 interface DiffRow {
   readonly line: Line;

@@ -1,5 +1,5 @@
 import { findBrokenRulesAffectingStep } from '#analysis/broken-rules/broken-rule-effects.ts';
-import { replayInputs } from '#code-paths/replay.ts';
+import { replayInputs } from '#languages/code/model/paths/replay.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
 /** Several times the longest way to a demonstration's mistake. A timeout that is ignored comes after the script's end. */

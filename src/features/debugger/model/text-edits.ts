@@ -1,10 +1,10 @@
 import { at } from '#base/assert.ts';
-import { type Change, formatLines, type Line } from '#code/language/lines.ts';
-import { type LineOrigin, parseSourceText } from '#code/language/source-text.ts';
-import { isAlternative, listAssignedPlaces } from '#code/language/syntax.ts';
-import { getListing, type Listing } from '#code/listing.ts';
-import type { SnapshotSources } from '#code/snapshot-use.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { type Change, formatLines, type Line } from '#languages/code/model/language/lines.ts';
+import { type LineOrigin, parseSourceText } from '#languages/code/model/language/source-text.ts';
+import { isAlternative, listAssignedPlaces } from '#languages/code/model/language/syntax.ts';
+import { getListing, type Listing } from '#languages/code/model/listing.ts';
+import type { SnapshotSources } from '#languages/code/model/snapshot-use.ts';
 
 /** Turns a click on a line of the listing into a new text. All other rows stay as the user wrote them. */
 

@@ -1,9 +1,9 @@
+import { splitLines } from '#languages/script/model/source-lines.ts';
 import { describeSettingChanges } from '#page/dialogs/setting-changes.ts';
 import { useBranchChanges, useBranchSetup } from '#page/headline/use-branch-changes.ts';
 import { useTexts } from '#page/store/texts.ts';
 import type { Branch } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { splitLines } from '#script/source-lines.ts';
 import type { Texts } from '#texts/texts.ts';
 
 /** A list quotes this many lines, and counts the others. */

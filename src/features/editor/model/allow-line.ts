@@ -1,12 +1,12 @@
-import { EVERYONE_ELSE, type Instruction, type PlannedInstruction } from '#analysis/driver/instructions.ts';
+import { EVERYONE_ELSE, type Instruction, type PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { type CompiledScript, compileDraft } from '#languages/script/model/compile.ts';
+import { parseLine } from '#languages/script/model/parse.ts';
+import { splitLines } from '#languages/script/model/source-lines.ts';
+import { formatLine } from '#languages/script/model/writing/format-instructions.ts';
 import type { ServerId } from '#raft/configuration.ts';
-import { type CompiledScript, compileDraft } from '#script/compile.ts';
-import { parseLine } from '#script/parse.ts';
-import { splitLines } from '#script/source-lines.ts';
-import { formatLine } from '#script/writing/format-instructions.ts';
 
 export interface ChangedScript {
   readonly text: string;

@@ -1,10 +1,10 @@
+import { castExample, castServers } from '#languages/script/model/example-cast.ts';
+import { LINES } from '#languages/script/model/grammar/lines.ts';
+import { parseSetupLine, SETUP_LINES } from '#languages/script/model/setup/lines.ts';
+import { NARRATION_LINES } from '#languages/script/model/source-lines.ts';
+import { listQuestions, listServerLines, type ScriptMoment } from '#languages/script/model/writing/next-lines.ts';
 import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
 import { PRESETS } from '#scenario/presets.ts';
-import { castExample, castServers } from '#script/example-cast.ts';
-import { LINES } from '#script/grammar/lines.ts';
-import { parseSetupLine, SETUP_LINES } from '#script/setup/lines.ts';
-import { NARRATION_LINES } from '#script/source-lines.ts';
-import { listQuestions, listServerLines, type ScriptMoment } from '#script/writing/next-lines.ts';
 
 interface LineExamples {
   readonly kind: keyof typeof SETUP_LINES | keyof typeof LINES | keyof typeof NARRATION_LINES;

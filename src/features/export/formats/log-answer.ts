@@ -1,15 +1,15 @@
 import { runToCompletion } from '#base/work.ts';
+import { describeTableVerdicts, describeTableWinners } from '#languages/script/describe/log-table.ts';
+import { buildAskedTable } from '#languages/script/model/asked-table.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { isAnsweredByVerdicts } from '#languages/script/model/verdict-questions.ts';
+import { buildVerdictTable } from '#languages/script/picture/verdict-table.ts';
 import { captionAt, type FigureInput } from '#picture/figure-input.ts';
 import { FontSize } from '#picture/layout/font-size.ts';
 import { wrapText } from '#picture/layout/text-metrics.ts';
-import { buildVerdictTable } from '#picture/logs/verdict-table.ts';
 import { type Figure, groupAt } from '#picture/marks/mark.ts';
-import { buildAskedTable } from '#script/asked-table.ts';
-import { compileScript } from '#script/compile.ts';
-import { isAnsweredByVerdicts } from '#script/verdict-questions.ts';
 import { findPremises } from '#story/moment/premises.ts';
 import { describePremises } from '#texts/describe/premises.ts';
-import { describeTableVerdicts, describeTableWinners } from '#texts/describe/script/log-table.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 

@@ -1,5 +1,5 @@
 import type { HiddenValues, ServerValue } from '#analysis/questions/hidden-values.ts';
-import type { Premise } from '#analysis/questions/quiz-item.ts';
+import type { PageTextContext } from '#page/store/texts.ts';
 import { describeRole } from '#picture/cluster/hosts.ts';
 import { formatEntryLabel } from '#picture/logs/entry-label.ts';
 import { formatStateMachine, type LogRowData, listLogRows } from '#picture/logs/log-facts.ts';
@@ -8,7 +8,7 @@ import { entriesOf, type Log } from '#raft/log.ts';
 import type { TableColumn } from '#scenario/types.ts';
 import { formatMembers } from '#texts/describe/premises.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
-import type { PageTextContext } from '../store/texts.ts';
+import type { Premise } from './quiz-item.ts';
 
 /** The servers and their logs as a table of plain text, for an exported question. */
 

@@ -5,11 +5,11 @@ import {
   hidesServerState,
   NOTHING_HIDDEN,
 } from '#analysis/questions/hidden-values.ts';
-import type { Premise, QuizItem } from '#analysis/questions/quiz-item.ts';
 import { groupBy } from '#base/arrays.ts';
 import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { PageTextContext } from '#page/store/texts.ts';
 import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES } from '#raft/switches.ts';
 import { getInterpreter } from '#scenario/code.ts';
@@ -21,8 +21,8 @@ import { describeWireMessage } from '#texts/describe/events/message.ts';
 import { describeCuts } from '#texts/describe/premises.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { PageTextContext } from '../store/texts.ts';
 import { buildPremiseTable } from './premise-table.ts';
+import type { Premise, QuizItem } from './quiz-item.ts';
 
 /** Says what the reader of an exported question would have seen on the page. */
 

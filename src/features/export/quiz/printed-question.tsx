@@ -1,10 +1,10 @@
 import './printed-question.css';
 import { Children, type ReactNode } from 'react';
-import type { Premise, QuizItem } from '#analysis/questions/quiz-item.ts';
+import { fitsInQrCode, QrCode } from '#page/sharing/qr-code.tsx';
+import { useTexts } from '#page/store/texts.ts';
+import { isLocalUrl } from '#page/store/view/page-url.ts';
 import { formatChoiceLabel } from '#scenario/choice-labels.ts';
-import { useTexts } from '../store/texts.ts';
-import { isLocalUrl } from '../store/view/page-url.ts';
-import { fitsInQrCode, QrCode } from './qr-code.tsx';
+import type { Premise, QuizItem } from './quiz-item.ts';
 
 /** A question and its answer on paper, for handouts, worksheets and their keys. */
 

@@ -1,23 +1,23 @@
 import type { CorrectAnswer, RunStop } from '#analysis/questions/answer.ts';
-import type { QuizAnswerKey, QuizItem } from '#analysis/questions/quiz-item.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
+import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
+import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
+import { loadScriptStops } from '#page/script/open.ts';
+import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
+import { currentTimeline } from '#page/store/store.ts';
+import type { PageTextContext } from '#page/store/texts.ts';
+import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
+import { getPageBaseUrl } from '#page/store/view/page-url.ts';
 import { getChoiceLabels } from '#scenario/choice-labels.ts';
 import { appendLinkScreen, encodeRunLink } from '#scenario/links/link.ts';
 import { formatSceneLink } from '#scenario/links/scene-link.ts';
 import { getChoiceText } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { withoutNotes } from '#script/writing/student-copy.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
-import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '../scene/quiz.ts';
-import { loadScriptStops } from '../script/open.ts';
-import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
-import { currentTimeline } from '../store/store.ts';
-import type { PageTextContext } from '../store/texts.ts';
-import type { AppState, ScenarioOrigin } from '../store/types.ts';
-import { getPageBaseUrl } from '../store/view/page-url.ts';
 import { removePictureRemarks } from './picture-remarks.ts';
 import { buildPremises } from './premises.ts';
+import type { QuizAnswerKey, QuizItem } from './quiz-item.ts';
 
 interface SceneQuestion extends QuizItem {
   readonly stopIndex: number;

@@ -1,11 +1,11 @@
 import { joinLines } from '#base/escape-controls.ts';
 import { omit } from '#base/omit.ts';
-import { findDeviationLine } from '#code-paths/deviation-line.ts';
+import { enableDeviationNotes } from '#languages/code/describe/deviation-notes.ts';
+import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
 import { buildStory } from '#story/story.ts';
-import { enableDeviationNotes } from '#texts/describe/story/deviation-notes.ts';
 import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { Timeline } from '#timeline/timeline.ts';

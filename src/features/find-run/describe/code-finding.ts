@@ -1,6 +1,6 @@
 import { formatAddress } from '#engine/cluster/names.ts';
 import { INVARIANTS } from '#engine/safety/invariants.ts';
-import { describeDeviation } from '#texts/describe/deviation.ts';
+import { describeDeviation } from '#languages/code/describe/deviation.ts';
 import { describeCodeProblem } from '#texts/describe/edits.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import { getHostNamer } from '#texts/host-namer.ts';

@@ -1,11 +1,11 @@
 import type { Violation } from '#engine/safety/invariants.ts';
 import { isClient } from '#engine/simulation/types.ts';
+import { describeRemark } from '#languages/script/describe/script.ts';
 import { listNotes, type StoryNote } from '#story/facts/notes.ts';
 import { listRowFacts } from '#story/facts/row-facts.ts';
 import { isRefusal } from '#story/reasons.ts';
 import type { StoryRow } from '#story/rows.ts';
 import { getReceived, type StoryStep, winsElection } from '#story/story-step.ts';
-import { describeRemark } from '#texts/describe/script/script.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { describeNotes, describeViolations } from '#texts/describe/story/notes.ts';
 import { describeFacts } from '#texts/describe/story/story.ts';

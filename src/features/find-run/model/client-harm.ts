@@ -1,11 +1,11 @@
-import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
 import type { ClusterAction, ClusterRun } from '#engine/cluster/types.ts';
 import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
 import { isKeyOperation } from '#engine/safety/linearizability.ts';
 import { isClient } from '#engine/simulation/types.ts';
+import { breaksGuarantee, isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#languages/driver/model/run-driver.ts';
 import type { Value } from '#raft/command.ts';
 import type { Entry } from '#raft/log.ts';
-import { breaksGuarantee, isGuaranteeViolation } from '#timeline/guarantees.ts';
 import { CoverageGuidedExplorer } from './explorer.ts';
 import { LeaderSuccessionGenerator, ScriptedRunBuilder } from './leader-succession.ts';
 import { buildFoundRun, type FoundRun, type SearchGoalPredicate, SearchStartCheckpoint } from './moves.ts';

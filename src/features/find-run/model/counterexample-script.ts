@@ -1,13 +1,17 @@
 import type { Work } from '#base/work.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
-import type { Scenario } from '#scenario/types.ts';
-import { compileDraft } from '#script/compile.ts';
-import type { CommandMapper } from '#script/transcription/entry-namer.ts';
-import { Detail } from '#script/transcription/moves.ts';
-import { formatOpening, formatOutline, getOutlineCode, type Outline } from '#script/transcription/outline.ts';
-import { mergeInstructions } from '#script/transcription/tidy.ts';
+import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
+import { compileDraft } from '#languages/script/model/compile.ts';
+import type { CommandMapper } from '#languages/script/model/transcription/entry-namer.ts';
+import { Detail } from '#languages/script/model/transcription/moves.ts';
+import {
+  formatOpening,
+  formatOutline,
+  getOutlineCode,
+  type Outline,
+} from '#languages/script/model/transcription/outline.ts';
+import { mergeInstructions } from '#languages/script/model/transcription/tidy.ts';
 import {
   compileIfValid,
   type Opening,
@@ -17,9 +21,10 @@ import {
   readExcerpt,
   replayScript,
   transcribe,
-} from '#script/transcription/transcribe.ts';
-import { isWritableKind } from '#script/transcription/write-run.ts';
-import { isGuaranteeViolation } from '#timeline/guarantees.ts';
+} from '#languages/script/model/transcription/transcribe.ts';
+import { isWritableKind } from '#languages/script/model/transcription/write-run.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { findLastScriptedStep, findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import {

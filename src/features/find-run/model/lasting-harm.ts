@@ -1,4 +1,3 @@
-import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
 import { at } from '#base/assert.ts';
 import { omit } from '#base/omit.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
@@ -8,6 +7,7 @@ import type { ClusterPlacedAction, ClusterRun, ClusterSpec, FinishedOperation, W
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { runActionStep } from '#engine/simulation/actions.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#languages/driver/model/run-driver.ts';
 import { membersOf, type ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import type { ClientVisibleHarm } from './moves.ts';

@@ -1,4 +1,3 @@
-import { MAX_EXCHANGE_EVENTS, RunDriver, SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
 import { findCurrentLeader, highestTerm } from '#engine/cluster/leader.ts';
 import { type ClusterAction, type ClusterEnvelope, ELECTION_TIMER, HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
 import type { InvariantMonitor } from '#engine/safety/monitor.ts';
@@ -6,6 +5,7 @@ import { sampleConfigurationChange } from '#engine/safety/swarm/faults.ts';
 import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
+import { MAX_EXCHANGE_EVENTS, RunDriver, SCRIPTED_CLIENT_ADDRESS } from '#languages/driver/model/run-driver.ts';
 import {
   countEntries,
   listDeliverableMessages,

@@ -1,9 +1,9 @@
-import type { EntryReference, PlannedInstruction } from '#analysis/driver/instructions.ts';
+import type { EntryReference, PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
+import { toLabel } from '#languages/script/model/transcription/entry-namer.ts';
+import type { Outline, Setup } from '#languages/script/model/transcription/outline.ts';
 import type { Operation } from '#raft/command.ts';
 import type { ServerId } from '#raft/configuration.ts';
-import { toLabel } from '#script/transcription/entry-namer.ts';
-import type { Outline, Setup } from '#script/transcription/outline.ts';
 
 /** The edits that may make a counterexample simpler. None of them checks whether it still is one. */
 

@@ -1,8 +1,8 @@
 import { assert } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import type { CompiledScript } from '#script/compile.ts';
-import { compileIfValid, replayScript } from '#script/transcription/transcribe.ts';
+import type { CompiledScript } from '#languages/script/model/compile.ts';
+import { compileIfValid, replayScript } from '#languages/script/model/transcription/transcribe.ts';
 import { getFirstStep, listStoryRows, type StoryRow } from '#story/rows.ts';
 import { startsElection } from '#story/story-step.ts';
 import { findScriptLine } from '#timeline/source-map.ts';

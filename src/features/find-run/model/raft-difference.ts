@@ -1,9 +1,9 @@
 import type { Work } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { FinishedOperation, World } from '#engine/cluster/types.ts';
+import { type CompiledScript, compileDraft, type PlayedLine } from '#languages/script/model/compile.ts';
 import { entriesOf } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
-import { type CompiledScript, compileDraft, type PlayedLine } from '#script/compile.ts';
 
 /** The parts of a server's state that are compared, the most telling first. */
 const FIELDS = ['log', 'commitIndex', 'role', 'currentTerm', 'votedFor', 'leaderId'] as const;

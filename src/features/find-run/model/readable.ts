@@ -1,7 +1,7 @@
-import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { isClientOrder, type World } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#languages/driver/model/run-driver.ts';
 import { findCustomDeviation, type RuleSources } from '#story/custom-rules.ts';
 import { listStoryRows, type StoryRow } from '#story/rows.ts';
 import { winsElection } from '#story/story-step.ts';

@@ -1,8 +1,8 @@
 import type { Work } from '#base/work.ts';
+import { breaksGuarantee } from '#languages/driver/model/guarantees.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { RuleSources } from '#story/custom-rules.ts';
-import { breaksGuarantee } from '#timeline/guarantees.ts';
 import { type ScriptedCounterexample, writeCounterexample } from './counterexample-script.ts';
 import { createVerdictSearch } from './random.ts';
 import { replaceNoOps } from './readable.ts';

@@ -1,4 +1,3 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { omit } from '#base/omit.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { getNextBranchId, withDetour } from '#page/store/branches/branching.ts';
@@ -7,6 +6,7 @@ import { serializeSession } from '#page/store/session.ts';
 import { appStore, createInitialSnapshot, isPresentationMode } from '#page/store/store.ts';
 import type { CodeExercise, ScenarioOrigin } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { Deviation } from '#story/deviation-kinds.ts';
 import type { CodeFinding } from '../model/code/finding.ts';
 import type { ObservedDeviation } from '../model/code/observations.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';

@@ -1,7 +1,7 @@
 import type { Work } from '#base/work.ts';
-import { compileDraft } from '#script/compile.ts';
-import { replayScript } from '#script/transcription/transcribe.ts';
-import { isGuaranteeViolation } from '#timeline/guarantees.ts';
+import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
+import { compileDraft } from '#languages/script/model/compile.ts';
+import { replayScript } from '#languages/script/model/transcription/transcribe.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { DEFAULT_SEARCH_SEED } from './parallel-search.ts';
 import type { SearchTask } from './task.ts';

@@ -1,8 +1,8 @@
 import type { Work } from '#base/work.ts';
+import { breaksGuarantee, isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
 import { createGoalChecker } from '#scenario/conditions/goal.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import type { UpdateBuilder } from '#scheduler/background-job.ts';
-import { breaksGuarantee, isGuaranteeViolation } from '#timeline/guarantees.ts';
 import { SEARCH_METHODS } from '../model/methods.ts';
 import { minimizeRunPreserving } from '../model/minimize-run.ts';
 import type { FoundRun } from '../model/moves.ts';

@@ -1,7 +1,7 @@
 import type { Ref } from 'react';
+import { openScriptInEditor } from '#languages/script/page/open-compiled.ts';
 import { Button } from '#page/controls/button.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { openScriptInEditor } from '#page/store/script/open-script.ts';
 import { appStore } from '#page/store/store.ts';
 import { useTexts } from '#page/store/texts.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';

@@ -1,12 +1,12 @@
-import { quizToCsv, quizToGift } from '#analysis/questions/quiz-files.ts';
-import type { QuizItem } from '#analysis/questions/quiz-item.ts';
 import { Button } from '#page/controls/button.tsx';
 import { SandboxWarning } from '#page/controls/modal-dialog.tsx';
 import { openPrintDialog, PrintOnlyContent } from '#page/controls/print-layout.tsx';
-import { PrintedAnswer, PrintedQuestion } from '#page/sharing/printed-question.tsx';
 import { downloadFile, getCsvSeparator } from '#page/sharing/save-file.ts';
 import { titleToFileName } from '#page/sharing/share.ts';
 import { useTexts } from '#page/store/texts.ts';
+import { PrintedAnswer, PrintedQuestion } from '../../export/quiz/printed-question.tsx';
+import { quizToCsv, quizToGift } from '../../export/quiz/quiz-files.ts';
+import type { QuizItem } from '../../export/quiz/quiz-item.ts';
 export interface SheetItem extends QuizItem {
   readonly stopIndex: number;
 }

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
-import type { QuizItem } from '#analysis/questions/quiz-item.ts';
 import { Button } from '#page/controls/button.tsx';
 import { getSceneAnswerKey, persistedAnswers } from '#page/scene/answers.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
-import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { appStore } from '#page/store/store.ts';
 import { useHostNamer, useScenarioTitle, useSceneTextLocalizer, useTexts } from '#page/store/texts.ts';
 import { closeRoute } from '#page/store/view/route.ts';
+import type { QuizItem } from '../../export/quiz/quiz-item.ts';
+import { buildQuizItems } from '../../export/quiz/quiz-items.ts';
 
 interface QuizItemWithResult extends QuizItem {
   readonly stopIndex: number;

@@ -3,13 +3,13 @@ import { useStore } from 'zustand';
 import { Button } from '#page/controls/button.tsx';
 import { SelectField } from '#page/controls/fields.tsx';
 import { withReplacedScenario } from '#page/scene/quiz.ts';
-import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { withLoadError } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
 import { type PageTextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
+import { buildQuizItems } from '../../export/quiz/quiz-items.ts';
 import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
 import {
   createRandomQuestionSource,

@@ -3,6 +3,7 @@ import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
 import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
 import type { RuleSearchTask, VerdictUpdate } from '#features/find-run/state/verdict-job.ts';
 import { startVerdictSearch } from '#features/find-run/state/verdict-search.ts';
+import { openScriptInEditor } from '#languages/script/page/open-compiled.ts';
 import { toggleDebugger } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { takeWindowSyncLead } from '#page/scene/audience.ts';
@@ -11,7 +12,6 @@ import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branc
 import { findSettingsRefusal } from '#page/store/code-refusals.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
-import { openScriptInEditor } from '#page/store/script/open-script.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';

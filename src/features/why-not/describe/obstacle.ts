@@ -1,8 +1,8 @@
-import type { WhyNotCondition } from '#analysis/preconditions/condition.ts';
+import { describeCondition } from '#languages/driver/describe/why-not.ts';
+import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { getTallyValues } from '#texts/describe/tally.ts';
 import { formatDurationMs, toTemplateValues } from '#texts/describe/template-values.ts';
-import { describeCondition } from '#texts/describe/why-not.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
 import type { Obstacle } from '../model/obstacle.ts';

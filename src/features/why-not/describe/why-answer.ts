@@ -1,9 +1,9 @@
 import { formatOperation } from '#engine/cluster/command-text.ts';
+import { describeWhyNotSubject } from '#languages/driver/describe/why-not.ts';
+import { describeCopies, describeProspect, formatListWithOr } from '#languages/script/describe/entry-fate.ts';
 import { describeLeaders, describeUnavailable } from '#texts/describe/leadership.ts';
-import { describeCopies, describeProspect, formatListWithOr } from '#texts/describe/script/entry-fate.ts';
 import { toTemplateValues } from '#texts/describe/template-values.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
-import { describeWhyNotSubject } from '#texts/describe/why-not.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { WhyNotFinding } from '../model/finding.ts';

@@ -1,8 +1,12 @@
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
-import { type ConditionClaim, getConditionId, type WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import type { Work } from '#base/work.ts';
 import type { World } from '#engine/cluster/types.ts';
+import {
+  type ConditionClaim,
+  getConditionId,
+  type WhyNotCondition,
+} from '#languages/driver/model/preconditions/condition.ts';
 import { isVoter } from '#raft/configuration.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { type Timeline, WAYPOINT_INTERVAL_STEPS } from '#timeline/timeline.ts';

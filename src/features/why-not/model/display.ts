@@ -2,7 +2,7 @@ import {
   type ConditionClaimKey,
   filterUnmetConditions,
   type WhyNotCondition,
-} from '#analysis/preconditions/condition.ts';
+} from '#languages/driver/model/preconditions/condition.ts';
 import type { ServerId } from '#raft/configuration.ts';
 
 /** Decides what to display of a "why not" answer. The page and the CLI share this. */

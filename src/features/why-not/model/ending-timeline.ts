@@ -1,6 +1,6 @@
-import type { Ending } from '#analysis/driver/fate-types.ts';
-import { createStatementLine, playLines } from '#analysis/driver/play.ts';
 import { runToCompletion } from '#base/work.ts';
+import type { Ending } from '#languages/driver/model/fate-types.ts';
+import { createStatementLine, playLines } from '#languages/driver/model/play.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
 /** Returns the branch in which an ending follows this step. It is played up to the ending's last line. */

@@ -1,14 +1,17 @@
 import { type EntryCopies, findEntryCopies, isCommitted } from '#analysis/logs/entry-copies.ts';
-import { type ObservedMoment, observeMoment } from '#analysis/logs/observed-moment.ts';
-import { clientResponseConditions, takesCommandsCondition } from '#analysis/preconditions/client-answer.ts';
-import { findCurrentOrNextLeader } from '#analysis/preconditions/leadership.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import { leaderCommitConditions, nextEntryStoredCondition } from '#analysis/preconditions/replication.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { PendingOperation } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { type ObservedMoment, observeMoment } from '#languages/driver/model/observed-moment.ts';
+import {
+  clientResponseConditions,
+  takesCommandsCondition,
+} from '#languages/driver/model/preconditions/client-answer.ts';
+import { findCurrentOrNextLeader } from '#languages/driver/model/preconditions/leadership.ts';
+import { leaderCommitConditions, nextEntryStoredCondition } from '#languages/driver/model/preconditions/replication.ts';
 import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';

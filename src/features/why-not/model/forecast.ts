@@ -1,5 +1,3 @@
-import { findEntryFateAt } from '#analysis/driver/entry-fate.ts';
-import type { EntryFate } from '#analysis/driver/fate-types.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { getLeadershipStatus } from '#analysis/preconditions/stall.ts';
 import { clamp } from '#base/clamp.ts';
@@ -7,6 +5,8 @@ import { US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
+import type { EntryFate } from '#languages/driver/model/fate-types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { ClusterView, findFinishedOperation } from '#timeline/cluster-view.ts';
 import { listCauses, type OutageCause } from './causes.ts';

@@ -1,11 +1,11 @@
-import { analyzeVoteMajority } from '#analysis/preconditions/ballot.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import { analyzeVoteMajority } from '#languages/driver/model/preconditions/ballot.ts';
 import {
   type ConditionClaimKey,
   filterUnmetConditions,
   type WhyNotCondition,
-} from '#analysis/preconditions/condition.ts';
-import { type ElectionProspect, rankElectionProspects } from '#analysis/preconditions/election.ts';
-import type { TaggedUnion } from '#base/variants.ts';
+} from '#languages/driver/model/preconditions/condition.ts';
+import { type ElectionProspect, rankElectionProspects } from '#languages/driver/model/preconditions/election.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { cloneServer } from '#raft/server.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';

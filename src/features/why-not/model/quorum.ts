@@ -1,6 +1,10 @@
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
-import { type ConditionClaim, filterUnmetConditions, type WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import { meetsThreshold, type Tally } from '#analysis/tallies/tally.ts';
+import {
+  type ConditionClaim,
+  filterUnmetConditions,
+  type WhyNotCondition,
+} from '#languages/driver/model/preconditions/condition.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { type ClusterView, isLeader } from '#timeline/cluster-view.ts';
 import { MIN_ENTRIES_BEHIND } from './facts.ts';

@@ -1,25 +1,28 @@
 import { findTermAt, hasEntry, type LogMoment } from '#analysis/logs/entry-copies.ts';
-import { type AppliedRequest, findAppliedRequest } from '#analysis/preconditions/applied-request.ts';
-import { buildVoteCondition } from '#analysis/preconditions/ballot.ts';
-import { clientResponseConditions } from '#analysis/preconditions/client-answer.ts';
+import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+import { assertNever } from '#base/assert.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import { type AppliedRequest, findAppliedRequest } from '#languages/driver/model/preconditions/applied-request.ts';
+import { buildVoteCondition } from '#languages/driver/model/preconditions/ballot.ts';
+import { clientResponseConditions } from '#languages/driver/model/preconditions/client-answer.ts';
 import {
   type ConditionClaimKey,
   serverRunningCondition,
   type WhyNotCondition,
-} from '#analysis/preconditions/condition.ts';
-import { evaluateElectionProspect, evaluateNextElectionProspect } from '#analysis/preconditions/election.ts';
-import { findCurrentOrNextLeader } from '#analysis/preconditions/leadership.ts';
-import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
+} from '#languages/driver/model/preconditions/condition.ts';
+import {
+  evaluateElectionProspect,
+  evaluateNextElectionProspect,
+} from '#languages/driver/model/preconditions/election.ts';
+import { findCurrentOrNextLeader } from '#languages/driver/model/preconditions/leadership.ts';
 import {
   entryApplyConditions,
   entryCommitConditions,
   entryStoreConditions,
   isEntryCommittedOnAnyServer,
-} from '#analysis/preconditions/replication.ts';
-import { assertNever } from '#base/assert.ts';
-import { listRaftStates } from '#engine/cluster/hosts.ts';
-import { findCurrentLeader } from '#engine/cluster/leader.ts';
-import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+} from '#languages/driver/model/preconditions/replication.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { ClusterView, dryRunRaftStep, simulateBecomingCandidate } from '#timeline/cluster-view.ts';

@@ -1,8 +1,8 @@
 import './ending-cards.css';
-import type { Ending, EndingKind, EntryEndings } from '#analysis/driver/fate-types.ts';
+import type { Ending, EndingKind, EntryEndings } from '#languages/driver/model/fate-types.ts';
+import { formatEnding } from '#languages/script/describe/entry-fate.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useHostNamer, useTexts } from '#page/store/texts.ts';
-import { formatEnding } from '#texts/describe/script/entry-fate.ts';
 
 interface Props {
   readonly endings: EntryEndings;

@@ -1,13 +1,13 @@
 import { useCallback } from 'react';
-import { findEntryFateAt } from '#analysis/driver/entry-fate.ts';
-import type { Ending, EntryEndings } from '#analysis/driver/fate-types.ts';
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
-import { observeMoment } from '#analysis/logs/observed-moment.ts';
+import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
+import type { Ending, EntryEndings } from '#languages/driver/model/fate-types.ts';
+import { observeMoment } from '#languages/driver/model/observed-moment.ts';
+import { describeEntryFate } from '#languages/script/describe/entry-fate.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useWork } from '#page/hooks/use-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { describeEntryFate } from '#texts/describe/script/entry-fate.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { createEndingTimeline } from '../model/ending-timeline.ts';
 import { getWhyNotTexts } from '../texts/index.ts';

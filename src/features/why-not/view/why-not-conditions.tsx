@@ -1,13 +1,14 @@
 import { useCallback, useMemo } from 'react';
+import { assertNever } from '#base/assert.ts';
+import { formatMs } from '#base/time.ts';
+import { type ClusterAction, HEARTBEAT_TIMER, type World } from '#engine/cluster/types.ts';
+import { describeCondition } from '#languages/driver/describe/why-not.ts';
 import {
   type ConditionRemedy,
   filterUnmetConditions,
   getConditionId,
   type WhyNotCondition,
-} from '#analysis/preconditions/condition.ts';
-import { assertNever } from '#base/assert.ts';
-import { formatMs } from '#base/time.ts';
-import { type ClusterAction, HEARTBEAT_TIMER, type World } from '#engine/cluster/types.ts';
+} from '#languages/driver/model/preconditions/condition.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { findMessageInFlight } from '#page/commands/message-commands.ts';
 import { Button } from '#page/controls/button.tsx';
@@ -19,7 +20,6 @@ import { formatStepPosition, useFeatureTexts, useHostNamer } from '#page/store/t
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
-import { describeCondition } from '#texts/describe/why-not.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getActionsLabel } from '../describe/repairs.ts';

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { explainDefeat, explainWhoCanWin } from '#analysis/driver/procedures/winners.ts';
-import type { Remark } from '#analysis/driver/remarks.ts';
-import { startDriver } from '#analysis/driver/start.ts';
+import { explainDefeat, explainWhoCanWin } from '#languages/driver/model/procedures/winners.ts';
+import type { Remark } from '#languages/driver/model/remarks.ts';
+import { startDriver } from '#languages/driver/model/start.ts';
+import { describeRemark } from '#languages/script/describe/script.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { describeRemark } from '#texts/describe/script/script.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 

@@ -1,9 +1,9 @@
-import type { Gap } from '#code/gaps.ts';
-import type { Line } from '#code/language/lines.ts';
-import { getListing, type Listing } from '#code/listing.ts';
-import { RULE_PLACEHOLDER } from '#code/source/custom-rules.ts';
 import type { Scenario } from '#scenario/types.ts';
-import type { ListingTexts } from '../listing.ts';
+import type { Gap } from '../model/gaps.ts';
+import type { Line } from '../model/language/lines.ts';
+import { getListing, type Listing } from '../model/listing.ts';
+import { RULE_PLACEHOLDER } from '../model/source/custom-rules.ts';
+import type { ListingTexts } from '../texts/listing.ts';
 
 type TextsById = Readonly<Partial<Record<string, string>>>;
 

@@ -1,10 +1,10 @@
-import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
-import { findForbiddenStep } from '#story/forbidden-steps.ts';
+import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import { setDeviationFinder } from '#story/step-reader.ts';
+import { setDeviationDescriber } from '#texts/describe/story/notes.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { messages } from '../../en/deviations.ts';
-import { describeDeviation } from '../deviation.ts';
-import { setDeviationDescriber } from './notes.ts';
+import { findForbiddenStep } from '../model/deviations/forbidden-steps.ts';
+import { messages } from '../texts/en/deviations.ts';
+import { describeDeviation } from './deviation.ts';
 
 interface Options {
   /** Returns the sentences in the current language. They are English by default. */

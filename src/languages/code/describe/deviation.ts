@@ -1,7 +1,7 @@
-import { DEVIATION_KINDS, type Deviation } from '#analysis/deviations/kinds.ts';
-import type { messages } from '../en/deviations.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
-import type { HostNamer } from '../types.ts';
+import { DEVIATION_KINDS, type Deviation } from '#story/deviation-kinds.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
+import type { HostNamer } from '#texts/types.ts';
+import type { messages } from '../texts/en/deviations.ts';
 
 /** Says what a server does, and which section of the paper has the rule. */
 export function describeDeviation(

@@ -1,10 +1,10 @@
-import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
-import { findForbiddenStep } from '#story/forbidden-steps.ts';
-import { enableDeviationNotes } from '#texts/describe/story/deviation-notes.ts';
-import { getDeviationTexts } from '#texts/deviations.ts';
+import { findUnchangedExample, getCodeExercise } from '#page/store/current-run.ts';
+import { appStore } from '#page/store/store.ts';
+import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findUnchangedExample, getCodeExercise } from '../store/current-run.ts';
-import { appStore } from '../store/store.ts';
+import { enableDeviationNotes } from '../describe/deviation-notes.ts';
+import { findForbiddenStep } from '../model/deviations/forbidden-steps.ts';
+import { getDeviationTexts } from '../texts/deviations.ts';
 
 /** What edited code does against the paper, as the page tells it. This module loads with the interpreter. */
 

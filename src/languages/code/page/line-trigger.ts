@@ -1,21 +1,21 @@
 import { weakMemoize } from '#base/memoize.ts';
-import { listGaps } from '#code/gaps.ts';
-import { getFunctionName, getListing, type Listing } from '#code/listing.ts';
-import { LISTED_SWITCHES } from '#code/source/switches.ts';
+import { isAwaitingAnswer } from '#page/scene/quiz.ts';
+import { currentTimeline } from '#page/store/store.ts';
+import { getCurrentNamer } from '#page/store/texts.ts';
+import type { AppState, BreakpointTrigger } from '#page/store/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { describeGaps, formatCode, getLineComment } from '../describe/code-lines.ts';
+import { listGaps } from '../model/gaps.ts';
+import { getFunctionName, getListing, type Listing } from '../model/listing.ts';
 import {
   findLineHits,
   LINE_BATCH_SIZE,
   LineScan,
   type LineTarget,
   type UncheckedSteps,
-} from '#code-paths/line-scan.ts';
-import { describeGaps, formatCode, getLineComment } from '#texts/describe/code-lines.ts';
-import { getListingTexts } from '#texts/listing.ts';
-import type { Timeline } from '#timeline/timeline.ts';
-import { isAwaitingAnswer } from '../scene/quiz.ts';
-import { currentTimeline } from '../store/store.ts';
-import { getCurrentNamer } from '../store/texts.ts';
-import type { AppState, BreakpointTrigger } from '../store/types.ts';
+} from '../model/paths/line-scan.ts';
+import { LISTED_SWITCHES } from '../model/source/switches.ts';
+import { getListingTexts } from '../texts/listing.ts';
 
 /** Why the page shows Raft's own listing, without paths, diffs and line breakpoints. Null if it shows the run's. */
 export function findConcealment(state: AppState): 'secret' | 'question' | 'exercise' | 'otherProgram' | null {

@@ -1,6 +1,6 @@
+import { extendTexts } from '#texts/feature-texts.ts';
+import type { Texts } from '#texts/texts.ts';
 import { messages } from './en/listing.ts';
-import { extendTexts } from './feature-texts.ts';
-import type { Texts } from './texts.ts';
 
 export type ListingTexts = Texts & typeof messages;
 

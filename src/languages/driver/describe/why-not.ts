@@ -1,11 +1,11 @@
-import type { ConditionClaim, WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
-import type { Texts } from '../texts.ts';
-import type { TextContext } from '../types.ts';
-import { formatHostList } from './events/event-context.ts';
-import { getTallyValues } from './tally.ts';
-import { toTemplateValues } from './template-values.ts';
+import { formatHostList } from '#texts/describe/events/event-context.ts';
+import { getTallyValues } from '#texts/describe/tally.ts';
+import { toTemplateValues } from '#texts/describe/template-values.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
+import type { Texts } from '#texts/texts.ts';
+import type { TextContext } from '#texts/types.ts';
+import type { ConditionClaim, WhyNotCondition } from '../model/preconditions/condition.ts';
 
 type Sentence = keyof Texts['whyNotTexts']['conditions'];
 

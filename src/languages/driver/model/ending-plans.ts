@@ -1,12 +1,12 @@
+import { type EntryId, isStoredIn } from '#analysis/logs/entry-copies.ts';
+import type { LogSurvey } from '#analysis/logs/entry-verdict.ts';
+import { type FutureLeader, type LogMove, type LogState, listWillingVoters } from '#analysis/logs/future-leaders.ts';
+import type { LogPrefix } from '#analysis/logs/log-prefix.ts';
+import type { EntryReference, PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
 import { isQuorum, type ServerId, votersOf } from '#raft/configuration.ts';
-import { type EntryId, isStoredIn } from '../logs/entry-copies.ts';
-import type { LogSurvey } from '../logs/entry-verdict.ts';
-import { type FutureLeader, type LogMove, type LogState, listWillingVoters } from '../logs/future-leaders.ts';
-import type { LogPrefix } from '../logs/log-prefix.ts';
 import type { ScriptDriver } from './driver.ts';
 import type { Ending } from './fate-types.ts';
-import type { EntryReference, PlannedInstruction } from './instructions.ts';
 
 /** Turns the paths of the search for future leaders into lines. Only playing them shows whether they work. */
 

@@ -1,9 +1,9 @@
+import { type EntryId, isStoredIn } from '#analysis/logs/entry-copies.ts';
+import { isInPrefix, type LogSurvey } from '#analysis/logs/entry-verdict.ts';
+import { countSharedEntries } from '#analysis/logs/log-prefix.ts';
 import type { Work } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Server } from '#raft/server.ts';
-import { type EntryId, isStoredIn } from '../logs/entry-copies.ts';
-import { isInPrefix, type LogSurvey } from '../logs/entry-verdict.ts';
-import { countSharedEntries } from '../logs/log-prefix.ts';
 import type { ScriptDriver } from './driver.ts';
 import { type EndingGoal, listEndingPlans, MAX_NEW_ENTRIES } from './ending-plans.ts';
 import type { Ending, EntryEndings } from './fate-types.ts';

@@ -1,12 +1,12 @@
+import { getLogCovering, hasEntry } from '#analysis/logs/entry-copies.ts';
+import type { EntryReference } from '#analysis/questions/instructions.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterStep } from '#engine/cluster/types.ts';
 import { type Command, NO_OP } from '#raft/command.ts';
 import type { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
-import { getLogCovering, hasEntry } from '../logs/entry-copies.ts';
 import { InstructionError } from './instruction-error.ts';
-import type { EntryReference } from './instructions.ts';
 
 export interface KnownEntry {
   readonly index: number;

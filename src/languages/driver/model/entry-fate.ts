@@ -1,7 +1,3 @@
-import type { Work } from '#base/work.ts';
-import { formatCommandLabel } from '#engine/cluster/command-text.ts';
-import { listRaftStates } from '#engine/cluster/hosts.ts';
-import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import {
   type EntryCopies,
   type EntryId,
@@ -10,7 +6,7 @@ import {
   isCommitted,
   isStoredIn,
   type LogMoment,
-} from '../logs/entry-copies.ts';
+} from '#analysis/logs/entry-copies.ts';
 import {
   type EntryVerdict,
   findMembershipAssumption,
@@ -18,7 +14,11 @@ import {
   judgeEntry,
   type LogSurvey,
   surveyLogs,
-} from '../logs/entry-verdict.ts';
+} from '#analysis/logs/entry-verdict.ts';
+import type { Work } from '#base/work.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import type { ScriptDriver } from './driver.ts';
 import { findEndings } from './endings.ts';
 import { type EntryFate, isEndingReachable, type LogTable, type LogTableRow } from './fate-types.ts';

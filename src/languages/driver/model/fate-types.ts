@@ -1,9 +1,9 @@
+import type { EntryCopies } from '#analysis/logs/entry-copies.ts';
+import type { EntryVerdict, MembershipAssumption } from '#analysis/logs/entry-verdict.ts';
+import type { ElectionOutlook } from '#analysis/logs/winners.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import type { ServerId } from '#raft/configuration.ts';
-import type { EntryCopies } from '../logs/entry-copies.ts';
-import type { EntryVerdict, MembershipAssumption } from '../logs/entry-verdict.ts';
-import type { ElectionOutlook } from '../logs/winners.ts';
-import type { PlannedInstruction } from './instructions.ts';
 
 /** The lines of a script that have been played from a moment on. */
 export type Ending = readonly (readonly PlannedInstruction[])[];

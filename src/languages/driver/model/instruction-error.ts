@@ -1,4 +1,4 @@
-import type { EntryReference } from './instructions.ts';
+import type { EntryReference } from '#analysis/questions/instructions.ts';
 
 export interface InstructionProblem {
   readonly key:

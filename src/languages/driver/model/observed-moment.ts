@@ -1,8 +1,8 @@
+import type { LogMoment } from '#analysis/logs/entry-copies.ts';
 import { groupBy } from '#base/arrays.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import { isGuaranteeViolation } from '#timeline/guarantees.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { LogMoment } from './entry-copies.ts';
+import { isGuaranteeViolation } from './guarantees.ts';
 
 /** A moment with what only the steps before it can tell. */
 export interface ObservedMoment extends LogMoment {

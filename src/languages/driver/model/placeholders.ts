@@ -1,8 +1,8 @@
+import { EVERYONE_ELSE, type Instruction } from '#analysis/questions/instructions.ts';
 import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import { membersOf, type ServerId, votersOf } from '#raft/configuration.ts';
 import type { ScriptDriver } from './driver.ts';
 import { InstructionError } from './instruction-error.ts';
-import { EVERYONE_ELSE, type Instruction } from './instructions.ts';
 
 /** Replaces "the leader" and "everyone" by servers. In "A and the leader crash", A crashes once even if it leads. */
 export function resolvePlaceholders(driver: ScriptDriver, instructions: readonly Instruction[]): Instruction[] {

@@ -1,8 +1,8 @@
+import type { Clause, EntryReference, Instruction } from '#analysis/questions/instructions.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterPlacedAction, World } from '#engine/cluster/types.ts';
 import type { ScriptDriver } from './driver.ts';
 import { InstructionError } from './instruction-error.ts';
-import type { Clause, EntryReference, Instruction } from './instructions.ts';
 import { resolvePlaceholders } from './placeholders.ts';
 import { isAction } from './procedures/actions.ts';
 import { explainHeldRequests, playAndExplain } from './procedures/assumptions.ts';

@@ -1,11 +1,11 @@
+import type { EntryCopies } from '#analysis/logs/entry-copies.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
+import type { Tally } from '#analysis/tallies/tally.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { QueryScalar } from '#scenario/conditions/values.ts';
-import type { EntryCopies } from '../logs/entry-copies.ts';
-import type { WhyNotCondition } from '../preconditions/condition.ts';
-import type { Tally } from '../tallies/tally.ts';
 import type { EntryFate, LogTable } from './fate-types.ts';
-import type { PlannedInstruction } from './instructions.ts';
+import type { WhyNotCondition } from './preconditions/condition.ts';
 
 type RemarkKey =
   | 'notLeader'

@@ -1,9 +1,9 @@
+import type { LogMoment } from '#analysis/logs/entry-copies.ts';
+import { type LogSurvey, surveyLogs, surveyStartingLogs } from '#analysis/logs/entry-verdict.ts';
+import { FutureLeaderFinder } from '#analysis/logs/future-leaders.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
-import type { LogMoment } from '../logs/entry-copies.ts';
-import { type LogSurvey, surveyLogs, surveyStartingLogs } from '../logs/entry-verdict.ts';
-import { FutureLeaderFinder } from '../logs/future-leaders.ts';
 import { InstructionError } from './instruction-error.ts';
 
 /** Counts and caches the work that a script's answers take besides its own run. A driver shares it with its copies. */

@@ -1,15 +1,15 @@
+import type { EntryCopies } from '#analysis/logs/entry-copies.ts';
 import {
   type Ending,
   type EntryEndings,
   type EntryFate,
   isEndingReachable,
   type Refusals,
-} from '#analysis/driver/fate-types.ts';
-import type { EntryCopies } from '#analysis/logs/entry-copies.ts';
-import { formatLine } from '#script/writing/format-instructions.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
-import type { TextContext } from '../../types.ts';
-import { formatHostList } from '../events/event-context.ts';
+} from '#languages/driver/model/fate-types.ts';
+import { formatHostList } from '#texts/describe/events/event-context.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
+import type { TextContext } from '#texts/types.ts';
+import { formatLine } from '../model/writing/format-instructions.ts';
 
 export function formatListWithOr(names: readonly string[], { texts }: TextContext): string {
   const last = names.at(-1) ?? '';

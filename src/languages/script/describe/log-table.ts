@@ -1,10 +1,10 @@
-import type { LogTable, LogTableRow } from '#analysis/driver/fate-types.ts';
 import type { EntryVerdict } from '#analysis/logs/entry-verdict.ts';
 import { listVoters } from '#analysis/tallies/tally.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
-import type { TextContext } from '../../types.ts';
-import { formatHostList, formatListWithAnd } from '../events/event-context.ts';
-import { formatTally } from '../tally.ts';
+import type { LogTable, LogTableRow } from '#languages/driver/model/fate-types.ts';
+import { formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { formatTally } from '#texts/describe/tally.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
+import type { TextContext } from '#texts/types.ts';
 
 /** Consecutive entries. The term is null where no other entry has their indexes. */
 interface EntryRun {

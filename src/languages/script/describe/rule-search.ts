@@ -1,5 +1,5 @@
 import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
-import type { Texts } from '../../texts.ts';
+import type { Texts } from '#texts/texts.ts';
 
 /** A setup line of a script, and what servers then do. */
 export interface RuleLine {

@@ -1,16 +1,16 @@
 import { stripMarkdownFence } from '#scenario/parse.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import type { ScriptDraft } from '#script/draft.ts';
-import type { ScriptProblem } from '#script/problems.ts';
-import { stripVerdict } from '#script/source-lines.ts';
+import { describeViolationDetails } from '#texts/describe/violations.ts';
+import { getNamerAt } from '#texts/host-namer.ts';
+import { fillTemplate } from '#texts/template.ts';
+import type { Texts } from '#texts/texts.ts';
+import type { HostNamer } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { getNamerAt } from '../../host-namer.ts';
-import { fillTemplate } from '../../template.ts';
-import type { Texts } from '../../texts.ts';
-import type { HostNamer } from '../../types.ts';
-import { describeViolationDetails } from '../violations.ts';
+import type { ScriptDraft } from '../model/draft.ts';
+import type { ScriptProblem } from '../model/problems.ts';
+import { stripVerdict } from '../model/source-lines.ts';
 import { type DescribedScript, describeScript, describeScriptProblems, VERDICT_MARKS } from './script.ts';
 
 /** A draft with its verdicts and mistakes in words. */

@@ -1,16 +1,16 @@
-import { isAction } from '#analysis/driver/procedures/actions.ts';
-import { explainWhoCanWin } from '#analysis/driver/procedures/winners.ts';
-import { listPresentWinners, type Remark } from '#analysis/driver/remarks.ts';
 import type { LineParts, RunStop } from '#analysis/questions/answer.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { AttachedScript } from '#engine/cluster/types.ts';
+import { isAction } from '#languages/driver/model/procedures/actions.ts';
+import { explainWhoCanWin } from '#languages/driver/model/procedures/winners.ts';
+import { listPresentWinners, type Remark } from '#languages/driver/model/remarks.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { type NarrationLine, splitLines } from '#script/source-lines.ts';
-import { isAnsweredByVerdicts } from '#script/verdict-questions.ts';
-import { formatCheckAsQuestion } from '#script/writing/format-question.ts';
-import { getNamerAt } from '../../host-namer.ts';
-import { fillTemplate } from '../../template.ts';
-import type { Texts } from '../../texts.ts';
+import { getNamerAt } from '#texts/host-namer.ts';
+import { fillTemplate } from '#texts/template.ts';
+import type { Texts } from '#texts/texts.ts';
+import { type NarrationLine, splitLines } from '../model/source-lines.ts';
+import { isAnsweredByVerdicts } from '../model/verdict-questions.ts';
+import { formatCheckAsQuestion } from '../model/writing/format-question.ts';
 import { type DescribedLine, type DescribedScript, describeRemark } from './script.ts';
 
 /**

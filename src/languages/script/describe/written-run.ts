@@ -1,9 +1,9 @@
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
-import type { WrittenRun } from '#script/transcription/write-run.ts';
-import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
-import type { Texts } from '../../texts.ts';
-import { formatListWithAnd } from '../events/event-context.ts';
+import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
+import type { Texts } from '#texts/texts.ts';
+import type { WrittenRun } from '../model/transcription/write-run.ts';
 
 /** Enough for all servers. A run can have any number of commands. */
 const MAX_SUBJECTS = 9;

@@ -1,9 +1,9 @@
-import { buildLogTableAt } from '#analysis/driver/entry-fate.ts';
-import type { LogTable, LogTableRow } from '#analysis/driver/fate-types.ts';
-import { listPresentWinners } from '#analysis/driver/remarks.ts';
-import { observeMoment } from '#analysis/logs/observed-moment.ts';
 import { listCounted, tallyVotes } from '#analysis/tallies/tally.ts';
 import type { Work } from '#base/work.ts';
+import { buildLogTableAt } from '#languages/driver/model/entry-fate.ts';
+import type { LogTable, LogTableRow } from '#languages/driver/model/fate-types.ts';
+import { observeMoment } from '#languages/driver/model/observed-moment.ts';
+import { listPresentWinners } from '#languages/driver/model/remarks.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { canExchange } from '#story/network.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';

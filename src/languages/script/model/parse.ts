@@ -1,5 +1,5 @@
-import type { Clause } from '#analysis/driver/instructions.ts';
-import type { Line } from '#analysis/driver/play.ts';
+import type { Clause } from '#analysis/questions/instructions.ts';
+import type { Line } from '#languages/driver/model/play.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import { listOperands } from '#scenario/conditions/operands.ts';
 import { MAX_PROBLEMS } from '#scenario/problem.ts';

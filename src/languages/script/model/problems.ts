@@ -1,4 +1,4 @@
-import type { InstructionProblem } from '#analysis/driver/instruction-error.ts';
+import type { InstructionProblem } from '#languages/driver/model/instruction-error.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import type { ExampleCast } from './example-cast.ts';
 

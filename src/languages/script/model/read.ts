@@ -1,7 +1,7 @@
-import type { DrawnClusterState } from '#analysis/reachability/reachability.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Work } from '#base/work.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { DrawnClusterState } from '#languages/driver/model/reachability/reachability.ts';
 import type { Switches } from '#raft/switches.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { castServers } from './example-cast.ts';

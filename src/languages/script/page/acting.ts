@@ -1,22 +1,22 @@
-import type { NetworkFault } from '#analysis/driver/message-fates.ts';
+import type { NetworkFault } from '#analysis/questions/message-fates.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import { getWorldAtCursor } from '#page/store/hooks.ts';
+import { findEditableLine, findMovableLine } from '#page/store/script/script.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
 import { type Scenario, serverCount } from '#scenario/types.ts';
-import { type LineEdit, moveLine, removeLine } from '#script/writing/edit-lines.ts';
-import { NETWORK_FAULTS, writeActions } from '#script/writing/from-run.ts';
-import { writeMessageFate } from '#script/writing/message-fate.ts';
-import { writeOverride } from '#script/writing/override.ts';
-import { resizeCluster, rewriteRuleLines } from '#script/writing/rule-lines.ts';
 import type { StepDecision } from '#timeline/decisions.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
-import { getWorldAtCursor } from '../store/hooks.ts';
-import { findEditableLine, findMovableLine } from '../store/script/script.ts';
-import { getDraft } from '../store/script/script-drafts.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
-import type { AppState } from '../store/types.ts';
+import { type LineEdit, moveLine, removeLine } from '../model/writing/edit-lines.ts';
+import { NETWORK_FAULTS, writeActions } from '../model/writing/from-run.ts';
+import { writeMessageFate } from '../model/writing/message-fate.ts';
+import { writeOverride } from '../model/writing/override.ts';
+import { resizeCluster, rewriteRuleLines } from '../model/writing/rule-lines.ts';
 import { editLines, editScript, getScriptText } from './editing.ts';
 import { findInsertion, getMoment, insertLines } from './inserting.ts';
+import { getDraft } from './script-drafts.ts';
 import { finishPendingEdit } from './typing.ts';
 
 /** Turns what the user does to the run of a script into edits of its text. */

@@ -1,12 +1,12 @@
 import { assert } from '#base/assert.ts';
-import { parseSetupLine } from '#script/setup/lines.ts';
-import { splitLines } from '#script/source-lines.ts';
-import { getMomentAfterLine, listServerLines, type ScriptMoment } from '#script/writing/next-lines.ts';
-import { createCommand, type UiCommand } from '../store/command.ts';
-import { findEditableLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
-import { getDraft } from '../store/script/script-drafts.ts';
-import { appStore } from '../store/store.ts';
+import { createCommand, type UiCommand } from '#page/store/command.ts';
+import { findEditableLine, getScriptLine, showScriptDraft } from '#page/store/script/script.ts';
+import { appStore } from '#page/store/store.ts';
+import { parseSetupLine } from '../model/setup/lines.ts';
+import { splitLines } from '../model/source-lines.ts';
+import { getMomentAfterLine, listServerLines, type ScriptMoment } from '../model/writing/next-lines.ts';
 import { editLines, getScriptText } from './editing.ts';
+import { getDraft } from './script-drafts.ts';
 import { finishPendingEdit, hasPendingEdit } from './typing.ts';
 
 /** Lets buttons and menus write lines. */

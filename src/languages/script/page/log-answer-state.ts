@@ -1,14 +1,14 @@
+import { isAwaitingAnswer } from '#page/scene/quiz.ts';
+import { hasStops } from '#page/store/current-run.ts';
+import { getScriptLine, getStepAfterLine } from '#page/store/script/script.ts';
+import type { AppState } from '#page/store/types.ts';
+import { refreshViews } from '#page/store/view/page-actions.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import type { CompiledScript } from '#script/compile.ts';
-import { parseSetupLine } from '#script/setup/lines.ts';
-import { splitLines } from '#script/source-lines.ts';
-import { answersLaterQuestion, isAnsweredByVerdicts, type VerdictPart } from '#script/verdict-questions.ts';
-import { isAwaitingAnswer } from '../scene/quiz.ts';
-import { hasStops } from '../store/current-run.ts';
-import { getScriptLine, getStepAfterLine } from '../store/script/script.ts';
-import { getDraft } from '../store/script/script-drafts.ts';
-import type { AppState } from '../store/types.ts';
-import { refreshViews } from '../store/view/page-actions.ts';
+import type { CompiledScript } from '../model/compile.ts';
+import { parseSetupLine } from '../model/setup/lines.ts';
+import { splitLines } from '../model/source-lines.ts';
+import { answersLaterQuestion, isAnsweredByVerdicts, type VerdictPart } from '../model/verdict-questions.ts';
+import { getDraft } from './script-drafts.ts';
 
 /** Decides when the table of logs takes the place of the picture, and whether it shows its answers. */
 

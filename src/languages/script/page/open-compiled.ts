@@ -1,7 +1,7 @@
+import { showScriptDraft } from '#page/store/script/script.ts';
+import { appStore } from '#page/store/store.ts';
+import { closeRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { appStore } from '../store.ts';
-import { closeRoute } from '../view/route.ts';
-import { showScriptDraft } from './script.ts';
 
 /** Opens the run of a compiled script at a step, with its text in the editor. */
 export function openScriptInEditor(scenario: Scenario, step: number): void {

@@ -1,11 +1,11 @@
+import type { Navigation } from '#page/store/navigation.ts';
+import { chooseScriptLine, showScriptDraft } from '#page/store/script/script.ts';
+import { appStore, isEmbedded } from '#page/store/store.ts';
+import type { ScenarioOrigin } from '#page/store/types.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { normalizeScriptText } from '#script/source-lines.ts';
 import { getTexts, loadTexts } from '#texts/index.ts';
-import type { Navigation } from '../store/navigation.ts';
-import { chooseScriptLine, showScriptDraft } from '../store/script/script.ts';
-import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';
-import { appStore, isEmbedded } from '../store/store.ts';
-import type { ScenarioOrigin } from '../store/types.ts';
+import { normalizeScriptText } from '../model/source-lines.ts';
+import { getDraft, prepareDraft } from './script-drafts.ts';
 
 type OpenScriptResult =
   | { readonly kind: 'fine' | 'superseded' }

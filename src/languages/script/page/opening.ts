@@ -1,19 +1,19 @@
 import { fail, ok, type Result } from '#base/result.ts';
+import { isFirstRunUnchanged } from '#page/scene/first-run.ts';
+import { withProgressBar } from '#page/store/resource-loading.ts';
+import { savedScripts } from '#page/store/saved-work.ts';
+import { showScriptDraft } from '#page/store/script/script.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
+import { closeRoute } from '#page/store/view/route.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { normalizeLineBreaks } from '#script/source-lines.ts';
-import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '#script/transcription/write-run.ts';
-import type { ExampleName } from '#script/writing/examples.ts';
-import { describeRunDifferences } from '#texts/describe/script/written-run.ts';
 import { getTexts } from '#texts/index.ts';
-import { isFirstRunUnchanged } from '../scene/first-run.ts';
-import { withProgressBar } from '../store/resource-loading.ts';
-import { savedScripts } from '../store/saved-work.ts';
-import { showScriptDraft } from '../store/script/script.ts';
-import { prepareDraft } from '../store/script/script-drafts.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
-import type { AppState } from '../store/types.ts';
-import { closeRoute } from '../store/view/route.ts';
+import { describeRunDifferences } from '../describe/written-run.ts';
+import { normalizeLineBreaks } from '../model/source-lines.ts';
+import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../model/transcription/write-run.ts';
+import type { ExampleName } from '../model/writing/examples.ts';
 import { getExample, offerWayBack, openEditorWithLogs, openText } from './editing.ts';
+import { prepareDraft } from './script-drafts.ts';
 
 /** Decides which text the editor opens with. */
 

@@ -1,9 +1,9 @@
+import { appStore } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
 import { getTexts, loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { findFirstOutdatedLine } from '#timeline/source-map.ts';
-import { getDraft, prepareDraft } from '../store/script/script-drafts.ts';
-import { appStore } from '../store/store.ts';
-import type { AppState } from '../store/types.ts';
+import { getDraft, prepareDraft } from './script-drafts.ts';
 
 /** A file or a link holds the run that its script had when it was saved. That run is shown, even if today's differs. */
 

@@ -1,12 +1,12 @@
 import { assert } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
+import { withProgressBar } from '#page/store/resource-loading.ts';
+import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { delay, runSlice, runWork } from '#scheduler/run-work.ts';
-import { readDraft } from '#script/draft.ts';
-import { type DescribedDraft, describeDraft } from '#texts/describe/script/script-draft.ts';
 import { getTexts, type Language } from '#texts/index.ts';
-import { withProgressBar } from '../resource-loading.ts';
-import { appStore } from '../store.ts';
+import { type DescribedDraft, describeDraft } from '../describe/script-draft.ts';
+import { readDraft } from '../model/draft.ts';
 
 /**
  * Compiles each text once for the run, the verdicts, the headline and the suggested lines. It imports the parser, so

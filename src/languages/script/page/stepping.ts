@@ -1,7 +1,7 @@
-import { playStep } from '../scene/played-step.ts';
-import { findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
-import { chooseScriptLine, getStepAfterLine, getSteppedLine } from '../store/script/script.ts';
-import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
+import { playStep } from '#page/scene/played-step.ts';
+import { findStopByIndex, getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
+import { chooseScriptLine, getStepAfterLine, getSteppedLine } from '#page/store/script/script.ts';
+import { appStore, currentTimeline, seekToCursor } from '#page/store/store.ts';
 
 /** Moves through a script by its lines while it is edited. */
 

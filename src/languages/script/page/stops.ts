@@ -3,11 +3,11 @@ import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { AttachedScript, ClusterSpec } from '#engine/cluster/types.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { listOutdatedStops, listScriptStops } from '#texts/describe/script/script-stops.ts';
 import { getTexts, type Language } from '#texts/index.ts';
 import { findFirstOutdatedLine, listScriptLines } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { getDraft } from '../store/script/script-drafts.ts';
+import { listOutdatedStops, listScriptStops } from '../describe/script-stops.ts';
+import { getDraft } from './script-drafts.ts';
 
 const getCachedStops = createWeakCache<object, readonly RunStop[]>();
 

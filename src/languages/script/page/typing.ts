@@ -1,9 +1,9 @@
+import { playStep } from '#page/scene/played-step.ts';
+import { appStore } from '#page/store/store.ts';
 import { pageState, requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { delay } from '#scheduler/run-work.ts';
-import { playStep } from '../scene/played-step.ts';
-import { prepareDraft, tryGetDraft } from '../store/script/script-drafts.ts';
-import { appStore } from '../store/store.ts';
 import { applyEdit, moveToLine, type ScriptEdit } from './editing.ts';
+import { prepareDraft, tryGetDraft } from './script-drafts.ts';
 import { isNeighbouringLine } from './stepping.ts';
 
 /** Typing never waits for the run: the editor paints its text first, and the store follows once that is compiled. */

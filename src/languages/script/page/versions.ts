@@ -1,11 +1,11 @@
+import { saveCurrentBranch } from '#page/store/branches/branching.ts';
+import { getSnapshotBranch } from '#page/store/current-run.ts';
+import type { Branch, UndoSnapshot } from '#page/store/types.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { parseSetupLine } from '#script/setup/lines.ts';
-import { splitLines } from '#script/source-lines.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { saveCurrentBranch } from '../store/branches/branching.ts';
-import { getSnapshotBranch } from '../store/current-run.ts';
-import type { Branch, UndoSnapshot } from '../store/types.ts';
+import { parseSetupLine } from '../model/setup/lines.ts';
+import { splitLines } from '../model/source-lines.ts';
 
 /** Each version of a script is a branch without a parent, which has its own scenario. */
 

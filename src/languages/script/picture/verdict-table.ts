@@ -1,22 +1,22 @@
-import type { LogTable, LogTableRow } from '#analysis/driver/fate-types.ts';
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { listCounted } from '#analysis/tallies/tally.ts';
 import { clamp } from '#base/clamp.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
-import type { VerdictPart } from '#script/verdict-questions.ts';
-import { describeOutlook, getOutlookHeading } from '#texts/describe/script/log-table.ts';
+import type { LogTable, LogTableRow } from '#languages/driver/model/fate-types.ts';
+import { captionAt, type FigureInput } from '#picture/figure-input.ts';
+import { FontSize } from '#picture/layout/font-size.ts';
+import { expandBox, type Size } from '#picture/layout/point.ts';
+import { countDisplayColumns, estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
+import { drawEntryCell, MAX_COMMAND_LETTERS } from '#picture/logs/entry-cell.ts';
+import { formatEntryLabel } from '#picture/logs/entry-label.ts';
+import { MONO_LETTER_WIDTH } from '#picture/logs/log-grid.ts';
+import { drawSnapshotCard } from '#picture/logs/log-row.ts';
+import { type Figure, type FigureMark, groupAt, strokedPathMark } from '#picture/marks/mark.ts';
+import type { Meaning } from '#picture/marks/meaning.ts';
 import { fillTemplate } from '#texts/template.ts';
 import type { Texts } from '#texts/texts.ts';
-import { captionAt, type FigureInput } from '../figure-input.ts';
-import { FontSize } from '../layout/font-size.ts';
-import { expandBox, type Size } from '../layout/point.ts';
-import { countDisplayColumns, estimateMaxTextWidth } from '../layout/text-metrics.ts';
-import { type Figure, type FigureMark, groupAt, strokedPathMark } from '../marks/mark.ts';
-import type { Meaning } from '../marks/meaning.ts';
-import { drawEntryCell, MAX_COMMAND_LETTERS } from './entry-cell.ts';
-import { formatEntryLabel } from './entry-label.ts';
-import { MONO_LETTER_WIDTH } from './log-grid.ts';
-import { drawSnapshotCard } from './log-row.ts';
+import { describeOutlook, getOutlookHeading } from '../describe/log-table.ts';
+import type { VerdictPart } from '../model/verdict-questions.ts';
 
 /** Draws whole logs with who can win and the verdict on each entry. No verdict relies on colour. */
 

@@ -1,5 +1,5 @@
 import type { Work } from '#base/work.ts';
-import type { UncheckedSteps } from '#code-paths/line-scan.ts';
+import type { UncheckedSteps } from '#languages/code/model/paths/line-scan.ts';
 import { getTexts } from '#texts/index.ts';
 import type { QueryHit } from '#timeline/query-scan.ts';
 import { Timeline } from '#timeline/timeline.ts';

@@ -1,6 +1,6 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
 import { groupBy } from '#base/arrays.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
+import type { Deviation } from '#story/deviation-kinds.ts';
 import type { StoryNote } from '#story/facts/notes.ts';
 import type { Story } from '#story/story.ts';
 import { relabelHost } from '../../host-namer.ts';

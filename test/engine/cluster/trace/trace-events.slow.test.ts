@@ -17,7 +17,7 @@ import { findUnexplainedChanges, type RecordedStep, visitRecordedSteps } from '.
 
 const AFTERWARDS_MS = 2_000;
 const SEEDS = Array.from({ length: sampleSize(1, 10) }, (_, place) => place + 1);
-/** A step of edited code may follow none of Raft's rules. The lines that it ran explain it: see `test/code`. */
+/** A step of edited code may follow none of Raft's rules. The lines that it ran explain it: see `test/languages/code`. */
 const GOLDEN_RAFT_RUNS = GOLDEN_LINK_SOURCES.filter(({ scenario }) => scenario.code === undefined);
 
 interface Found {

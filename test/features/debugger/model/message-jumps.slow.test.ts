@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { findPathAt } from '#code-paths/path.ts';
 import { listSends } from '#features/debugger/model/code-path.ts';
 import { findDelivery, findSender } from '#features/debugger/model/message-jumps.ts';
+import { findPathAt } from '#languages/code/model/paths/path.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { Timeline } from '#timeline/timeline.ts';
 

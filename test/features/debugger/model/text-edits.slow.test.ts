@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { getListing } from '#code/listing.ts';
-import { compileProgram } from '#code/program.ts';
 import { removeLine, restoreChange } from '#features/debugger/model/text-edits.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileOrThrow, editCode, RAFT_CODE, withCode } from '../../../code/programs.ts';
+import { compileOrThrow, editCode, RAFT_CODE, withCode } from '../../../languages/code/programs.ts';
 
 const raft = scenarioToSpec({ ...defaultScenario, raft: {} });
 

@@ -1,24 +1,24 @@
 import { render, screen, within } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
-import { quizToCsv, quizToGift } from '#analysis/questions/quiz-files.ts';
-import type { QuizItem } from '#analysis/questions/quiz-item.ts';
 import { at } from '#base/assert.ts';
+import { PrintedAnswer, PrintedQuestion } from '#features/export/quiz/printed-question.tsx';
+import { quizToCsv, quizToGift } from '#features/export/quiz/quiz-files.ts';
+import type { QuizItem } from '#features/export/quiz/quiz-item.ts';
+import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
+import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
+import { openText } from '#languages/script/page/editing.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
-import { openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
-import { PrintedAnswer, PrintedQuestion } from '#page/sharing/printed-question.tsx';
-import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { applyLinkLanguage, openUrlHash } from '#page/sharing/share.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
-import { withoutNotes } from '#script/writing/student-copy.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts, type Language } from '#texts/index.ts';
-import { importGift } from '../../analysis/questions/moodle.ts';
-import { app, openSceneAt } from '../page.tsx';
+import { app, openSceneAt } from '../../../page/page.tsx';
+import { importGift } from './moodle.ts';
 
 beforeAll(async () => {
   await scriptRuntime.load();

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { quizToCsv, quizToGift } from '#analysis/questions/quiz-files.ts';
-import type { QuizItem } from '#analysis/questions/quiz-item.ts';
+import { quizToCsv, quizToGift } from '#features/export/quiz/quiz-files.ts';
+import type { QuizItem } from '#features/export/quiz/quiz-item.ts';
 import { computeMoodleGrade, importGift } from './moodle.ts';
 
 const WORDS = { moment: 'This moment', typeIndex: 'Type a number.' };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { FoundRun } from '#features/find-run/model/moves.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#languages/driver/model/run-driver.ts';
 import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';

@@ -9,7 +9,7 @@ import {
 } from '#features/find-run/describe/scripted-counterexample.ts';
 import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';
 import { findRaftDifference } from '#features/find-run/model/raft-difference.ts';
-import { compileScript } from '#script/compile.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { en as texts } from '#texts/en/index.ts';
 
 const toText = (lines: string): string => lines.replaceAll(' / ', '\n');

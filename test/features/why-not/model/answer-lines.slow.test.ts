@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { getConditionId, type WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import { runToCompletion } from '#base/work.ts';
 import { ConditionLastChangeFinder } from '#features/why-not/model/condition-history.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
+import { getConditionId, type WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';

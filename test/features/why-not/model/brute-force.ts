@@ -1,10 +1,10 @@
-import { getConditionId, type WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
+import { getConditionId, type WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import {
   areConditionsFulfillable,
   ConditionFulfiller,

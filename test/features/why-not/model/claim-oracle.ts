@@ -1,6 +1,6 @@
-import type { ConditionClaim } from '#analysis/preconditions/condition.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import type { ConditionClaim } from '#languages/driver/model/preconditions/condition.ts';
 import type { Server } from '#raft/server.ts';
 
 const isOpen = (link: World['links'][number] | undefined): boolean => link?.cut === false && link.lossPpm < 1_000_000;

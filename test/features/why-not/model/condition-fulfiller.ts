@@ -3,7 +3,7 @@ import {
   filterUnmetConditions,
   getConditionId,
   type WhyNotCondition,
-} from '#analysis/preconditions/condition.ts';
+} from '#languages/driver/model/preconditions/condition.ts';
 import type { ManuallyDrivenCluster } from './manual-cluster.ts';
 
 type ClaimOfKind<K extends ConditionClaim['key']> = Extract<ConditionClaim, { readonly key: K }>;

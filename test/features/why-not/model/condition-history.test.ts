@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { getConditionId, type WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import { runToCompletion } from '#base/work.ts';
 import { ConditionLastChangeFinder } from '#features/why-not/model/condition-history.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
+import { getConditionId, type WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { Timeline } from '#timeline/timeline.ts';

@@ -1,4 +1,3 @@
-import type { WhyNotCondition } from '#analysis/preconditions/condition.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
@@ -11,7 +10,8 @@ import { describeWhyNotAnswer } from '#features/why-not/describe/why-answer.ts';
 import { getVisibleSubconditions } from '#features/why-not/model/display.ts';
 import { diagnoseWhyNotAt } from '#features/why-not/model/finding.ts';
 import { WhyNotForecast } from '#features/why-not/model/forecast.ts';
-import { describeCondition } from '#texts/describe/why-not.ts';
+import { describeCondition } from '#languages/driver/describe/why-not.ts';
+import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { en as texts } from '../../../english.ts';
 import { anyOf } from '../../../text-patterns.ts';

@@ -1,13 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
-import { findCauseOfViolation } from '#analysis/deviations/cause.ts';
-import { DeviationChecker } from '#analysis/deviations/checker.ts';
 import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { findCauseOfViolation } from '#languages/code/model/deviations/cause.ts';
+import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
+import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { compileIfValid } from '#script/transcription/transcribe.ts';
-import { editCode, RAFT_CODE } from '../../code/programs.ts';
+import { editCode, RAFT_CODE } from '../programs.ts';
 
 beforeAll(loadInterpreter);
 

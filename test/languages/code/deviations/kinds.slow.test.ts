@@ -1,17 +1,17 @@
 import { beforeAll, expect, it } from 'vitest';
-import { DeviationChecker } from '#analysis/deviations/checker.ts';
-import type { DeviationKind } from '#analysis/deviations/kinds.ts';
-import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { createTestRun, listCodeTests } from '#features/find-run/model/code/tests.ts';
+import { describeDeviation } from '#languages/code/describe/deviation.ts';
+import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
+import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
+import { messages } from '#languages/code/texts/en/deviations.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { describeDeviation } from '#texts/describe/deviation.ts';
-import { messages } from '#texts/en/deviations.ts';
+import type { DeviationKind } from '#story/deviation-kinds.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { editCode, editSnapshotCode, SNAPSHOT_BUGS } from '../../code/programs.ts';
+import { editCode, editSnapshotCode, SNAPSHOT_BUGS } from '../programs.ts';
 
 beforeAll(loadInterpreter);
 

@@ -1,13 +1,13 @@
 import { beforeEach, expect, it } from 'vitest';
+import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { scriptRuntime } from '#page/script/open.ts';
-import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { buildLinkHash, buildScenarioFile, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { loadInterpreter } from '#scenario/code.ts';
-import { editCode } from '../../code/programs.ts';
-import { app, openDefaultRun, openRun, world } from '../page.tsx';
+import { app, openDefaultRun, openRun, world } from '../../../page/page.tsx';
+import { editCode } from '../programs.ts';
 
 const code = editCode({ 'vote.persist': null });
 const openScript = (text: string) => openRun(getDraft(text, 'en', { code }).scenario);

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Line } from '#code/language/lines.ts';
-import { assembleListing, getListing } from '#code/listing.ts';
-import { BUG_PATCHES, BUG_PATCHES_WITH_SNAPSHOTS } from '#code/source/bugs.ts';
-import { traceInput } from '#code-paths/path.ts';
-import type { HandledInput } from '#code-paths/replay.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
-import { firstSeed, sampleSeeds, sampleSize } from '../level.ts';
+import type { Line } from '#languages/code/model/language/lines.ts';
+import { assembleListing, getListing } from '#languages/code/model/listing.ts';
+import { traceInput } from '#languages/code/model/paths/path.ts';
+import type { HandledInput } from '#languages/code/model/paths/replay.ts';
+import { BUG_PATCHES, BUG_PATCHES_WITH_SNAPSHOTS } from '#languages/code/model/source/bugs.ts';
+import { firstSeed, sampleSeeds, sampleSize } from '../../../level.ts';
 import { createRandomRun, listInputs, sampleExtensions } from './random-inputs.ts';
 
 const trace = (handled: HandledInput) => traceInput(getListing(handled.context.config, handled.spec), handled);

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { traceEvent } from '#code-paths/path.ts';
-import type { HandledInput } from '#code-paths/replay.ts';
 import type { ClusterAction, ClusterSpec, InitialServer } from '#engine/cluster/types.ts';
+import { traceEvent } from '#languages/code/model/paths/path.ts';
+import type { HandledInput } from '#languages/code/model/paths/replay.ts';
 import { NO_OP } from '#raft/command.ts';
-import { firstSeed, sampleSize } from '../level.ts';
+import { firstSeed, sampleSize } from '../../../level.ts';
 import { createRandomRun, getRandomSpec, listInputs } from './random-inputs.ts';
 
 /** Adds given logs, and edits and wiped disks at random steps. */
@@ -51,7 +51,7 @@ const FOLLOWER = {
   up: true,
 } as const;
 
-/** The states from which the listing may differ from the engine. src/code-paths/README.md describes them. */
+/** The states from which the listing may differ from the engine. src/languages/code/model/paths/README.md describes them. */
 const EXCEPTIONS: Record<string, (handled: HandledInput) => boolean> = {
   'a candidate’s write lacks its own vote': ({ before: { raft }, input }) =>
     raft.role === 'candidate' && input.type === 'Written' && input.disk?.votedFor !== raft.id,

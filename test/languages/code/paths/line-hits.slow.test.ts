@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import type { Visit } from '#code/language/interpreter.ts';
-import { isChangedLine } from '#code/language/lines.ts';
-import { getListing } from '#code/listing.ts';
-import { findLineHits } from '#code-paths/line-scan.ts';
-import { findPathAt, traceEvent } from '#code-paths/path.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import { CUSTOM_RULE_NAMES } from '#engine/custom-rules/definitions.ts';
 import { NAIVE_RULES } from '#features/rules/model/exercises.ts';
+import type { Visit } from '#languages/code/model/language/interpreter.ts';
+import { isChangedLine } from '#languages/code/model/language/lines.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { findLineHits } from '#languages/code/model/paths/line-scan.ts';
+import { findPathAt, traceEvent } from '#languages/code/model/paths/path.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
 import { compileRules } from '#scenario/conditions/rule.ts';
 import { listDecisionsAt, toFlippingAction } from '#timeline/decisions.ts';
 import { insertActions } from '#timeline/editing/edit.ts';
-import { runTimeline } from '../run-timeline.ts';
+import { runTimeline } from '../../../run-timeline.ts';
 import { createRandomRun, listInputs } from './random-inputs.ts';
 
 const flatten = (visit: Visit): Visit[] => [

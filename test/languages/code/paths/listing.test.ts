@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { checkListing } from '#code/checks/check.ts';
-import { listExpressions } from '#code/language/syntax.ts';
-import { getListing } from '#code/listing.ts';
-import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#code/runtime/builtins.ts';
-import { BUG_PATCHES, BUG_PLACES } from '#code/source/bugs.ts';
-import { LISTED_SWITCHES } from '#code/source/switches.ts';
-import { traceEvent } from '#code-paths/path.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
-import { compileScript } from '#script/compile.ts';
-import { en } from '../english.ts';
-import { runTimeline } from '../run-timeline.ts';
+import { checkListing } from '#languages/code/model/checks/check.ts';
+import { listExpressions } from '#languages/code/model/language/syntax.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { traceEvent } from '#languages/code/model/paths/path.ts';
+import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#languages/code/model/runtime/builtins.ts';
+import { BUG_PATCHES, BUG_PLACES } from '#languages/code/model/source/bugs.ts';
+import { LISTED_SWITCHES } from '#languages/code/model/source/switches.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { en } from '../../../english.ts';
+import { runTimeline } from '../../../run-timeline.ts';
 import { listInputs } from './random-inputs.ts';
 
 const ALL_SWITCHES = Object.fromEntries(LISTED_SWITCHES.map((name) => [name, true]));

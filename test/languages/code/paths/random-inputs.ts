@@ -1,6 +1,6 @@
-import { replayInputs } from '#code-paths/replay.ts';
 import { type ClusterPlacedAction, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { replayInputs } from '#languages/code/model/paths/replay.ts';
 import { DEFAULT_SWITCHES, type Switches } from '#raft/switches.ts';
 import { Timeline } from '#timeline/timeline.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { atLevel, firstSeed, sampleSize } from '../../level.ts';
+import { atLevel, firstSeed, sampleSize } from '../../../level.ts';
 import { type Findings, judgeScript } from './claims.ts';
 import { judgeReasons } from './reasons.ts';
 import { drawScript, drawScriptWithReasons, formatScript, type RandomScript, shrink } from './scripts.ts';

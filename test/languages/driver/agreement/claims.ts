@@ -1,12 +1,12 @@
-import type { Remark } from '#analysis/driver/remarks.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { type ClusterAction, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { WhyNotForecast } from '#features/why-not/model/forecast.ts';
+import type { Remark } from '#languages/driver/model/remarks.ts';
+import { compileScript, type PlayedLine } from '#languages/script/model/compile.ts';
 import type { Server } from '#raft/server.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript, type PlayedLine } from '#script/compile.ts';
 import { Cluster, type Moment } from './cluster.ts';
 import { formatScript, type RandomScript } from './scripts.ts';
 

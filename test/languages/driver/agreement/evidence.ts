@@ -1,8 +1,8 @@
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, ClusterSpec, Fact, TraceEvent, World } from '#engine/cluster/types.ts';
+import type { PlayedLine } from '#languages/script/model/compile.ts';
 import type { Server } from '#raft/server.ts';
-import type { PlayedLine } from '#script/compile.ts';
 
 interface Line {
   readonly spec: ClusterSpec;

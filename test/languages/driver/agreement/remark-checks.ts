@@ -1,13 +1,13 @@
-import type { Ending, EntryFate } from '#analysis/driver/fate-types.ts';
-import type { Remark } from '#analysis/driver/remarks.ts';
-import type { ConditionClaim } from '#analysis/preconditions/condition.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import type { Ending, EntryFate } from '#languages/driver/model/fate-types.ts';
+import type { ConditionClaim } from '#languages/driver/model/preconditions/condition.ts';
+import type { Remark } from '#languages/driver/model/remarks.ts';
+import { formatLine } from '#languages/script/model/writing/format-instructions.ts';
 import type { Role } from '#raft/server.ts';
-import { formatLine } from '#script/writing/format-instructions.ts';
 import { countsCopies, countsVotes } from './counts.ts';
 import { type Evidence, isMajority, listVoters } from './evidence.ts';
 
@@ -191,7 +191,7 @@ function areEndingsReached(run: Evidence, fate: EntryFate): boolean {
   return isReached(fate.endings.kept, true) && isReached(fate.endings.lost, false);
 }
 
-/** These remarks must not appear without edited code. test/script/edited-code.slow.test.ts has their cases. */
+/** These remarks must not appear without edited code. test/languages/script/edited-code.slow.test.ts has their cases. */
 const hasCode: Check = (run) => run.line.spec.code !== undefined;
 
 export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {

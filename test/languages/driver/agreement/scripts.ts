@@ -3,9 +3,9 @@ import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
 import { FLAG_NAMES } from '#raft/switches.ts';
 import { PRESETS } from '#scenario/presets.ts';
-import { compileScript } from '#script/compile.ts';
 
 /** Draws random scripts under random settings. */
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { checkStateReachability } from '#analysis/reachability/reachability.ts';
-import { buildLogPrefixTree } from '#analysis/reachability/tree.ts';
 import { runToCompletion } from '#base/work.ts';
 import { ExhaustiveSearch } from '#features/find-run/model/exhaustive/exhaustive.ts';
-import { createTestSpec } from '../../engine/safety/spec.ts';
-import { atLevel } from '../../level.ts';
+import { checkStateReachability } from '#languages/driver/model/reachability/reachability.ts';
+import { buildLogPrefixTree } from '#languages/driver/model/reachability/tree.ts';
+import { createTestSpec } from '../../../engine/safety/spec.ts';
+import { atLevel } from '../../../level.ts';
 import { logsOf, termsOf } from './logs.ts';
 
 describe('reachability', () => {

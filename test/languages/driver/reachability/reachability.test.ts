@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { checkStateReachability, type DrawnClusterState } from '#analysis/reachability/reachability.ts';
 import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
-import { buildRunFromTermPlans } from '#script/writing/from-plan.ts';
-import { createTestSpec } from '../../engine/safety/spec.ts';
+import { checkStateReachability, type DrawnClusterState } from '#languages/driver/model/reachability/reachability.ts';
+import { buildRunFromTermPlans } from '#languages/script/model/writing/from-plan.ts';
+import { createTestSpec } from '../../../engine/safety/spec.ts';
 import { logsOf, termsOf } from './logs.ts';
 
 /** Simulates the run until its last action and asserts that no invariant is violated. */

@@ -2,19 +2,19 @@ import { assert, beforeEach, expect, it } from 'vitest';
 import type { ServerEdit } from '#engine/cluster/edit.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { canDragStep } from '#features/debugger/story/use-story-drag.ts';
+import { applyEdit, findFirstDepartedLine, moveToLine, openText } from '#languages/script/page/editing.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
+import { goToLine } from '#languages/script/page/stepping.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { listEditCommands } from '#page/commands/edit-commands.ts';
-import { applyEdit, findFirstDepartedLine, moveToLine, openText } from '#page/script/editing.ts';
 import { scriptRuntime } from '#page/script/open.ts';
-import { goToLine } from '#page/script/stepping.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { closeScriptEditor, getScriptLine, getStepAfterLine } from '#page/store/script/script.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
-import { openRun } from '../page.tsx';
+import { openRun } from '../../../page/page.tsx';
 
 const { getState } = appStore;
 const STALE =

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { buildLinkHash, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
-import { openRun } from '../page.tsx';
-import { startTestPage } from '../test-page.ts';
+import { openRun } from '../../../page/page.tsx';
+import { startTestPage } from '../../../page/test-page.ts';
 
 const TEXT = '# <b>100% & more</b>\nS1 wins\nS1 commits x=1\nS2 appends x=2';
 

@@ -1,14 +1,14 @@
 import { beforeEach, expect, it } from 'vitest';
-import { moveToLine, openText } from '#page/script/editing.ts';
+import { moveToLine, openText } from '#languages/script/page/editing.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { scriptRuntime } from '#page/script/open.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { appStore } from '#page/store/store.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { openRun } from '../page.tsx';
+import { openRun } from '../../../page/page.tsx';
 
 const { getState } = appStore;
 const { outdated } = en.scriptTexts.stops;

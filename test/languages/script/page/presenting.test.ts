@@ -1,29 +1,29 @@
 import { beforeEach, expect, it } from 'vitest';
+import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
+import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
+import { openText } from '#languages/script/page/editing.ts';
+import { isVerdictPartHidden, showsLogAnswer } from '#languages/script/page/log-answer-state.ts';
+import { getDraft } from '#languages/script/page/script-drafts.ts';
+import { goToLine } from '#languages/script/page/stepping.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { buildHeadline } from '#page/headline/headline-content.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { isAtSceneEnd } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
-import { openText } from '#page/script/editing.ts';
-import { isVerdictPartHidden, showsLogAnswer } from '#page/script/log-answer-state.ts';
 import { scriptRuntime, toggleScriptEditor } from '#page/script/open.ts';
-import { goToLine } from '#page/script/stepping.ts';
-import { buildQuizItems } from '#page/sharing/quiz-items.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { countScriptLines, isEditorShown } from '#page/store/script/script.ts';
-import { getDraft } from '#page/store/script/script-drafts.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
-import { withoutNotes } from '#script/writing/student-copy.ts';
 import { en } from '#texts/en/index.ts';
-import { openRun } from '../page.tsx';
-import { startTestPage } from '../test-page.ts';
+import { openRun } from '../../../page/page.tsx';
+import { startTestPage } from '../../../page/test-page.ts';
 
 const { getState } = appStore;
 

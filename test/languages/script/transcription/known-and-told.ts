@@ -1,7 +1,7 @@
 import { findRaftState } from '#engine/cluster/hosts.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { toLabel } from '#languages/script/model/transcription/entry-namer.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileScript } from '#script/compile.ts';
-import { toLabel } from '#script/transcription/entry-namer.ts';
 import { Timeline } from '#timeline/timeline.ts';
 
 /** Holds a written script against its run by their trace events. The writer compares states instead. */

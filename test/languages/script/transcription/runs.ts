@@ -8,8 +8,8 @@ import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { ALL_SCENES } from '../../scenes/answer-keys.ts';
-import { loadScene } from '../../scenes/support.ts';
+import { ALL_SCENES } from '../../../scenes/answer-keys.ts';
+import { loadScene } from '../../../scenes/support.ts';
 
 /** Plays what a visitor might click: commands, crashes, restarts and partitions, some of them while messages fly. */
 export function playFreely(seed: number) {

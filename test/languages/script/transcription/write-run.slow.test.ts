@@ -2,14 +2,14 @@ import { assert, expect, test } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
+import { compileScript } from '#languages/script/model/compile.ts';
+import { writeRun } from '#languages/script/model/transcription/write-run.ts';
 import { parseScenario } from '#package/index.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { compileScript } from '#script/compile.ts';
-import { writeRun } from '#script/transcription/write-run.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { sampleSeeds, sampleSize } from '../../level.ts';
-import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { sampleSeeds, sampleSize } from '../../../level.ts';
+import { runCliInMemory } from '../../../package/cli/memory-io.ts';
 import { compareKnownAndTold } from './known-and-told.ts';
 import { interruptReplication, playFreely } from './runs.ts';
 

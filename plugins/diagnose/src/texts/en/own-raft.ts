@@ -1,4 +1,4 @@
-import { did } from '#texts/en/deviations.ts';
+import { did } from '#languages/code/texts/en/deviations.ts';
 
 /**
  * For each dangerous deviation, what the traced server did and what Raft does instead. The phrases have no subject: the

@@ -1,4 +1,4 @@
-import { did } from '#texts/zh-Hans/deviations.ts';
+import { did } from '#languages/code/texts/zh-Hans/deviations.ts';
 
 /** 服务器做了什么，Raft 会怎么做。 */
 const dangers = {

@@ -1,10 +1,12 @@
 import { omit } from '#base/omit.ts';
-import { withAuthorship } from '#code/authorship.ts';
-import { listGaps } from '#code/gaps.ts';
-import type { Change } from '#code/language/lines.ts';
-import { getListing } from '#code/listing.ts';
-import { compileProgram } from '#code/program.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { describeGaps } from '#languages/code/describe/code-lines.ts';
+import { withAuthorship } from '#languages/code/model/authorship.ts';
+import { listGaps } from '#languages/code/model/gaps.ts';
+import type { Change } from '#languages/code/model/language/lines.ts';
+import { getListing } from '#languages/code/model/listing.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
@@ -16,8 +18,6 @@ import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { describeGaps } from '#texts/describe/code-lines.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import {
   equalsIgnoringBlankLines,
   findRow,

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { editStore } from './edit-store.ts';
 
 /** Says what the last edit has changed in the current run. */

@@ -1,6 +1,6 @@
-import { listGaps } from '#code/gaps.ts';
-import { compileProgram } from '#code/program.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { listGaps } from '#languages/code/model/gaps.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
 import { getCodeExercise, isShownToOthers } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { savedPrograms } from '#page/store/saved-work.ts';

@@ -12,9 +12,9 @@ import {
   type ViewUpdate,
 } from '@codemirror/view';
 import { clamp } from '#base/clamp.ts';
-import type { Position } from '#code/language/problems.ts';
-import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#code/runtime/builtins.ts';
-import type { ListingTexts } from '#texts/listing.ts';
+import type { Position } from '#languages/code/model/language/problems.ts';
+import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#languages/code/model/runtime/builtins.ts';
+import type { ListingTexts } from '#languages/code/texts/listing.ts';
 import { KEYWORD } from '../code-text.tsx';
 import { acceptFirstCompletion, EDITING_KEYS, leaveEditor, translatePhrases } from './editor-setup.ts';
 import { pythonIndentation } from './indentation.ts';

@@ -1,5 +1,6 @@
 import { useRef } from 'react';
-import { LIMITS } from '#code/language/limits.ts';
+import { LIMITS } from '#languages/code/model/language/limits.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { downloadFile } from '#page/sharing/save-file.ts';
@@ -8,7 +9,6 @@ import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { chooseAuthorship, getShownText, openFileText, restoreAll } from './edit-actions.ts';
 
 const MAX_FILE_BYTES = LIMITS.lines * LIMITS.lineLength;

@@ -1,6 +1,6 @@
-import { getListing, type ListingSwitches } from '#code/listing.ts';
-import { getLineComment } from '#texts/describe/code-lines.ts';
-import type { ListingTexts } from '#texts/listing.ts';
+import { getLineComment } from '#languages/code/describe/code-lines.ts';
+import { getListing, type ListingSwitches } from '#languages/code/model/listing.ts';
+import type { ListingTexts } from '#languages/code/texts/listing.ts';
 
 export interface ProvidedNames {
   /** Such as `log.lastIndex, log.lastTerm`. */

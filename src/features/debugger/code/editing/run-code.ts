@@ -1,6 +1,7 @@
 import { omit } from '#base/omit.ts';
 import { ok } from '#base/result.ts';
 import type { Work } from '#base/work.ts';
+import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
@@ -21,7 +22,6 @@ import { loadInterpreter } from '#scenario/code.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { pageState, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { getListingTexts } from '#texts/listing.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';

@@ -1,9 +1,9 @@
 import { omit } from '#base/omit.ts';
 import type { Work } from '#base/work.ts';
+import { readDraft } from '#languages/script/model/draft.ts';
+import { rewriteRuleLines } from '#languages/script/model/writing/rule-lines.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { readDraft } from '#script/draft.ts';
-import { rewriteRuleLines } from '#script/writing/rule-lines.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
 import { Timeline } from '#timeline/timeline.ts';
 

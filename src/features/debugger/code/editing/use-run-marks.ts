@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { isChangedLine } from '#code/language/lines.ts';
-import type { HandlerPath } from '#code-paths/path.ts';
+import { isChangedLine } from '#languages/code/model/language/lines.ts';
+import type { HandlerPath } from '#languages/code/model/paths/path.ts';
 import { useAppStateShallow } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeCodeProblem } from '#texts/describe/edits.ts';

@@ -1,8 +1,8 @@
-import type { Deviation } from '#analysis/deviations/kinds.ts';
 import type { CodeFailure } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { Deviation } from '#story/deviation-kinds.ts';
 import type { Stall } from './expectations.ts';
 import type { CodeTestName } from './tests.ts';
 

@@ -1,8 +1,8 @@
-import type { Harm } from '#analysis/deviations/cause.ts';
-import type { Stage } from '#analysis/deviations/kinds.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
+import type { Harm } from '#languages/code/model/deviations/cause.ts';
+import type { Stage } from '#story/deviation-kinds.ts';
 import type { Stall } from './expectations.ts';
 
 /** The stage of Raft's work at which each harm shows. The invariants that are not listed are about answers. */

@@ -1,6 +1,6 @@
-import type { Program } from '#code/listing.ts';
-import { listMissingNames, type StateName } from '#code/state-names.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
+import type { Program } from '#languages/code/model/listing.ts';
+import { listMissingNames, type StateName } from '#languages/code/model/state-names.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import type { CodeFinding } from './finding.ts';
 

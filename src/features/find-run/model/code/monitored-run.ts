@@ -1,9 +1,9 @@
-import { findCauseOfViolation } from '#analysis/deviations/cause.ts';
-import { DeviationChecker } from '#analysis/deviations/checker.ts';
 import type { Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { findCauseOfViolation } from '#languages/code/model/deviations/cause.ts';
+import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { CodeFinding } from './finding.ts';
 import { violationToHarm } from './harm.ts';

@@ -1,9 +1,9 @@
-import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
-import type { Program } from '#code/listing.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { Program } from '#languages/code/model/listing.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { CodeSubject } from './subject.ts';
 
 /** A forbidden step, with a run that has it. */

@@ -1,6 +1,3 @@
-import { findCauseOfStall } from '#analysis/deviations/cause.ts';
-import type { DeviationChecker } from '#analysis/deviations/checker.ts';
-import type { DeviationKind } from '#analysis/deviations/kinds.ts';
 import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { clamp } from '#base/clamp.ts';
@@ -11,7 +8,10 @@ import { getRaftState } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
 import { listClients } from '#engine/safety/history.ts';
+import { findCauseOfStall } from '#languages/code/model/deviations/cause.ts';
+import type { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { DeviationKind } from '#story/deviation-kinds.ts';
 import type { Expectation, Stall } from './expectations.ts';
 import type { CodeFinding, CostMeasure } from './finding.ts';
 import { stallToHarm } from './harm.ts';

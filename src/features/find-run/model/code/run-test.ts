@@ -1,6 +1,6 @@
-import { findCauseOfElections } from '#analysis/deviations/cause.ts';
 import { omit } from '#base/omit.ts';
 import type { Work } from '#base/work.ts';
+import { findCauseOfElections } from '#languages/code/model/deviations/cause.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { type Expectation, expectGoal } from './expectations.ts';

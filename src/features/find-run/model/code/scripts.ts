@@ -1,10 +1,10 @@
 import { EDITED_CODE_SCRIPTS } from 'virtual:demonstrations';
 import type { Work } from '#base/work.ts';
+import { compileDraft } from '#languages/script/model/compile.ts';
+import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
+import { formatRuleLines, listNonDefaultSwitches } from '#languages/script/model/writing/rule-lines.ts';
 import { SYMPTOMS } from '#scenario/library/demonstrations.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { compileDraft } from '#script/compile.ts';
-import { compileIfValid } from '#script/transcription/transcribe.ts';
-import { formatRuleLines, listNonDefaultSwitches } from '#script/writing/rule-lines.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { listDemonstrationScripts, sortByLineCount } from '../stored-scripts.ts';
 import { type CodeFinding, pickWorse } from './finding.ts';

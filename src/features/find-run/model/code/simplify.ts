@@ -1,8 +1,8 @@
-import { DeviationChecker } from '#analysis/deviations/checker.ts';
 import { weakMemoize } from '#base/memoize.ts';
 import type { Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
+import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { writeCounterexample } from '../counterexample-script.ts';

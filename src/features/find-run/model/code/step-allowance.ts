@@ -1,5 +1,5 @@
 import type { Work } from '#base/work.ts';
-import { countExecutedSteps } from '#code/language/budget.ts';
+import { countExecutedSteps } from '#languages/code/model/language/budget.ts';
 
 /** The interpreter's steps that a program may take in all tests and stored scripts together. */
 export const MAX_JUDGING_STEPS = 50_000_000;

@@ -1,6 +1,6 @@
-import type { DeviationKind } from '#analysis/deviations/kinds.ts';
 import { DEFAULT_SWITCHES, pickSwitches, type Switches } from '#raft/switches.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { DeviationKind } from '#story/deviation-kinds.ts';
 import type { TestGoal } from './expectations.ts';
 import type { CodeTestName } from './tests.ts';
 

@@ -1,4 +1,4 @@
-import type { Program } from '#code/listing.ts';
+import type { Program } from '#languages/code/model/listing.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import type { Scenario } from '#scenario/types.ts';

@@ -1,4 +1,4 @@
-import { messages as deviationTexts } from '#texts/en/deviations.ts';
+import { messages as deviationTexts } from '#languages/code/texts/en/deviations.ts';
 import { codeVerdict } from './code-verdict.ts';
 import { findRun } from './find-run.ts';
 

@@ -1,5 +1,5 @@
+import { messages as deviationTexts } from '#languages/code/texts/zh-Hans/deviations.ts';
 import type { Translated } from '#texts/template.ts';
-import { messages as deviationTexts } from '#texts/zh-Hans/deviations.ts';
 import type { messages as english } from '../en/index.ts';
 import { codeVerdict } from './code-verdict.ts';
 import { findRun } from './find-run.ts';

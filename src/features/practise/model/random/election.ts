@@ -1,7 +1,7 @@
-import type { TermPlan } from '#analysis/reachability/reachability.ts';
-import type { LogEntryTerms } from '#analysis/reachability/tree.ts';
-import { getLogEnd } from '#analysis/reachability/tree.ts';
 import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import type { TermPlan } from '#languages/driver/model/reachability/reachability.ts';
+import type { LogEntryTerms } from '#languages/driver/model/reachability/tree.ts';
+import { getLogEnd } from '#languages/driver/model/reachability/tree.ts';
 import { majorityOf } from '#raft/configuration.ts';
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 

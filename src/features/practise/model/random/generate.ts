@@ -1,7 +1,7 @@
 import { countSafeEntries } from '#analysis/logs/future-leaders.ts';
-import { buildLogPrefixTree, type LogEntryTerms } from '#analysis/reachability/tree.ts';
 import { at } from '#base/assert.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { buildLogPrefixTree, type LogEntryTerms } from '#languages/driver/model/reachability/tree.ts';
 import { majorityOf } from '#raft/configuration.ts';
 import {
   commonLogPrefixLength,

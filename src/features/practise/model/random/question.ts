@@ -1,11 +1,11 @@
-import type { LogContradiction, LogEntryTerms } from '#analysis/reachability/tree.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterAction, ClusterPlacedAction } from '#engine/cluster/types.ts';
+import type { LogContradiction, LogEntryTerms } from '#languages/driver/model/reachability/tree.ts';
+import { buildRunFromTermPlans } from '#languages/script/model/writing/from-plan.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ServerJson, StopJson, TranslatedTextJson } from '#scenario/types.ts';
-import { buildRunFromTermPlans } from '#script/writing/from-plan.ts';
 import type { PostElectionState } from './election.ts';
 
 export const RANDOM_QUESTION_KINDS = ['legalLog', 'followerLog', 'safeIndex', 'winners'] as const;

@@ -1,6 +1,6 @@
 import type { ServerId } from '#raft/configuration.ts';
+import { DEVIATION_KINDS, type Deviation, type DeviationKind, STAGES, type Stage } from '#story/deviation-kinds.ts';
 import type { DeviationChecker } from './checker.ts';
-import { DEVIATION_KINDS, type Deviation, type DeviationKind, STAGES, type Stage } from './kinds.ts';
 
 /** What went wrong in a run, as far as it helps to tell the cause from unrelated deviations. */
 export interface Harm {

@@ -1,6 +1,6 @@
-import type { StateName } from '#code/state-names.ts';
+import type { DeviationKind, DeviationValues } from '#story/deviation-kinds.ts';
+import type { StateName } from '../state-names.ts';
 import type { RunHistory } from './history.ts';
-import type { DeviationKind, DeviationValues } from './kinds.ts';
 import type { ServerStep } from './server-step.ts';
 
 /** Receives the deviations of the server whose step is checked. `step` blames an earlier step than the current one. */

@@ -1,9 +1,10 @@
-import type { Program } from '#code/listing.ts';
-import { listMissingNames } from '#code/state-names.ts';
 import { getRaftState, listServerHosts } from '#engine/cluster/hosts.ts';
 import { type ClusterRun, type ClusterSpec, isEditOrder } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
+import type { Deviation, DeviationKind, DeviationValues } from '#story/deviation-kinds.ts';
+import type { Program } from '../listing.ts';
+import { listMissingNames } from '../state-names.ts';
 import type { Check, Report } from './check.ts';
 import { CLIENT_CHECKS } from './checks/clients.ts';
 import { COMMIT_CHECKS } from './checks/commit.ts';
@@ -15,7 +16,6 @@ import { STATE_MACHINE_CHECKS } from './checks/state-machine.ts';
 import { TERM_CHECKS } from './checks/terms.ts';
 import { hasNoTimer, TIMER_CHECKS } from './checks/timers.ts';
 import { RunHistory } from './history.ts';
-import type { Deviation, DeviationKind, DeviationValues } from './kinds.ts';
 import { readServerStep } from './server-step.ts';
 
 /** If a step breaks several rules, the earlier check names the more basic mistake. */

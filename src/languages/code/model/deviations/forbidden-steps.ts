@@ -1,9 +1,9 @@
-import { DeviationChecker } from '#analysis/deviations/checker.ts';
-import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
 import { weakMemoize } from '#base/memoize.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import { isScaffoldingStep } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
+import { DeviationChecker } from './checker.ts';
 
 /** The checks need a run from its start, so a jump far into a long run would block the page without this limit. */
 const MAX_CHECKED_STEPS = 5_000;

@@ -1,4 +1,3 @@
-import type { Memory } from '#code/runtime/server-turn.ts';
 import { listNewlyHeldSends } from '#engine/cluster/held-sends.ts';
 import { isServerHost, type ServerHost } from '#engine/cluster/hosts.ts';
 import {
@@ -13,6 +12,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Message } from '#raft/messages.ts';
 import type { Server } from '#raft/server.ts';
+import type { Memory } from '../runtime/server-turn.ts';
 
 interface Send {
   readonly to: Address;

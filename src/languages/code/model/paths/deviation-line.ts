@@ -1,8 +1,8 @@
-import type { Deviation, DeviationKind } from '#analysis/deviations/kinds.ts';
-import type { Visit } from '#code/language/interpreter.ts';
-import type { Line } from '#code/language/lines.ts';
-import { getListing } from '#code/listing.ts';
+import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import type { Visit } from '../language/interpreter.ts';
+import type { Line } from '../language/lines.ts';
+import { getListing } from '../listing.ts';
 import { findPathAt } from './path.ts';
 
 /** Recognises the execution of a line that carries out a deviation. */

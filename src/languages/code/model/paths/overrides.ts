@@ -1,5 +1,5 @@
-import type { PathRecorder } from '#code/language/interpreter.ts';
 import { BROKEN_BY_FORCED_ANSWER } from '#engine/broken-rules/forced-answer.ts';
+import type { PathRecorder } from '../language/interpreter.ts';
 import type { HandledInput } from './replay.ts';
 
 /**

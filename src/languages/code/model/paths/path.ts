@@ -1,15 +1,15 @@
 import { createWeakCache } from '#base/memoize.ts';
-import type { PathRecorder, Visit } from '#code/language/interpreter.ts';
-import { CodeError } from '#code/language/problems.ts';
-import { getListing, type Listing } from '#code/listing.ts';
-import { findDisagreement } from '#code/runtime/agreement.ts';
-import { findDiskChange } from '#code/runtime/disk.ts';
-import { type HandlerCall, toHandlerCall } from '#code/runtime/messages.ts';
-import { ServerEnvironment } from '#code/runtime/server-environment.ts';
-import { stepProgram } from '#code/runtime/step.ts';
 import { type ClusterOrder, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import type { PathRecorder, Visit } from '../language/interpreter.ts';
+import { CodeError } from '../language/problems.ts';
+import { getListing, type Listing } from '../listing.ts';
+import { findDisagreement } from '../runtime/agreement.ts';
+import { findDiskChange } from '../runtime/disk.ts';
+import { type HandlerCall, toHandlerCall } from '../runtime/messages.ts';
+import { ServerEnvironment } from '../runtime/server-environment.ts';
+import { stepProgram } from '../runtime/step.ts';
 import { createOverride } from './overrides.ts';
 import { type HandledInput, replayInputs } from './replay.ts';
 

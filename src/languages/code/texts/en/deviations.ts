@@ -1,4 +1,4 @@
-import type { DeviationKind } from '#analysis/deviations/kinds.ts';
+import type { DeviationKind } from '#story/deviation-kinds.ts';
 
 /** What a server does in each kind of deviation. The phrases have no subject: the server's name is put in front. */
 export const did = {

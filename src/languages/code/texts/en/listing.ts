@@ -1,5 +1,5 @@
-import { GAP_NAMES, NAMED_GAPS } from '#code/gap-names.ts';
-import { fillTemplate } from '../template.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { GAP_NAMES, NAMED_GAPS } from '../../model/gap-names.ts';
 
 const shared = {
   ask: 'A candidate asks the other servers for their votes, and repeats the request until they reply.',

@@ -1,4 +1,4 @@
-import type { ClauseBoxId, ClauseId } from '#code-paths/clauses.ts';
+import type { ClauseBoxId, ClauseId } from '../../model/paths/clauses.ts';
 
 const boxes: { readonly [B in ClauseBoxId]: string } = {
   state: 'State',

@@ -1,5 +1,5 @@
+import type { Translated } from '#texts/template.ts';
 import type { messages as english } from '../en/deviations.ts';
-import type { Translated } from '../template.ts';
 
 export const did = {
   termFalls: '从任期 {currentTerm} 退回到任期 {newTerm}',

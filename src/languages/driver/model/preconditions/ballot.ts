@@ -1,3 +1,4 @@
+import { decidePoll, getPoll, tallyVotes } from '#analysis/tallies/tally.ts';
 import { ELECTION_TIMER, HEARTBEAT_TIMER, type WireMessage } from '#engine/cluster/types.ts';
 import { localToVirtualTime } from '#engine/simulation/clock.ts';
 import { isVoter, type ServerId, votersOf } from '#raft/configuration.ts';
@@ -9,7 +10,6 @@ import { findVoteObjection } from '#raft/rules/votes.ts';
 import type { Decision } from '#raft/rules.ts';
 import type { Candidate, PreCandidate, Server } from '#raft/server.ts';
 import { type ClusterView, dryRunRaftStep, findDecisionByRule, getServerAsIfRunning } from '#timeline/cluster-view.ts';
-import { decidePoll, getPoll, tallyVotes } from '../tallies/tally.ts';
 import {
   bidirectionalLinkConditions,
   type ConditionClaim,

@@ -1,3 +1,4 @@
+import type { Tally } from '#analysis/tallies/tally.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import { BROKEN_BY_FORCED_ANSWER } from '#engine/broken-rules/forced-answer.ts';
 import type { ClusterAction, ClusterEnvelope, WireMessage } from '#engine/cluster/types.ts';
@@ -8,7 +9,6 @@ import type { RuleName } from '#raft/rules/catalog.ts';
 import type { Decision } from '#raft/rules.ts';
 import type { Role } from '#raft/server.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
-import type { Tally } from '../tallies/tally.ts';
 
 /** What a condition states: the key of its sentence and the values for it, regardless of whether it holds. */
 export type ConditionClaim = TaggedUnion<'key', ConditionClaims>;

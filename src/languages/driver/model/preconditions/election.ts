@@ -1,3 +1,4 @@
+import { decideMayStartElection } from '#analysis/logs/winners.ts';
 import { ELECTION_TIMER } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { type Candidate, cloneServer, type Leader, type Server } from '#raft/server.ts';
@@ -9,7 +10,6 @@ import {
   simulateBecomingCandidate,
   withWritesCompleted,
 } from '#timeline/cluster-view.ts';
-import { decideMayStartElection } from '../logs/winners.ts';
 import { analyzeVoteMajority, ownVotePersistedConditions, type VoteMajorityAnalysis } from './ballot.ts';
 import {
   type ConditionRemedy,

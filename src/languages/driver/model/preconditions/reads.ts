@@ -1,3 +1,4 @@
+import { tallyConfirmations } from '#analysis/tallies/tally.ts';
 import type { WireMessage } from '#engine/cluster/types.ts';
 import type { DirectRead } from '#raft/command.ts';
 import { type ServerId, votersOf } from '#raft/configuration.ts';
@@ -6,7 +7,6 @@ import type { WaitingRead } from '#raft/extensions/state.ts';
 import { decide } from '#raft/rules.ts';
 import type { Leader } from '#raft/server.ts';
 import { type ClusterView, dryRunRaftStep, findDecisionByRule, isLeader } from '#timeline/cluster-view.ts';
-import { tallyConfirmations } from '../tallies/tally.ts';
 import {
   bidirectionalLinkConditions,
   chooseCheapestSufficientSet,

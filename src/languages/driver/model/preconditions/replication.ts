@@ -1,3 +1,5 @@
+import { hasEntry } from '#analysis/logs/entry-copies.ts';
+import { listKnownHolders, tallyCopies } from '#analysis/tallies/tally.ts';
 import { HEARTBEAT_TIMER, type WireMessage } from '#engine/cluster/types.ts';
 import { commitValues, storedBy } from '#raft/basic/leader.ts';
 import { isVoter, type ServerId, union, votersOf } from '#raft/configuration.ts';
@@ -11,8 +13,6 @@ import {
   findDecisionByRule,
   getServerAsIfRunning,
 } from '#timeline/cluster-view.ts';
-import { hasEntry } from '../logs/entry-copies.ts';
-import { listKnownHolders, tallyCopies } from '../tallies/tally.ts';
 import {
   bidirectionalLinkConditions,
   type ConditionRemedy,

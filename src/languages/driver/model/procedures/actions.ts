@@ -1,6 +1,6 @@
+import type { ActionArguments, Instruction, InstructionKind } from '#analysis/questions/instructions.ts';
+import { findFault, getFate } from '#analysis/questions/message-fates.ts';
 import type { ScriptDriver } from '../driver.ts';
-import type { ActionArguments, Instruction, InstructionKind } from '../instructions.ts';
-import { findFault, getFate } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import * as anyway from './anyway.ts';
 import * as commands from './commands.ts';

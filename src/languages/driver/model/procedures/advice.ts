@@ -1,3 +1,9 @@
+import type {
+  ActionArguments,
+  EntryReference,
+  Instruction,
+  PlannedInstruction,
+} from '#analysis/questions/instructions.ts';
 import { omit } from '#base/omit.ts';
 import { createEngine } from '#engine/cluster/cluster.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
@@ -5,7 +11,6 @@ import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { ActionArguments, EntryReference, Instruction, PlannedInstruction } from '../instructions.ts';
 import type { Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { explainMissingQuorum } from './absences.ts';

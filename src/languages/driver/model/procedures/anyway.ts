@@ -1,14 +1,14 @@
+import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
 import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent } from '#engine/cluster/types.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { RuleId } from '#raft/rules.ts';
-import { takesCommandsCondition } from '../../preconditions/client-answer.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { InstructionArguments } from '../instructions.ts';
 import { findOnlyLeader } from '../placeholders.ts';
+import { takesCommandsCondition } from '../preconditions/client-answer.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { appendOperation, commitEntry, isNew, toOperation } from './commands.ts';

@@ -1,7 +1,7 @@
+import type { ActionArguments, Instruction, InstructionKind } from '#analysis/questions/instructions.ts';
 import type { Work } from '#base/work.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
-import type { ActionArguments, Instruction, InstructionKind } from '../instructions.ts';
 import type { Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { playAction } from './actions.ts';

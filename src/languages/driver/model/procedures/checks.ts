@@ -1,9 +1,9 @@
+import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, formatMissingEntry, type KnownEntry } from '../entries.ts';
-import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 
 /** The lines that state or ask what is the case. Each verdict gives the actual value. */

@@ -1,8 +1,8 @@
+import type { InstructionArguments, ScriptEdit } from '#analysis/questions/instructions.ts';
 import type { ServerEdit } from '#engine/cluster/edit.ts';
 import type { Server } from '#raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { InstructionArguments, ScriptEdit } from '../instructions.ts';
 import { giveOrder } from './commands.ts';
 
 /** An entry keeps the part that the line leaves out. A new one gets the server's term. */

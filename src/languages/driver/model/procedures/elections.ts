@@ -1,3 +1,6 @@
+import type { CampaignStage, InstructionArguments } from '#analysis/questions/instructions.ts';
+import { findFault, type MessageFate, withholds } from '#analysis/questions/message-fates.ts';
+import { getPoll, tallyVotes } from '#analysis/tallies/tally.ts';
 import { highestTerm } from '#engine/cluster/leader.ts';
 import { type ClusterEnvelope, ELECTION_TIMER, HEARTBEAT_TIMER, type TraceEvent } from '#engine/cluster/types.ts';
 import { getChoiceTime } from '#engine/simulation/choice.ts';
@@ -5,11 +8,8 @@ import { isQuorum, isVoter, type ServerId } from '#raft/configuration.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
 import { evaluate } from '#raft/rules.ts';
 import { peersOf } from '#raft/server.ts';
-import { getPoll, tallyVotes } from '../../tallies/tally.ts';
 import { isRefusalForLeader, type ScriptDriver, type VoteReply } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { CampaignStage, InstructionArguments } from '../instructions.ts';
-import { findFault, type MessageFate, withholds } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { explainRole } from './checks.ts';
 import { restart } from './faults.ts';

@@ -1,9 +1,9 @@
+import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { membersOf, type ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { InstructionArguments } from '../instructions.ts';
 import { Refusal } from '../remarks.ts';
 
 type Link = readonly [from: ServerId, to: ServerId];

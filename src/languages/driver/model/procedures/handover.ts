@@ -1,8 +1,8 @@
+import type { InstructionArguments } from '#analysis/questions/instructions.ts';
+import { findFault, withholds } from '#analysis/questions/message-fates.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { InstructionArguments } from '../instructions.ts';
-import { findFault, withholds } from '../message-fates.ts';
 import { Refusal } from '../remarks.ts';
 import { giveOrder } from './commands.ts';
 import { finishElection } from './elections.ts';

@@ -1,8 +1,8 @@
+import type { Instruction } from '#analysis/questions/instructions.ts';
+import { findFault, getFate } from '#analysis/questions/message-fates.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
-import type { Instruction } from '../instructions.ts';
-import { findFault, getFate } from '../message-fates.ts';
 import { Refusal } from '../remarks.ts';
 
 /** The postcondition of a modifier: each message that it is about has been sent, and has met that fate. */

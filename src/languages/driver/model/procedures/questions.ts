@@ -1,18 +1,18 @@
-import type { Work } from '#base/work.ts';
-import { findCurrentLeader } from '#engine/cluster/leader.ts';
-import { findEntryCopies, findTermAt, isCommitted, type LogMoment } from '../../logs/entry-copies.ts';
+import { findEntryCopies, findTermAt, isCommitted, type LogMoment } from '#analysis/logs/entry-copies.ts';
 import {
   findMembershipAssumption,
   judgeCommitment,
   judgeEntry,
   type LogSurvey,
   mayArrive,
-} from '../../logs/entry-verdict.ts';
+} from '#analysis/logs/entry-verdict.ts';
+import type { Instruction, QuestionArguments } from '#analysis/questions/instructions.ts';
+import type { Work } from '#base/work.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { buildLogTable, findEntryFate } from '../entry-fate.ts';
 import { type EntryFate, isEndingReachable } from '../fate-types.ts';
-import type { Instruction, QuestionArguments } from '../instructions.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';

@@ -1,13 +1,13 @@
+import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import type { FinishedOperation } from '#engine/cluster/types.ts';
 import type { Operation } from '#raft/command.ts';
 import { membersOf, type ServerId } from '#raft/configuration.ts';
 import type { WaitingRead } from '#raft/extensions/state.ts';
 import type { Decision } from '#raft/rules.ts';
 import { findFinishedOperation } from '#timeline/cluster-view.ts';
-import { findWaitingRead, waitingReadConditions } from '../../preconditions/reads.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { InstructionArguments } from '../instructions.ts';
+import { findWaitingRead, waitingReadConditions } from '../preconditions/reads.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '../run-driver.ts';
 import { explainAbsentVoters, explainMissingQuorum, explainPendingSnapshots } from './absences.ts';

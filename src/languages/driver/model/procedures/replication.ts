@@ -1,3 +1,5 @@
+import type { EntryReference, InstructionArguments } from '#analysis/questions/instructions.ts';
+import { findFault, type MessageFate, withholds } from '#analysis/questions/message-fates.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
@@ -8,8 +10,6 @@ import { followersOf, type Leader } from '#raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, formatMissingEntry, type KnownEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { EntryReference, InstructionArguments } from '../instructions.ts';
-import { findFault, type MessageFate, withholds } from '../message-fates.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { explainAbsences } from './absences.ts';
 import { listCutRepliers } from './modifiers.ts';

@@ -1,10 +1,10 @@
+import type { Instruction } from '#analysis/questions/instructions.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { KnownEntry } from '../entries.ts';
 import { InstructionError } from '../instruction-error.ts';
-import type { Instruction } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { commitEntry, findRequiredOwnIndex } from './commands.ts';
 

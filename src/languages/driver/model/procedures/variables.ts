@@ -1,3 +1,4 @@
+import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import { assert, at } from '#base/assert.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { followersOf } from '#raft/server.ts';
@@ -6,7 +7,6 @@ import { findQueryField } from '#scenario/conditions/fields.ts';
 import { renameServer } from '#scenario/conditions/server-names.ts';
 import type { QueryScalar } from '#scenario/conditions/values.ts';
 import type { ScriptDriver } from '../driver.ts';
-import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { explainRole } from './checks.ts';
 

@@ -1,3 +1,5 @@
+import type { Clause, Instruction } from '#analysis/questions/instructions.ts';
+import { getFate } from '#analysis/questions/message-fates.ts';
 import type { Work } from '#base/work.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader, highestTerm } from '#engine/cluster/leader.ts';
@@ -9,8 +11,6 @@ import { findFinishedOperation } from '#timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { KnownEntries, KnownEntry } from '../entries.ts';
 import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
-import type { Clause, Instruction } from '../instructions.ts';
-import { getFate } from '../message-fates.ts';
 import { resolvePlaceholders } from '../placeholders.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import { findBallot, listRoleChanges, type RoleChange } from '../step-outcomes.ts';

@@ -1,10 +1,10 @@
+import { type ElectionOutlook, getElectionOutlook } from '#analysis/logs/winners.ts';
+import type { InstructionArguments } from '#analysis/questions/instructions.ts';
+import { tallyVotes } from '#analysis/tallies/tally.ts';
 import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
-import { type ElectionOutlook, getElectionOutlook } from '../../logs/winners.ts';
-import { tallyVotes } from '../../tallies/tally.ts';
 import type { ScriptDriver } from '../driver.ts';
-import type { InstructionArguments } from '../instructions.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { playAction } from './actions.ts';

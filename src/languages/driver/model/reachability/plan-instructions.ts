@@ -1,5 +1,5 @@
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import type { ServerId } from '#raft/configuration.ts';
-import type { PlannedInstruction } from '../driver/instructions.ts';
 import type { DrawnClusterState, TermPlan } from './reachability.ts';
 
 /** Returns the instructions that carry out the plans in a fresh cluster, grouped into the lines of a script. */

@@ -1,4 +1,4 @@
-import type { Instruction, ScriptEdit } from '#analysis/driver/instructions.ts';
+import type { Instruction, ScriptEdit } from '#analysis/questions/instructions.ts';
 import type { ServerEdit } from '#engine/cluster/edit.ts';
 import { isValidKey, parseCommand, parseValue } from '#engine/cluster/parse-command.ts';
 import { type Command, NO_OP } from '#raft/command.ts';

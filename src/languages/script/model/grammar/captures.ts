@@ -1,5 +1,5 @@
-import { type Clause, type EntryReference, EVERYONE_ELSE } from '#analysis/driver/instructions.ts';
-import type { MessageFate } from '#analysis/driver/message-fates.ts';
+import { type Clause, type EntryReference, EVERYONE_ELSE } from '#analysis/questions/instructions.ts';
+import type { MessageFate } from '#analysis/questions/message-fates.ts';
 import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Role } from '#raft/server.ts';

@@ -1,5 +1,5 @@
-import type { InstructionKind } from '#analysis/driver/instructions.ts';
-import { changesRun } from '#analysis/driver/procedures/actions.ts';
+import type { InstructionKind } from '#analysis/questions/instructions.ts';
+import { changesRun } from '#languages/driver/model/procedures/actions.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Captures } from './captures.ts';
 import type { Reading } from './entry-syntax.ts';

@@ -1,4 +1,4 @@
-import type { EntryReference } from '#analysis/driver/instructions.ts';
+import type { EntryReference } from '#analysis/questions/instructions.ts';
 import { parseOperation } from '#engine/cluster/parse-command.ts';
 import type { Token } from './tokens.ts';
 import { isKeyword } from './vocabulary.ts';

@@ -1,4 +1,4 @@
-import type { Instruction, InstructionKind } from '#analysis/driver/instructions.ts';
+import type { Instruction, InstructionKind } from '#analysis/questions/instructions.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Captures } from './captures.ts';
 import type { Adverb } from './tokens.ts';

@@ -1,4 +1,4 @@
-import type { CampaignStage, InstructionArguments, InstructionKind } from '#analysis/driver/instructions.ts';
+import type { CampaignStage, InstructionArguments, InstructionKind } from '#analysis/questions/instructions.ts';
 import { ENTRIES, type Form, forEachSubject, type LineDefinition, TERM } from './line-definition.ts';
 import {
   ARRIVAL_FATE,

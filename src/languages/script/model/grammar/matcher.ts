@@ -1,4 +1,4 @@
-import type { EntryReference } from '#analysis/driver/instructions.ts';
+import type { EntryReference } from '#analysis/questions/instructions.ts';
 import { assert } from '#base/assert.ts';
 import { isValidKey } from '#engine/cluster/parse-command.ts';
 import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';

@@ -1,4 +1,4 @@
-import { type MessageRole, type NetworkFault, toFate } from '#analysis/driver/message-fates.ts';
+import { type MessageRole, type NetworkFault, toFate } from '#analysis/questions/message-fates.ts';
 
 /** The spellings of the modifiers that end a line, such as `, reply lost`. */
 

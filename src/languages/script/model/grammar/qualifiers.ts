@@ -1,9 +1,9 @@
-import { type Clause, EVERYONE_ELSE, type InstructionKind } from '#analysis/driver/instructions.ts';
-import type { Line } from '#analysis/driver/play.ts';
-import { changesRun } from '#analysis/driver/procedures/actions.ts';
+import { type Clause, EVERYONE_ELSE, type InstructionKind } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
 import type { Mutable } from '#base/mutable.ts';
 import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
+import type { Line } from '#languages/driver/model/play.ts';
+import { changesRun } from '#languages/driver/model/procedures/actions.ts';
 import { ScriptError } from '../problems.ts';
 import type { MatchedClause } from './clauses.ts';
 import type { Adverb, Token, TokenizedLine } from './tokens.ts';

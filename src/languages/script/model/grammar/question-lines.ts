@@ -1,4 +1,4 @@
-import type { QuestionArguments } from '#analysis/driver/instructions.ts';
+import type { QuestionArguments } from '#analysis/questions/instructions.ts';
 import type { Captures } from './captures.ts';
 import { ENTRIES, forEachSubject, type LineDefinition, TERM } from './line-definition.ts';
 

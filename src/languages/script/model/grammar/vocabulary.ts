@@ -1,4 +1,4 @@
-import type { InstructionKind } from '#analysis/driver/instructions.ts';
+import type { InstructionKind } from '#analysis/questions/instructions.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { listWords, parseSpelling } from '../spelling.ts';
 import type { Form } from './line-definition.ts';

@@ -1,10 +1,10 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
+import type { Work } from '#base/work.ts';
 import {
   checkStateReachability,
   type DrawnClusterState,
   type ReachabilityResult,
-} from '#analysis/reachability/reachability.ts';
-import { isDeepEqual } from '#base/deep-equal.ts';
-import type { Work } from '#base/work.ts';
+} from '#languages/driver/model/reachability/reachability.ts';
 
 /** Keeps the check fast enough for typing. */
 const MAX_ATTEMPTS = 20_000;

@@ -1,4 +1,4 @@
-import type { LogEntryTerms } from '#analysis/reachability/tree.ts';
+import type { LogEntryTerms } from '#languages/driver/model/reachability/tree.ts';
 import { ScriptError } from '../problems.ts';
 import type { SourceLine } from '../source-line.ts';
 import { isMentioned } from './headings.ts';

@@ -1,8 +1,8 @@
-import type { DrawnClusterState } from '#analysis/reachability/reachability.ts';
-import { buildLogPrefixTree, type LogEntryTerms } from '#analysis/reachability/tree.ts';
 import { at } from '#base/assert.ts';
 import type { Mutable } from '#base/mutable.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
+import type { DrawnClusterState } from '#languages/driver/model/reachability/reachability.ts';
+import { buildLogPrefixTree, type LogEntryTerms } from '#languages/driver/model/reachability/tree.ts';
 import { majorityOf, type ServerId } from '#raft/configuration.ts';
 import type { ServerStateJson } from '#scenario/types.ts';
 import { findServer } from '../grammar/vocabulary.ts';

@@ -1,4 +1,4 @@
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { StoryFact } from '#story/facts/types.ts';

@@ -1,4 +1,4 @@
-import type { EntryReference } from '#analysis/driver/instructions.ts';
+import type { EntryReference } from '#analysis/questions/instructions.ts';
 import { assert } from '#base/assert.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import type { Operation } from '#raft/command.ts';

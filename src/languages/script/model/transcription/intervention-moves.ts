@@ -1,5 +1,5 @@
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
-import { type MessageFate, toFate } from '#analysis/driver/message-fates.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
+import { type MessageFate, toFate } from '#analysis/questions/message-fates.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';

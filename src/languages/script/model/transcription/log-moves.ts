@@ -1,8 +1,8 @@
-import type { ScriptDriver } from '#analysis/driver/driver.ts';
-import type { EntryReference, PlannedInstruction } from '#analysis/driver/instructions.ts';
-import type { MessageFate } from '#analysis/driver/message-fates.ts';
+import type { EntryReference, PlannedInstruction } from '#analysis/questions/instructions.ts';
+import type { MessageFate } from '#analysis/questions/message-fates.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import type { ScriptDriver } from '#languages/driver/model/driver.ts';
 import type { Operation } from '#raft/command.ts';
 import { type Configuration, differingVoters, type ServerId } from '#raft/configuration.ts';
 import type { Log } from '#raft/log.ts';

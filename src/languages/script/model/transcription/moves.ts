@@ -1,5 +1,5 @@
-import type { ScriptDriver } from '#analysis/driver/driver.ts';
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
+import type { ScriptDriver } from '#languages/driver/model/driver.ts';
 import type { ServerId } from '#raft/configuration.ts';
 
 /**

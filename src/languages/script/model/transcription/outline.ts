@@ -1,4 +1,4 @@
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';

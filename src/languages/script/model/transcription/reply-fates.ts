@@ -1,4 +1,4 @@
-import type { MessageFate } from '#analysis/driver/message-fates.ts';
+import type { MessageFate } from '#analysis/questions/message-fates.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, ClusterHost, World } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';

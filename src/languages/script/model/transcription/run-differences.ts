@@ -1,9 +1,9 @@
-import { SCRIPTED_CLIENT_ADDRESS } from '#analysis/driver/run-driver.ts';
 import { getPoll } from '#analysis/tallies/tally.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { FinishedOperation, World } from '#engine/cluster/types.ts';
 import { listClients } from '#engine/safety/history.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#languages/driver/model/run-driver.ts';
 import type { Operation } from '#raft/command.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';

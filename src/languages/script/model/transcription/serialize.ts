@@ -1,10 +1,10 @@
-import type { ScriptDriver } from '#analysis/driver/driver.ts';
-import { InstructionError } from '#analysis/driver/instruction-error.ts';
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
-import { getFate, type MessageFate } from '#analysis/driver/message-fates.ts';
-import { playAction } from '#analysis/driver/procedures/actions.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
+import { getFate, type MessageFate } from '#analysis/questions/message-fates.ts';
 import { at } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
+import type { ScriptDriver } from '#languages/driver/model/driver.ts';
+import { InstructionError } from '#languages/driver/model/instruction-error.ts';
+import { playAction } from '#languages/driver/model/procedures/actions.ts';
 import type { ClientAnswers } from './client-answers.ts';
 import type { Move } from './moves.ts';
 

@@ -1,5 +1,5 @@
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
-import type { MessageFate } from '#analysis/driver/message-fates.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
+import type { MessageFate } from '#analysis/questions/message-fates.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, World } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';

@@ -1,8 +1,8 @@
-import type { ScriptDriver } from '#analysis/driver/driver.ts';
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
-import { findFault, getFate } from '#analysis/driver/message-fates.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
+import { findFault, getFate } from '#analysis/questions/message-fates.ts';
 import type { Work } from '#base/work.ts';
 import { listClients } from '#engine/safety/history.ts';
+import type { ScriptDriver } from '#languages/driver/model/driver.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { tryPlaying } from './serialize.ts';
 

@@ -1,11 +1,11 @@
-import type { ScriptDriver } from '#analysis/driver/driver.ts';
-import { startDriver } from '#analysis/driver/start.ts';
 import { clamp } from '#base/clamp.ts';
 import type { Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { World } from '#engine/cluster/types.ts';
+import type { ScriptDriver } from '#languages/driver/model/driver.ts';
+import { startDriver } from '#languages/driver/model/start.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
 import { listRowFacts } from '#story/facts/row-facts.ts';

@@ -1,4 +1,4 @@
-import type { EntryReference, Instruction, PlannedInstruction } from '#analysis/driver/instructions.ts';
+import type { EntryReference, Instruction, PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { runToCompletion } from '#base/work.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.ts';

@@ -3,8 +3,8 @@ import type {
   InstructionArguments,
   PlannedInstruction,
   ScriptEdit,
-} from '#analysis/driver/instructions.ts';
-import { getFate, type MessageFate } from '#analysis/driver/message-fates.ts';
+} from '#analysis/questions/instructions.ts';
+import { getFate, type MessageFate } from '#analysis/questions/message-fates.ts';
 import { formatCommand, formatCommandLabel } from '#engine/cluster/command-text.ts';
 import type { Command } from '#raft/command.ts';
 import type { ServerId } from '#raft/configuration.ts';

@@ -1,4 +1,4 @@
-import type { Instruction } from '#analysis/driver/instructions.ts';
+import type { Instruction } from '#analysis/questions/instructions.ts';
 import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import { formatEntryReference, formatTerm } from './format-instructions.ts';
 

@@ -1,11 +1,11 @@
-import { createStatementLine, playLines } from '#analysis/driver/play.ts';
-import { listPlanInstructions } from '#analysis/reachability/plan-instructions.ts';
-import type { DrawnClusterState, TermPlan } from '#analysis/reachability/reachability.ts';
 import { assert, at } from '#base/assert.ts';
 import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { createStatementLine, playLines } from '#languages/driver/model/play.ts';
+import { listPlanInstructions } from '#languages/driver/model/reachability/plan-instructions.ts';
+import type { DrawnClusterState, TermPlan } from '#languages/driver/model/reachability/reachability.ts';
 import { addChecksums } from '#timeline/source-map.ts';
 import { formatLine } from './format-instructions.ts';
 

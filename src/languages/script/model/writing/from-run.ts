@@ -1,6 +1,6 @@
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
-import { type NetworkFault, toFate } from '#analysis/driver/message-fates.ts';
 import { findTermAt } from '#analysis/logs/entry-copies.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
+import { type NetworkFault, toFate } from '#analysis/questions/message-fates.ts';
 import { listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { type ClusterAction, ELECTION_TIMER, HEARTBEAT_TIMER, type World } from '#engine/cluster/types.ts';

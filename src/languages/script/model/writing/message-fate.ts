@@ -1,5 +1,5 @@
-import type { PlannedInstruction } from '#analysis/driver/instructions.ts';
-import { type MessageFate, type NetworkFault, toFate } from '#analysis/driver/message-fates.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
+import { type MessageFate, type NetworkFault, toFate } from '#analysis/questions/message-fates.ts';
 import type { ClusterEnvelope, ClusterSpec } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { isClient } from '#engine/simulation/types.ts';

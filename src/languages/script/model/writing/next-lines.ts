@@ -1,8 +1,8 @@
-import { playLines } from '#analysis/driver/play.ts';
 import type { Work } from '#base/work.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
+import { playLines } from '#languages/driver/model/play.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';

@@ -1,18 +1,18 @@
 import { beforeAll, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
-import { findDeviationLine } from '#code-paths/deviation-line.ts';
 import { describeFinding } from '#features/find-run/describe/code-finding.ts';
 import { type CodeFinding, pickWorse } from '#features/find-run/model/code/finding.ts';
 import { concludeJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { findMissingName } from '#features/find-run/model/code/missing-name.ts';
 import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { type CodeTestName, listCodeTests } from '#features/find-run/model/code/tests.ts';
+import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { editDesign } from '../../../../code/designs.ts';
-import { editCode, HARMLESS_DEVIATION, RAFT_CODE } from '../../../../code/programs.ts';
+import { editDesign } from '../../../../languages/code/designs.ts';
+import { editCode, HARMLESS_DEVIATION, RAFT_CODE } from '../../../../languages/code/programs.ts';
 import { en } from '../../texts.ts';
 
 beforeAll(loadInterpreter);

@@ -1,16 +1,16 @@
 import { beforeAll, expect, it } from 'vitest';
-import { DeviationChecker } from '#analysis/deviations/checker.ts';
 import { omit } from '#base/omit.ts';
 import { runToCompletion, withProgress } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { drawRandomTest, playRandomTest, toScenario } from '#features/find-run/model/code/random-tests.ts';
 import { MAX_JUDGING_STEPS, StepAllowance } from '#features/find-run/model/code/step-allowance.ts';
+import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
 import { pickSwitches } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { DESIGNS } from '../../../../code/designs.ts';
-import { CORRECT_SNAPSHOT_VARIATIONS, CORRECT_VARIATIONS, editCode } from '../../../../code/programs.ts';
+import { DESIGNS } from '../../../../languages/code/designs.ts';
+import { CORRECT_SNAPSHOT_VARIATIONS, CORRECT_VARIATIONS, editCode } from '../../../../languages/code/programs.ts';
 import { firstSeed, sampleSize } from '../../../../level.ts';
 
 beforeAll(loadInterpreter);

@@ -4,7 +4,7 @@ import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/jud
 import { searchCode } from '#features/find-run/model/code/search-code.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
-import { CORRECT_SNAPSHOT_VARIATIONS, editSnapshotCode, SNAPSHOT_BUGS } from '../../../../code/programs.ts';
+import { CORRECT_SNAPSHOT_VARIATIONS, editSnapshotCode, SNAPSHOT_BUGS } from '../../../../languages/code/programs.ts';
 
 beforeAll(loadInterpreter);
 

@@ -1,7 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { omit } from '#base/omit.ts';
 import { runToCompletion, withProgress } from '#base/work.ts';
-import { listGaps } from '#code/gaps.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { findFailure } from '#features/find-run/model/code/monitored-run.ts';
@@ -9,15 +8,16 @@ import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { searchCode } from '#features/find-run/model/code/search-code.ts';
 import { simplifyFinding } from '#features/find-run/model/code/simplify.ts';
 import { StepAllowance } from '#features/find-run/model/code/step-allowance.ts';
+import { listGaps } from '#languages/code/model/gaps.ts';
+import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
+import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { pickSwitches } from '#raft/switches.ts';
 import { loadInterpreter } from '#scenario/code.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { compileIfValid } from '#script/transcription/transcribe.ts';
-import { isGuaranteeViolation } from '#timeline/guarantees.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { CORRECT_VARIATIONS, editCode, RAFT_CODE, withCode } from '../../../../code/programs.ts';
+import { CORRECT_VARIATIONS, editCode, RAFT_CODE, withCode } from '../../../../languages/code/programs.ts';
 
 beforeAll(loadInterpreter);
 

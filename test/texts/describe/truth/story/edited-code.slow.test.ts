@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findStoryStep } from '#story/rows.ts';
-import { editCode, listSmallEdits, withCode } from '../../../../code/programs.ts';
-import { getRandomSpec } from '../../../../code-paths/random-inputs.ts';
+import { getRandomSpec } from '../../../../languages/code/paths/random-inputs.ts';
+import { editCode, listSmallEdits, withCode } from '../../../../languages/code/programs.ts';
 import { sampleCases, sampleSeeds } from '../../../../level.ts';
 import { runTimeline } from '../../../../run-timeline.ts';
 import { findProblemsUnderCode, ODD_EDITS } from './edited-code.ts';

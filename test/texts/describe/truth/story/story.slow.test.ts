@@ -4,7 +4,7 @@ import { listSequenceMessages } from '#features/export/formats/sequence.ts';
 import { listNotes } from '#story/facts/notes.ts';
 import { listStoryRows } from '#story/rows.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { drawScriptWithReasons, formatScript } from '../../../../analysis/agreement/scripts.ts';
+import { drawScriptWithReasons, formatScript } from '../../../../languages/driver/agreement/scripts.ts';
 import { sampleSeeds } from '../../../../level.ts';
 import { runTimeline } from '../../../../run-timeline.ts';
 import { playRandomRun } from '../../../../story/random-runs.ts';
