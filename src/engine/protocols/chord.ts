@@ -25,6 +25,7 @@ import {
   type ProtocolSetting,
   type SmallProtocol,
 } from './process.ts';
+import { isEmptyChordPosition } from './process-state.ts';
 
 /** A lookup and the path that it has taken so far. The first node of the path is the requester. */
 type ChordLookup = readonly [
@@ -45,6 +46,11 @@ export function chordProtocol(setting: ProtocolSetting): SmallProtocol {
     turn: (self, nowUs) => new ChordTurn(ring, self, nowUs),
     fresh: (address) => ring.initialNode(address),
     offers: (self, running) => listOffers(ring.size, self, running),
+    ring: {
+      isVacant: isEmptyChordPosition,
+      listShortcuts: ({ fingers, successors }) =>
+        fingers.flatMap(([, node]) => (node === null || node === successors[0] ? [] : [node])),
+    },
     Started: (turn, { step }) => start(turn, step === 0),
     OrderReceived: (turn, { order }) => act(turn, order.what, order.to),
     TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? runMaintenance(turn) : handleTimeouts(turn)),

@@ -1,12 +1,5 @@
 import type { ProcessValues } from './process.ts';
 
-/** Returns whether these are the values of a process on a ring, in Chord or in the ring election. */
-export function formsRing(values: ProcessValues): boolean {
-  const isChord = 'successors' in values;
-  const isRingElection = 'coordinator' in values && 'pending' in values;
-  return isChord || isRingElection;
-}
-
 /** Returns whether these are the values of a Chord ring position that no node occupies. */
 export function isEmptyChordPosition(values: ProcessValues): boolean {
   const { successors } = values;

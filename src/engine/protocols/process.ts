@@ -45,7 +45,17 @@ export interface ProcessActionOffer {
 
 export interface SmallProtocol extends SimProtocol<ProcessMember, null, ProcessMessage, ProcessNote, ProcessOrder> {
   readonly offers?: ListOffers;
+  /** Set if the processes form a ring. */
+  readonly ring?: RingTopology;
 }
+
+interface RingTopology<Values extends ProcessValues = ProcessValues> {
+  /** Whether a process stands for a position that no node occupies. */
+  isVacant?(values: Values): boolean;
+  /** Lists the processes that one knows beyond its successor. */
+  listShortcuts?(values: Values): readonly Address[];
+}
+
 /** Lists the actions available for a process. `running` holds all processes that have not crashed. */
 type ListOffers<Values extends ProcessValues = ProcessValues> = (
   self: ProcessMember<Values>,
@@ -157,6 +167,7 @@ type ProcessRules<Values extends ProcessValues, TurnType extends ProcessTurn<Val
   readonly onDisk?: (values: Values, address: Address) => Partial<Values>;
   readonly leads?: (values: Values, address: Address) => boolean;
   readonly offers?: ListOffers<Values>;
+  readonly ring?: RingTopology<Values>;
 };
 
 /** Builds a simulator protocol from the handlers. A process keeps its object identity until its state changes. */
@@ -180,6 +191,7 @@ export function defineSmallProtocol<
       return { kind: 'process', address, leads: rules.leads?.(values, address) ?? false, values };
     },
     blankDisk: () => null,
+    ...(rules.ring && { ring: rules.ring }),
     ...(rules.offers && { offers: rules.offers as unknown as ListOffers }),
   };
 }

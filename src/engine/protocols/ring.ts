@@ -30,6 +30,7 @@ export function ringElectionProtocol(setting: ProtocolSetting): SmallProtocol {
   return defineSmallProtocol<RingValues, RingTurn>({
     turn: (self, nowUs) => new RingTurn(self, nowUs, processes, patienceUs),
     fresh: () => ({ coordinator: first, pending: [] }),
+    ring: {},
     leads: ({ coordinator }, address) => coordinator === address,
     Received: (turn, { from, message }) => turn.handleMessage(from, message),
     TimerFired: (turn) => turn.handleTimeouts(),

@@ -1,7 +1,6 @@
 import { formatConfigurationLabel } from '#engine/cluster/command-text.ts';
 import { isServerHost, listServerHosts } from '#engine/cluster/hosts.ts';
 import type { ClusterHost, World } from '#engine/cluster/types.ts';
-import { formsRing, isEmptyChordPosition } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isVoter } from '#raft/configuration.ts';
@@ -153,9 +152,9 @@ function layOutAnnotations(
   const lines = [
     ...drawMajorityOutlines(layout, majorities),
     ...annotations.backdrop,
-    ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(layout)] : []),
+    ...drawRing(context),
     ...listPointingHosts(hosts, world, layer).flatMap((host) =>
-      drawHostPointers(host, layout, host.address === highlights.selected),
+      drawHostPointers(host, context, host.address === highlights.selected),
     ),
     ...withMeaning({ kind: 'subject' }, overlayLines),
   ];
@@ -270,7 +269,7 @@ function getOccupiedAreas(
   // A process has no timer arc, so it takes less space.
   const circles = world.hosts.map((host) => ({
     ...getHostPosition(layout, host.address),
-    radius: SERVER_RADIUS * (isVacant(host) ? VACANT_SCALE : layout.ring.scale) + 3,
+    radius: SERVER_RADIUS * (isVacant(host, spec) ? VACANT_SCALE : layout.ring.scale) + 3,
   }));
   return { ...taken, circles };
 }
@@ -278,6 +277,6 @@ function getOccupiedAreas(
 /** Scale of an unoccupied position on the identifier ring, which is just large enough for its name. */
 export const VACANT_SCALE = 0.42;
 
-export function isVacant({ up, state }: ClusterHost): boolean {
-  return up && state.kind === 'process' && isEmptyChordPosition(state.values);
+export function isVacant({ up, state }: ClusterHost, { smallProtocol }: ClusterDrawContext['spec']): boolean {
+  return up && state.kind === 'process' && smallProtocol?.ring?.isVacant?.(state.values) === true;
 }

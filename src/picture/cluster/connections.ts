@@ -1,6 +1,5 @@
 import { clamp } from '#base/clamp.ts';
 import type { ClientMember, ClusterEnvelope, ClusterHost, TraceEvent, World } from '#engine/cluster/types.ts';
-import type { ChordNode } from '#engine/protocols/chord-ring.ts';
 import type { ProcessValues } from '#engine/protocols/process.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { isScaffoldingMessage } from '#timeline/source-map.ts';
@@ -247,10 +246,15 @@ export function listKnownPeers(values: ProcessValues, address: Address): readonl
   return [...successors.slice(0, 1), ...(hub ? [hub] : []), ...others, ...serves];
 }
 
+interface RingContext {
+  readonly layout: ClusterLayout;
+  readonly spec: Timeline['spec'];
+}
+
 /** Draws a line from a client to the server that it awaits, or from a process to each peer that it knows. */
 export function drawHostPointers(
   { address, up, state }: ClusterHost,
-  layout: ClusterLayout,
+  { layout, spec }: RingContext,
   isSelected: boolean,
 ): FigureMark[] {
   const pathTo = (other: Address): string => formatTravelledPath(getPathBetweenHosts(layout, address, other), 1);
@@ -267,8 +271,7 @@ export function drawHostPointers(
   if (!up && !('neighbours' in state.values)) return [];
 
   const { ring } = layout;
-  const { successors, fingers = [] } = state.values as Partial<ChordNode>;
-  const hasArrow = successors !== undefined;
+  const hasArrow = (state.values as PeerReferences).successors !== undefined;
   const style = {
     ...THIN,
     ...(hasArrow && ({ stroke: isSelected ? 'accent' : 'text' } as const)),
@@ -298,8 +301,8 @@ export function drawHostPointers(
     return { kind: 'line', points: [start, end], hasArrow, ...style, meaning };
   });
 
-  const ends = [...new Set(isSelected ? fingers.flatMap(([, finger]) => finger ?? []) : [])];
-  const further = ends.filter((finger) => finger !== successors?.[0] && finger !== address);
+  const shortcuts = isSelected ? spec.smallProtocol?.ring?.listShortcuts?.(state.values) : undefined;
+  const further = [...new Set(shortcuts)].filter((other) => other !== address);
   return [
     ...lines,
     ...further.map((finger) =>
@@ -313,7 +316,7 @@ export function drawHostPointers(
   ];
 }
 
-/** Returns the straight arrow from one node of Chord to another. */
+/** Returns the straight arrow from one process of a ring to another. */
 export function getRingPointerPath(layout: ClusterLayout, from: Address, to: Address): MessagePath {
   const trim = (SERVER_RADIUS + POINTER_GAP) * layout.ring.scale;
   return createMessagePath(getHostPosition(layout, from), getHostPosition(layout, to), {
@@ -323,14 +326,12 @@ export function getRingPointerPath(layout: ClusterLayout, from: Address, to: Add
   });
 }
 
-/** Draws the circle on which the processes of Chord or of a ring election stand. */
-export function drawRing({ ring: { center, radius } }: ClusterLayout): FigureMark {
-  const points = Array.from({ length: 73 }, (_, index) => polarToPoint(ORIGIN, 1, (index * Math.PI) / 36));
-  return {
-    kind: 'line',
-    points: points.map(({ x, y }) => ({ x: center.x + x * radius.x, y: center.y + y * radius.y })),
-    stroke: 'line',
-    thickness: 4,
-    meaning: { kind: 'ring' },
-  };
+/** Draws the circle on which the processes stand, if their protocol forms a ring. */
+export function drawRing({ layout, spec }: RingContext): FigureMark[] {
+  if (spec.smallProtocol?.ring === undefined) return [];
+
+  const { center, radius } = layout.ring;
+  const directions = Array.from({ length: 73 }, (_, index) => polarToPoint(ORIGIN, 1, (index * Math.PI) / 36));
+  const points = directions.map(({ x, y }) => ({ x: center.x + x * radius.x, y: center.y + y * radius.y }));
+  return [{ kind: 'line', points, stroke: 'line', thickness: 4, meaning: { kind: 'ring' } }];
 }

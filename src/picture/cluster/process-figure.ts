@@ -11,20 +11,20 @@ import {
   type ServerDiscStyle,
 } from './hosts.ts';
 
-function getDiscStyle(host: ClusterHost, running: ServerDiscStyle): ServerDiscStyle {
+function getDiscStyle(host: ClusterHost, isOutside: boolean, running: ServerDiscStyle): ServerDiscStyle {
   if (!host.up) return 'down';
-  return isVacant(host) ? 'outside' : running;
+  return isOutside ? 'outside' : running;
 }
 
-function getProcessMeaning(host: ClusterHost, leads: boolean): Meaning {
+function getProcessMeaning(host: ClusterHost, isOutside: boolean, leads: boolean): Meaning {
   const server = host.address;
   if (!host.up) return { kind: 'crashed', server };
-  if (isVacant(host)) return { kind: 'vacantPosition', server };
+  if (isOutside) return { kind: 'vacantPosition', server };
   return { kind: leads ? 'coordinator' : 'process', server };
 }
 
 /** Draws a process of a small protocol. A summary that does not fit inside the disc is returned in `beside`. */
-export function buildProcessFigure(host: ClusterHost, { layout, name, texts }: ClusterDrawContext): HostFigure {
+export function buildProcessFigure(host: ClusterHost, { layout, spec, name, texts }: ClusterDrawContext): HostFigure {
   const { address, up, paused, state } = host;
   const { common, protocols } = texts;
   const { values, leads } = state.kind === 'process' ? state : { values: {}, leads: false };
@@ -36,8 +36,9 @@ export function buildProcessFigure(host: ClusterHost, { layout, name, texts }: C
   // In Paxos, the promised proposal number takes the role of the term.
   const paxosRole = phase === 'idle' ? 'follower' : 'candidate';
   const nonLeaderStyle = promised === 0 ? 'plain' : paxosRole;
-  const disc = getDiscStyle(host, leads ? 'leader' : nonLeaderStyle);
-  const scale = isVacant(host) ? VACANT_SCALE : layout.ring.scale;
+  const isOutside = isVacant(host, spec);
+  const disc = getDiscStyle(host, isOutside, leads ? 'leader' : nonLeaderStyle);
+  const scale = isOutside ? VACANT_SCALE : layout.ring.scale;
 
   const hasAttempt = up && promised > 0;
   const isInside = !hasAttempt && summary !== '' && fitsBelowServerName(summary, scale);
@@ -49,7 +50,7 @@ export function buildProcessFigure(host: ClusterHost, { layout, name, texts }: C
     label: [name(address), status].filter(Boolean).join(common.signs.colon),
     disc,
     marks: withMeaning(
-      getProcessMeaning(host, leads),
+      getProcessMeaning(host, isOutside, leads),
       drawServerDisc({ disc, term: promised, name: name(address), below }, scale),
     ),
     beside: isInside ? '' : summary,

@@ -1,6 +1,5 @@
 import type { World } from '#engine/cluster/types.ts';
 import type { ProcessValues } from '#engine/protocols/process.ts';
-import { formsRing } from '#engine/protocols/process-state.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -39,7 +38,7 @@ export function addProtocolMarks(
   if (remembers('promised')) return addPaxosMarks(annotations, moment, context);
   if (remembers('queue')) return addLockMarks(annotations, moment, context);
 
-  if (processes.some(({ values }) => formsRing(values))) {
+  if (processes.length > 0 && context.spec.smallProtocol?.ring !== undefined) {
     addElectionLists(annotations, processes, context);
     // The lists decide an election, and not the message that has arrived last.
     if (moment.layer?.isAnswer === true) return [];
