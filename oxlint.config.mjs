@@ -3,8 +3,8 @@
  * docs/contributing/architecture.md.
  */
 const pureLayers = [
-  'src/{base,raft,engine,code,scenario,timeline,analysis,code-paths,story,script}/**',
-  'src/features/*/model/**',
+  'src/{base,raft,engine,scenario,timeline,analysis,story}/**',
+  'src/{languages,features}/*/model/**',
   'plugins/*/src/model/**',
 ];
 

@@ -1,10 +1,11 @@
+import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
-import { createChunkGroup, PAGE_API } from './scripts/vite/chunks.ts';
+import { createChunkGroup, isRemoved, PAGE_API } from './scripts/vite/chunks.ts';
 import { eagerCompilationPlugin } from './scripts/vite/eager-compilation.ts';
 import { earlyScriptPlugin, firstFramePlugin } from './scripts/vite/first-frame.ts';
 import { linkPreviewPlugin } from './scripts/vite/hosting.ts';
@@ -16,12 +17,20 @@ import { contentSecurityPolicy } from './scripts/vite/policy.ts';
 import { preloadPlugin } from './scripts/vite/preload.ts';
 import { singleFilePlugin } from './scripts/vite/single-file.ts';
 import { staticPagesPlugin } from './scripts/vite/static-pages.ts';
+import { listLanguages } from './src/texts/languages.ts';
+
+const TRANSLATIONS = listLanguages().filter((language) => language !== 'en');
 
 /** The address at which the page is published, if it is known. */
 const ADDRESS = process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage;
 
 function chunkGroup(name: string, priority: number, ...entries: string[]) {
-  const paths = entries.map((entry) => fileURLToPath(new URL(`src/${entry}`, import.meta.url)));
+  const paths = entries
+    .filter((entry) => !isRemoved(`src/${entry}`))
+    .map((entry) => fileURLToPath(new URL(`src/${entry}`, import.meta.url)));
+
+  const missing = paths.find((path) => !existsSync(path));
+  if (missing !== undefined) throw new Error(`vite.config.ts names ${missing}, which does not exist`);
   return createChunkGroup(name, priority, paths);
 }
 
@@ -61,6 +70,10 @@ const served = {
         'page/scene/narrator.ts',
         'texts/en/index.ts',
       ),
+      // A script's translation comes with the page's, so that a link to a script does not wait for one more file.
+      ...TRANSLATIONS.map((language) =>
+        chunkGroup(language, 8, `texts/${language}/index.ts`, `languages/script/texts/${language}/index.ts`),
+      ),
       chunkGroup('what-if', 8, 'page/headline/received-changes.tsx'),
       // Scripts and demonstrations need these without the menus and the panels. Each further file costs a phone time.
       chunkGroup('driver', 7, 'languages/driver/model/play.ts', 'story/story.ts'),
@@ -80,7 +93,6 @@ const served = {
         1,
         'page/diagrams/space-time-view.tsx',
         'page/shell/debugger-column.tsx',
-        'features/debugger/event/code-pane.tsx',
         'features/debugger/event/event-summary.tsx',
         'features/debugger/inspector/inspector.tsx',
         'page/dialogs/palette-dialog.tsx',

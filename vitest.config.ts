@@ -1,9 +1,18 @@
+import { existsSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { scenes } from './scripts/lib/scenes.mjs';
 
 /** Parses SVG. A `@vitest-environment` comment would restart a worker in the middle of the Node tests. */
 const FORMATS_TEST = 'test/features/export/formats.test.ts';
-const DOM_TESTS = [FORMATS_TEST, 'test/page/**/*.test.ts', '{test,plugins}/**/*.test.tsx'];
+const DOM_TESTS = [
+  FORMATS_TEST,
+  'test/page/**/*.test.ts',
+  'test/languages/*/page/*.test.ts',
+  '{test,plugins}/**/*.test.tsx',
+];
+
+/** `npm run test:core` runs in a copy without the package. */
+const inNode = { setupFiles: ['test/package/setup.ts'].filter((file) => existsSync(file)) };
 
 const inDom = {
   environment: './test/dom-environment.ts',
@@ -11,7 +20,7 @@ const inDom = {
 };
 
 const ALL_TESTS = [
-  { name: 'node', include: ['{test,plugins}/**/*.test.ts'], exclude: DOM_TESTS },
+  { name: 'node', include: ['{test,plugins}/**/*.test.ts'], exclude: DOM_TESTS, ...inNode },
   { name: 'dom', include: DOM_TESTS, exclude: [], ...inDom },
 ];
 
@@ -21,11 +30,11 @@ const SLOW_NODE_TESTS = ['test/**/*.slow.test.ts', 'plugins/**/*.test.ts'];
 /** `npm test` and `npm run test:heavy` select these two parts by their mode. Each file is in exactly one. */
 const PARTS: Record<string, typeof ALL_TESTS> = {
   quick: [
-    { name: 'node', include: ['test/**/*.test.ts'], exclude: [...DOM_TESTS, ...SLOW_NODE_TESTS] },
+    { name: 'node', include: ['test/**/*.test.ts'], exclude: [...DOM_TESTS, ...SLOW_NODE_TESTS], ...inNode },
     { name: 'dom', include: QUICK_DOM_TESTS, exclude: [], ...inDom },
   ],
   heavy: [
-    { name: 'node', include: SLOW_NODE_TESTS, exclude: DOM_TESTS },
+    { name: 'node', include: SLOW_NODE_TESTS, exclude: DOM_TESTS, ...inNode },
     { name: 'dom', include: DOM_TESTS, exclude: QUICK_DOM_TESTS, ...inDom },
   ],
 };

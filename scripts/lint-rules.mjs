@@ -8,8 +8,8 @@ import { resolveImport } from './lib/imports.mjs';
 const FOLDERS = JSON.parse(readFileSync(new URL('layers.json', import.meta.url), 'utf8'));
 const LAYERS = Object.keys(FOLDERS.src);
 
-/** The entry points wire the features into the page and the command line, so they may import any layer. */
-const ENTRY_POINTS = ['src/page/main.tsx', 'src/package/cli/main.ts'];
+/** The entry points wire the languages and features into the page and the command line, so they may import any layer. */
+const ENTRY_POINTS = ['src/page/main.tsx', 'src/page/extensions.ts', 'src/package/cli/main.ts'];
 
 /** The plugins and folders of src that may import each npm package. No other package may be imported there. */
 const allowedImporters = {
@@ -18,9 +18,9 @@ const allowedImporters = {
   'framer-motion': ['page', 'features', 'plugins'],
   d3: ['picture', 'page/input', 'page/hooks', 'features', 'plugins'],
   '@codemirror': ['features/debugger', 'features/editor'],
-  zustand: ['page', 'features', 'plugins'],
-  diff: ['code'],
-  valibot: ['code', 'scenario', 'timeline', 'plugins/class'],
+  zustand: ['page', 'languages/script/page', 'features', 'plugins'],
+  diff: ['languages/code'],
+  valibot: ['languages/code', 'scenario', 'timeline', 'plugins/class'],
   'jsonc-parser': ['scenario'],
   fflate: ['plugins/diagnose'],
   minisearch: ['page/search'],
@@ -41,11 +41,25 @@ const pluginOf = (path) => /^plugins\/([^/]+)\/src\//.exec(path)?.[1];
 const layerOf = (path) => (pluginOf(path) ? 'features' : LAYERS.find((layer) => path.startsWith(`src/${layer}/`)));
 const folderOf = (path) => /^src\/[^/]+\/([^/]+)\//.exec(path)?.[1];
 
+const isModel = (path) => /^src\/languages\/[^/]+\/model\//.test(path);
+
+/** Only these files of the core and the languages may touch the store, so no other reaches it, even indirectly. */
+const isOfPage = (path) => /^src\/(page\/|languages\/([^/]+\/page\/|page-ports\.ts))/.test(path);
+
+/** Returns why a file of a language may not import this file, or undefined if it may. */
+function languageViolation(file, target) {
+  if (isOfPage(target) && !isOfPage(file)) return "Only a language's folder page may import the page.";
+
+  const isAboveStory = LAYERS.indexOf(layerOf(target)) > LAYERS.indexOf('story');
+  if (isModel(file) && isAboveStory && !isModel(target)) return "A language's model may not import texts or pictures.";
+  return undefined;
+}
+
 /** Returns why a plugin may not import this file, or undefined if it may. */
 function pluginViolation(plugin, target) {
   const layer = layerOf(target);
   if (layer === 'features' && pluginOf(target) !== plugin) return 'A plugin may not import another feature.';
-  if (layer === 'page' && !['api', 'styles'].includes(folderOf(target)))
+  if (isOfPage(target) && !['api', 'styles'].includes(folderOf(target)))
     return 'A plugin imports the page through src/page/api. Export the name there.';
   return undefined;
 }
@@ -55,8 +69,9 @@ function folderViolation(layer, file, target) {
   const folders = Object.keys(FOLDERS[`src/${layer}`] ?? {});
   const from = folderOf(file);
   const to = folderOf(target);
-  const isListOfFeatures = layer === 'features' && from === undefined;
-  if (folders.length === 0 || isListOfFeatures) return undefined;
+  // The files at the top of these layers connect their folders to the entry points.
+  const isWiring = ['languages', 'features'].includes(layer) && from === undefined;
+  if (folders.length === 0 || isWiring) return undefined;
 
   if (!folders.includes(from) || !folders.includes(to))
     return 'Both files must be in a folder that scripts/layers.json lists.';
@@ -73,9 +88,12 @@ function layerViolation(file, target) {
   if (to === undefined) return `${target} is in no layer of src.`;
   if (ENTRY_POINTS.includes(file)) return undefined;
   if (LAYERS.indexOf(to) > LAYERS.indexOf(from)) return `${from} may not import the higher layer ${to}.`;
-  if (to === 'page' && (from === 'package' || mayUseNode(file))) return 'The package and commands may not import page.';
+  if (isOfPage(target) && (from === 'package' || mayUseNode(file)))
+    return 'The package and commands may not import page.';
   if (pluginOf(file)) return pluginViolation(pluginOf(file), target);
-  return from === to ? folderViolation(to, file, target) : undefined;
+
+  const violation = from === 'languages' ? languageViolation(file, target) : undefined;
+  return violation ?? (from === to ? folderViolation(to, file, target) : undefined);
 }
 
 function spellingViolation(file, imported, target) {

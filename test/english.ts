@@ -3,7 +3,7 @@ import { messages as editorTexts } from '#features/editor/texts/en/index.ts';
 import { messages as whyNotTexts } from '#features/why-not/texts/en/index.ts';
 import { listing } from '#languages/code/texts/en/listing.ts';
 import { summary } from '#languages/code/texts/en/summary.ts';
-import { en as core } from '#texts/en/index.ts';
+import { en as core } from '#languages/script/texts/english.ts';
 import { mergeTexts } from '#texts/texts.ts';
 
 /** The English texts of the core and of the features that fill its panes. */

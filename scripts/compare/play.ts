@@ -1,10 +1,13 @@
 import { hash64 } from '#base/hash.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
+import { provideInterpreter } from '#languages/ports.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
+
+provideInterpreter();
 
 /**
  * Simulates a scenario and returns the `stateHash` after every step; with `traced`, also the hash of the step's events.

@@ -25,6 +25,7 @@ const TABLES: { readonly [name: string]: () => string } = {
   events: eventsTable,
   layers: () => foldersTable('src'),
   page: () => foldersTable('src/page'),
+  languages: () => foldersTable('src/languages'),
   features: () => foldersTable('src/features'),
   marks: marksTable,
   code: formatListing,

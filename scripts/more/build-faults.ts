@@ -7,7 +7,8 @@ import { getSolution, listSolutionLines } from '#features/build-raft/model/solut
 import { getStepSubject, LAST_STEP } from '#features/build-raft/model/steps.ts';
 import { judgeCode } from '#features/find-run/model/code/judge.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { provideInterpreter } from '#languages/ports.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { plantFaults } from '../../test/languages/code/designs.ts';
 
 /** Returns what a step holds against the code, or null if it passes. */
@@ -21,7 +22,8 @@ function findFlaw(step: number, code: string): string | null {
   }
 }
 
-await loadInterpreter();
+provideInterpreter();
+await interpreterPort.load();
 
 const finalLines = listSolutionLines(LAST_STEP);
 const counts = { inItsStep: 0, later: 0, notInLastStep: 0 };

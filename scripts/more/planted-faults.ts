@@ -3,6 +3,7 @@
  * fault acts: one that the program without the fault ends differently, from the same state. The random search is left
  * out. `--every N` takes every Nth fault, and `--first` takes the first failing test in place of the final finding.
  */
+
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -11,8 +12,9 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { type CodeFinding, failsAsCluster } from '#features/find-run/model/code/finding.ts';
 import { tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
+import { provideInterpreter } from '#languages/ports.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
-import { loadInterpreter, toServerProgram } from '#scenario/code.ts';
+import { interpreterPort, toServerProgram } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { plantFaults } from '../../test/languages/code/designs.ts';
 
@@ -43,7 +45,8 @@ function actsAt(step: number, { scenario }: CodeFinding, original: string): bool
   return !haveSameState(run.world(), correct.world());
 }
 
-await loadInterpreter();
+provideInterpreter();
+await interpreterPort.load();
 
 const counts = { unsafe: { hit: 0, elsewhere: 0, none: 0 }, stuck: { hit: 0, elsewhere: 0, none: 0 } };
 let planted = 0;

@@ -2,13 +2,15 @@
  * Judges every small edit of Raft's code, or those whose name matches a pattern, and prints the verdicts with their
  * counts. Times are processor seconds. With `--no-search`, only the tests and the stored scripts are tried.
  */
+
 import { parseArgs } from 'node:util';
 import { groupBy } from '#base/arrays.ts';
 import { runToCompletion, withProgress } from '#base/work.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
+import { provideInterpreter } from '#languages/ports.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { buildStory } from '#story/story.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -69,7 +71,8 @@ function percentile(numbers: readonly number[], share: number): number {
   return numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length * share)] ?? Number.NaN;
 }
 
-await loadInterpreter();
+provideInterpreter();
+await interpreterPort.load();
 
 const verdicts: string[] = [];
 const waits: number[] = [];

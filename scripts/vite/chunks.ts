@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+
 interface Graph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
 }
@@ -7,6 +9,12 @@ export const PAGE_API = /\/src\/page\/api\//;
 
 /** Following the index of these libraries would put every part that any view uses into the first chunk. */
 const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
+
+/** Whether a file belongs to a feature or a language that has been deleted, or to the list of those. */
+export function isRemoved(file: string): boolean {
+  const owner = /^src\/(?:features|languages)(?:\/[^/]+(?=\/))?/.exec(file)?.[0];
+  return owner !== undefined && !existsSync(owner);
+}
 
 /** Vite's module IDs have forward slashes on every system. */
 function toModuleId(path: string): string {

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { minifySync, type Plugin, type Rolldown } from 'vite';
+import { isRemoved } from './chunks.ts';
 
 const ROUTE_PAGE = 'src/page/shell/route-page.tsx';
 
@@ -21,10 +22,9 @@ const PARTS: { readonly [part: string]: readonly string[] } = {
 const FIRST_SCRIPT = /^assets\/(core|index)-.{8}\.js$/;
 const SCENE_FILE = /^assets\/scenes\/(.+)-(.{8})\.js$/;
 
-/** Returns the chunk of a module, followed by its static imports and their styles. None if its feature has been removed. */
+/** Returns the chunk of a module, followed by its static imports and their styles. None if it has been removed. */
 function listFiles(bundle: Rolldown.OutputBundle, module: string): readonly string[] {
-  const feature = /^src\/features\/[^/]+/.exec(module)?.[0];
-  if (feature !== undefined && !existsSync(feature)) return [];
+  if (isRemoved(module)) return [];
 
   const chunk = Object.values(bundle).find(
     (file) => file.type === 'chunk' && file.moduleIds.some((id) => id.endsWith(`/${module}`)),

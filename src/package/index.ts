@@ -1,4 +1,5 @@
 import { readScript } from '#languages/script/describe/script.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { formatScenario } from '#scenario/format.ts';
 import { isScript } from '#scenario/is-script.ts';
@@ -6,9 +7,8 @@ import { decodeFileText } from '#scenario/json/json-text.ts';
 import { readDemonstrationFile } from '#scenario/library/demonstrations.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { parseScenarioFile, parseScenarioText, reportGuessedEncoding } from '#scenario/parse.ts';
-import { en } from '#texts/en/index.ts';
-import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { createPlayedRun } from './played-run.ts';
+import { providePackagePorts } from './ports.ts';
 import { type PlayedRun, type Problem, type Scenario, ScenarioError } from './run.ts';
 
 /** Raftlight's engine as a library: `import { openRun } from 'raftlight'`. See docs/guides/package.md. */
@@ -28,6 +28,8 @@ export type {
   ServerState,
 } from './run.ts';
 export { ScenarioError };
+
+providePackagePorts();
 
 /** The text or bytes of a scenario file or a script, or the parsed object. */
 type ScenarioSource = string | Uint8Array | object;
@@ -90,6 +92,5 @@ async function openScenario(scenario: Scenario): Promise<PlayedRun> {
   const prepared = await prepareScenario({ ok: true, value: scenario });
   if (!prepared.ok) throw new ScenarioError(prepared.error);
 
-  if (scenario.lesson !== undefined) await loadProtocolTexts('en');
   return createPlayedRun(scenario);
 }

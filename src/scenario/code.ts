@@ -1,26 +1,35 @@
 import { assert } from '#base/assert.ts';
-import type { ServerProgram } from '#engine/cluster/types.ts';
-import type * as Interpreter from '#languages/code/model/index.ts';
+import { createPort } from '#base/port.ts';
+import type { Result } from '#base/result.ts';
+import type { ClusterAction, ClusterSpec, ServerProgram } from '#engine/cluster/types.ts';
+import type { ScenarioProblem } from './problem.ts';
 import type { Scenario } from './types.ts';
 
-/** Most runs have no edited code, so the interpreter is loaded when a scenario first needs it. */
-let interpreter: typeof Interpreter | undefined;
+type Switches = NonNullable<Scenario['raft']>;
+type Problems = readonly (Omit<ScenarioProblem, 'path'> & { readonly kind: string })[];
 
-let loadCodeNotes: (() => Promise<unknown>) | undefined;
-
-/** Sets what else must load before a run under edited code is shown. This layer knows neither stories nor texts. */
-export function setCodeNotesLoader(load: () => Promise<unknown>): void {
-  loadCodeNotes = load;
+/** What the core needs in order to run a scenario's `code`, and to put it into a link. */
+export interface Interpreter {
+  compileProgram(text: string, switches: Switches): Result<ServerProgram, Problems> & { readonly warnings: Problems };
+  /** Sets the notes apart, which `--strict` accepts. */
+  splitWarnings(all: Problems): { readonly warnings: Problems; readonly notes: Problems };
+  /** Names what a run uses although edited code has no lines for it. */
+  nameGaps(spec: ClusterSpec): readonly string[];
+  /** Names what an action needs although this code has no lines for it. Null if the action can happen. */
+  nameActionGap(action: ClusterAction, code: ServerProgram | undefined): string | null;
+  /** Lists the switches that differ although the code alone decides what they do. */
+  listFixedSwitchChanges(before: Switches, after: Switches, code: ServerProgram | undefined): readonly string[];
+  packCode(text: string): unknown;
+  unpackCode(packed: unknown): Result<string, 'newer' | 'foreign'>;
 }
 
-export async function loadInterpreter(): Promise<void> {
-  [interpreter] = await Promise.all([interpreter ?? import('#languages/code/model/index.ts'), loadCodeNotes?.()]);
-}
+/** Most runs have no edited code, so this loads when a scenario first needs it. */
+export const interpreterPort = createPort<Interpreter>('interpreter');
 
-export function getInterpreter(): typeof Interpreter {
-  assert(interpreter !== undefined, 'the interpreter must be loaded before edited code is used');
-  return interpreter;
-}
+export const NO_INTERPRETER: ScenarioProblem = {
+  path: 'code',
+  message: 'this build of Raftlight cannot run edited code; open it in the full version',
+};
 
 /** Compiles the scenario's code, which must be valid. Returns an empty object if there is none. */
 export function toServerProgram({ code, raft = {} }: Pick<Scenario, 'code' | 'raft'>): {
@@ -28,7 +37,7 @@ export function toServerProgram({ code, raft = {} }: Pick<Scenario, 'code' | 'ra
 } {
   if (code === undefined) return {};
 
-  const compiled = getInterpreter().compileProgram(code, raft);
+  const compiled = interpreterPort.get().compileProgram(code, raft);
   assert(compiled.ok, 'edited code must be checked before it is run');
   return { code: compiled.value };
 }

@@ -12,22 +12,13 @@ import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
 import { findScriptLine, isScaffoldingStep, isWithinScript } from '#timeline/source-map.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import type { Deviation } from './deviation-kinds.ts';
+import { deviationNotesPort } from './deviations.ts';
 import { getDifferenceTopic } from './differences.ts';
 import { RaftTwin } from './raft-twin.ts';
 import type { DifferenceFromRaft, StoryStep, Transit } from './story-step.ts';
 
 /** A message is late if it takes this many times as long as the slowest one on its link. */
 const LATE_FACTOR = 3;
-
-type DeviationFinder = (timeline: Timeline, step: number) => Deviation | null;
-
-/** Every visit loads the story, but the checks of the paper load only with edited code. */
-let findDeviation: DeviationFinder | undefined;
-
-export function setDeviationFinder(finder: DeviationFinder): void {
-  findDeviation = finder;
-}
 
 /** Turns consecutive steps of a replay into story steps. */
 export class StepReader {
@@ -57,7 +48,7 @@ export class StepReader {
     const { timeline } = this;
     const { step, atUs, address: host, before, after, action } = run.record;
     const { differs: isNewDifference, difference } = this.compareWithRaft(run);
-    const deviation = findDeviation?.(timeline, step) ?? null;
+    const deviation = deviationNotesPort.peek()?.find(timeline, step) ?? null;
     const differs = isNewDifference || deviation !== null;
     const events = !isQuietStep(timeline, step) ? run.events : differs ? timeline.eventsOf(step) : [];
     const facts = events.map(({ fact }) => fact);

@@ -17,17 +17,19 @@ export function selectByLanguage<T>(modules: Readonly<Record<string, T>>): (lang
 /**
  * Returns a getter for the texts of a feature and the core, whose result keeps its identity so that React can memoize on it.
  * `translations` is a lazy `import.meta.glob`, which `loadTexts` and `withTranslations` load from.
+ * `getBase` replaces the core's texts, for a feature that builds on those of a language.
  */
-export function extendTexts<T extends object>(
+export function extendTexts<T extends object, Base extends Texts = Texts>(
   english: T,
   translations: Readonly<Record<string, () => Promise<unknown>>>,
-): (language: Language) => Texts & T {
+  getBase = getTexts as (language: Language) => Base,
+): (language: Language) => Base & T {
   const loaded: Record<string, { readonly messages: T } | undefined> = {};
   translationLoaders.push(async (language) => {
     const [, load] = Object.entries(translations).find(([path]) => path.startsWith(`./${language}/`)) ?? [];
     loaded[language] ??= (await load?.()) as (typeof loaded)[string];
   });
 
-  const merge = weakMemoize((own: T) => weakMemoize((core: Texts) => mergeTexts(core, own)));
-  return (language) => merge(loaded[language]?.messages ?? english)(getTexts(language));
+  const merge = weakMemoize((own: T) => weakMemoize((base: Base) => mergeTexts(base, own)));
+  return (language) => merge(loaded[language]?.messages ?? english)(getBase(language));
 }

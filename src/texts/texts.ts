@@ -4,10 +4,10 @@ import type { en } from './en/index.ts';
 export type Texts = typeof en;
 
 /** Adds a feature's texts to those of the core. A group that both have, such as `inspector`, gets the members of both. */
-export function mergeTexts<T extends object>(core: Texts, own: T): Texts & T {
+export function mergeTexts<Core extends Texts, T extends object>(core: Core, own: T): Core & T {
   const merged: Record<string, unknown> = { ...core };
   for (const [name, group] of Object.entries(own)) {
     merged[name] = name in core ? Object.assign({}, merged[name], group) : group;
   }
-  return merged as Texts & T;
+  return merged as Core & T;
 }

@@ -1,10 +1,13 @@
 import { stateHash } from '#engine/cluster/encode.ts';
+import { provideInterpreter } from '#languages/ports.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { encodeRunLink } from '#scenario/links/link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { Timeline } from '#timeline/timeline.ts';
+
+provideInterpreter();
 
 /** A test's starting position in a run, as a URL hash. Computed in Node with the same engine as the page's. */
 export interface MomentLink {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runnerImport } from 'vite';
+import { at } from '#base/assert.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import type * as Compiler from '#languages/script/model/compile.ts';
 import type * as Raftlight from '#package/index.ts';
@@ -19,20 +20,22 @@ export interface ScriptRecord {
   readonly marks: string;
 }
 
-/** Releases up to 0.8.0 have the script language in a folder `run`. */
+/** The folder of the script language in each release: after 0.11.0, up to 0.8.0, and in between. */
+const SCRIPT_FOLDERS = {
+  src: ['languages/script/model', 'run/script', 'script'],
+  test: ['languages/script', 'run/script', 'script'],
+};
+
 function locateInRelease(release: string, top: 'src' | 'test', path: string): string {
-  const root = join(releaseFolder(release), top);
-  return existsSync(join(root, 'run')) ? join(root, 'run', path) : join(root, path);
+  const folders = SCRIPT_FOLDERS[top].map((folder) => join(releaseFolder(release), top, folder));
+  return join(folders.find(existsSync) ?? at(folders, 0), path);
 }
 
 /** Returns the scripts of a release's manual and transcripts, today's transcripts, and random ones with odd names. */
 function listScripts(release: string): string[] {
   const fromManual = manualBlocks(release).filter(({ file }) => file.endsWith('.raft'));
 
-  const folders = [
-    join(CURRENT, 'test/languages/script/testdata'),
-    locateInRelease(release, 'test', 'script/testdata'),
-  ];
+  const folders = [join(CURRENT, 'test/languages/script/testdata'), locateInRelease(release, 'test', 'testdata')];
   const paths = folders.filter(existsSync).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
   const fromTests = paths.flatMap(readCases).map(({ script }) => script);
 
@@ -85,7 +88,7 @@ export function observeMarks({ compileScript }: typeof Compiler, script: string)
 async function importCompiler(release: string): Promise<typeof Compiler | null> {
   if (!isSince(release, '781c9155')) return null;
 
-  const file = locateInRelease(release, 'src', 'script/compile.ts');
+  const file = locateInRelease(release, 'src', 'compile.ts');
   return (await runnerImport<typeof Compiler>(file, { plugins: [scenes()] })).module;
 }
 

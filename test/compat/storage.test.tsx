@@ -6,7 +6,7 @@ import { isStepDone, listCourseSteps } from '#features/learn/course.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/view/lab-card.tsx';
 import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
 import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
@@ -51,7 +51,7 @@ describe.each([
     const playlist = persistedUserPlaylist.get();
     expect(playlist.map(({ id }) => id)).toEqual(['too-far-behind', 'own-1']);
 
-    await scriptRuntime.load();
+    await loadScriptRuntime();
     for (const scene of playlist) await openSceneByRef(scene);
 
     const stops = getRunStops(app()).filter(({ isResult }) => isResult !== true);

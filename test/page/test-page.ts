@@ -1,5 +1,7 @@
-import { FEATURES } from '#features/list.ts';
+import { loadFeatures, providePagePorts } from '#page/extensions.ts';
 import { type PageOptions, type RunningPage, startPage } from '#page/shell/start-page.tsx';
+
+const features = await loadFeatures();
 
 let page: RunningPage | null = null;
 
@@ -8,8 +10,9 @@ let page: RunningPage | null = null;
  * nothing and ignores its address, so that the test chooses the run and the components.
  */
 export function startTestPage(options: Partial<PageOptions> = {}): Promise<void> {
+  providePagePorts();
   page = startPage({
-    loadFeatures: () => Promise.resolve(FEATURES),
+    loadFeatures: () => Promise.resolve(features),
     container: null,
     followsAddress: false,
     ...options,

@@ -2,9 +2,9 @@ import { LIBRARY } from 'virtual:library';
 import { describe, expect, it } from 'vitest';
 import { readScript } from '#languages/script/describe/script.ts';
 import { listScriptStops } from '#languages/script/describe/script-stops.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { NAMED_PLAYLISTS, restorePlaylist } from '#scenario/library/playlist.ts';
 import { getChoiceText, type StopJson } from '#scenario/types.ts';
-import { en } from '#texts/en/index.ts';
 import { loadScene } from './support.ts';
 
 const loadStops = async (id: string): Promise<readonly StopJson[]> => (await loadScene(id)).beats ?? [];

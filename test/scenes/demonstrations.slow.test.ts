@@ -10,6 +10,7 @@ import type { InvariantName } from '#engine/safety/invariants.ts';
 import { playDemonstration } from '#features/find-run/demonstration.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
 import { splitLines } from '#languages/script/model/source-lines.ts';
+import { en } from '#languages/script/texts/english.ts';
 import {
   DEMONSTRATIONS,
   type Demonstration,
@@ -21,7 +22,6 @@ import {
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { en } from '#texts/en/index.ts';
 import { findStops } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import RELEASED from './released-demonstrations.json';

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { SCENES } from 'virtual:scenes';
 import { assert, describe, expect, it } from 'vitest';
 import { readScript, VERDICT_MARKS } from '#languages/script/describe/script.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { isUpdatingSnapshots } from '../snapshot-mode.ts';
 
 interface SceneFile {

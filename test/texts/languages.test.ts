@@ -86,7 +86,8 @@ const FEATURE_MODULES = import.meta.glob<Table>(
   [
     '../../src/features/*/texts/*/{index,labels}.ts',
     '../../plugins/*/src/texts/*/{index,labels}.ts',
-    '../../src/texts/*/{deviations,keywords,listing,summary}.ts',
+    '../../src/languages/*/texts/*/*.ts',
+    '../../src/texts/*/keywords.ts',
   ],
   { eager: true },
 );

@@ -5,7 +5,7 @@ import type { RunPosition } from '#picture/figure-input.ts';
 import type { Point, Size } from '#picture/layout/point.ts';
 import { roundToTenth } from '#picture/marks/mark.ts';
 import { appendLinkScreen, encodeRunLink } from '#scenario/links/link.ts';
-import { loadProtocol, setProtocolTextsLoader } from '#scenario/protocols.ts';
+import { loadProtocol, protocolTextsPort } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -20,7 +20,7 @@ const FILES = import.meta.glob<FigureFile & Pick<Scenario, 'lesson'>>('./figures
   import: 'default',
 });
 
-setProtocolTextsLoader(() => loadProtocolTexts('en'));
+protocolTextsPort.provide(() => loadProtocolTexts('en'));
 
 /** Returns a figure's file, after loading the small protocol that it runs, if any. */
 export async function loadFigure(name: string): Promise<FigureFile> {

@@ -1,4 +1,5 @@
 import { formatFixedMs } from '#base/time.ts';
+import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { type CliIo, ExitCode, extendWithProgress, printDiagnostics, writeOutputFile } from '#package/cli/io.ts';
 import { chooseMoment, type RunLimit } from '#package/cli/link-argument.ts';
 import { findScriptLimit } from '#package/cli/script.ts';
@@ -13,7 +14,7 @@ import { createFigureInput } from '#picture/figure-input.ts';
 import type { FigureTheme } from '#picture/marks/mark.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { getTexts, type Language, listLanguages, loadTexts, matchLanguageTag } from '#texts/index.ts';
+import { type Language, listLanguages, loadTexts, matchLanguageTag } from '#texts/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import {
@@ -112,7 +113,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     timeline,
     moment,
     args.fromUs ?? (view === 'story' && format !== 'mmd' && format !== 'md' ? 0 : getSpanStartUs(atUs)),
-    getTexts(language),
+    getScriptTexts(language),
   );
   return writeOutputFile(FIGURE_EXPORTERS[format](subject, { view, theme }), out, io) ? ExitCode.ok : ExitCode.badInput;
 }

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { SelectField } from '#page/controls/fields.tsx';
 import { getSceneDiagram, getTimestampMode } from '#page/scene/diagram-options.ts';
 import { getHiddenValues } from '#page/scene/focus.ts';
@@ -8,7 +9,6 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import type { FigureTheme } from '#picture/marks/mark.ts';
 import { captureAsSvg, serializeSvg } from '#picture/svg/svg-file.ts';
-import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,
@@ -126,6 +126,6 @@ export function getCurrentFigureSubject({ spanUs }: PictureExportSettings): Figu
   const state = appStore.getState();
   const { scenario, language, cursor } = state;
   const fromUs = getSpanStartUs(cursor.atUs, spanUs);
-  const subject = createFigureInput(scenario, currentTimeline(state), cursor, fromUs, getTexts(language));
+  const subject = createFigureInput(scenario, currentTimeline(state), cursor, fromUs, getScriptTexts(language));
   return { ...subject, stamps: getTimestampMode(state), topic: getTopic(state), hidden: getHiddenValues(state) };
 }

@@ -2,6 +2,7 @@ import type { RunStop } from '#analysis/questions/answer.ts';
 import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { formatFixedMs } from '#base/time.ts';
+import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { getTimestampMode } from '#page/scene/diagram-options.ts';
 import { findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
@@ -69,7 +70,7 @@ export async function buildPrintedStops(
     const fromUs = isShortProtocolRun ? 0 : recentUs;
 
     const subject = {
-      ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, context.texts),
+      ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, getScriptTexts(state.language)),
       stamps: getTimestampMode(state),
       topic: { kind: 'stop', stop: json } as const,
       hidden: isStrip ? NOTHING_HIDDEN : findHiddenValues(json, timeline.worldAt(step)),

@@ -1,9 +1,9 @@
 import { at } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
+import type { ScriptTexts } from '#languages/script/texts/types.ts';
 import type { Demonstration } from '#scenario/library/demonstrations.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import type { Texts } from '#texts/texts.ts';
 import { findStops } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { type ComparedRuns, compareScriptRuns, compareTimedRuns, type Narration } from './describe/compared-runs.ts';
@@ -12,7 +12,11 @@ import { tellCounterexample } from './model/counterexample-stories.ts';
 import { compareScriptWithRaft } from './model/played-counterexample.ts';
 
 /** Plays a demonstration with its broken rule and under Raft. */
-export function* playDemonstration(demonstration: Demonstration, texts: Texts, language: string): Work<ComparedRuns> {
+export function* playDemonstration(
+  demonstration: Demonstration,
+  texts: ScriptTexts,
+  language: string,
+): Work<ComparedRuns> {
   if (demonstration.script === null) return playTimed(demonstration.scenario, texts, language);
 
   const compared = yield* compareScriptWithRaft(demonstration.script);
@@ -28,7 +32,7 @@ export function* playDemonstration(demonstration: Demonstration, texts: Texts, l
 /** How long a timed demonstration is simulated. Both of its stops must come before this time. */
 const PLAYED_US = 1_000_000;
 
-function playTimed(scenario: Scenario, texts: Texts, language: string): ComparedRuns {
+function playTimed(scenario: Scenario, texts: ScriptTexts, language: string): ComparedRuns {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ atUs: PLAYED_US });
   const stops = getStops(scenario);

@@ -17,6 +17,7 @@ import { explainWhoCanWin } from '#languages/driver/model/procedures/winners.ts'
 import { startDriver } from '#languages/driver/model/start.ts';
 import { describeEntryFate } from '#languages/script/describe/entry-fate.ts';
 import { describeRemark } from '#languages/script/describe/script.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from '#package/cli/io.ts';
 import { chooseMoment, type LinkPart, type RunLimit } from '#package/cli/link-argument.ts';
 import { findScriptLimit } from '#package/cli/script.ts';
@@ -27,7 +28,6 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { describeFirstViolation } from '#texts/describe/violations.ts';
-import { en } from '#texts/en/index.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { mergeTexts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';

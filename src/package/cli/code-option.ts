@@ -1,7 +1,7 @@
 import { omit } from '#base/omit.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { checkCode } from '#scenario/checks/check-code.ts';
-import { getInterpreter, loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
@@ -33,9 +33,9 @@ export async function applyCodeOption(
       problems.map((problem) => ({ ...problem, path: '' })),
     );
 
-  await loadInterpreter();
-  const compiled = getInterpreter().compileProgram(code, loaded.scenario.raft ?? {});
-  const ofCode = getInterpreter().splitWarnings(compiled.warnings);
+  const { compileProgram, splitWarnings } = await interpreterPort.load();
+  const compiled = compileProgram(code, loaded.scenario.raft ?? {});
+  const ofCode = splitWarnings(compiled.warnings);
   const codeWarnings = locate(ofCode.warnings);
   const codeNotes = locate(ofCode.notes);
   if (!compiled.ok) {

@@ -7,7 +7,7 @@ import {
   describeTableWinners,
   getOutlookHeading,
 } from '#languages/script/describe/log-table.ts';
-import { en as texts } from '#texts/en/index.ts';
+import { en as texts } from '#languages/script/texts/english.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 const MARKS: Record<EntryVerdict, string> = { safe: '', open: '~', doomed: 'x', lost: 'x', unknown: '?' };

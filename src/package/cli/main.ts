@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { createGunzip } from 'node:zlib';
 import { FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS } from '#features/commands.ts';
+import { providePackagePorts } from '../ports.ts';
 import { runCommandLine } from './command.ts';
 import { type CliIo, MAX_FILE_BYTES, type OutputSink } from './io.ts';
 import { servePage } from './page.ts';
@@ -114,6 +115,8 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
   process.exit();
 });
+
+providePackagePorts();
 
 if (parentPort === null) {
   process.exitCode = await runCommandLine(process.argv.slice(2), io, FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS);

@@ -1,6 +1,6 @@
 import { readScript } from '#languages/script/describe/script.ts';
 import { normalizeScriptText } from '#languages/script/model/source-lines.ts';
-import { en as texts } from '#texts/en/index.ts';
+import { en as texts } from '#languages/script/texts/english.ts';
 
 let latest: {
   readonly text: string;

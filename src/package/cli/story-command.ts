@@ -5,20 +5,19 @@ import { runToCompletion } from '#base/work.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { getLastActionUs } from '#engine/simulation/plan.ts';
-import { enableDeviationNotes } from '#languages/code/describe/deviation-notes.ts';
 import { describeRunDifferences } from '#languages/script/describe/written-run.ts';
 import { writeRun } from '#languages/script/model/transcription/write-run.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import { getFirstStepFrom, listStoryHeadings } from '#picture/story/export.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { deviationNotesPort } from '#story/deviations.ts';
 import { listStoryRows } from '#story/rows.ts';
 import { buildStory } from '#story/story.ts';
 import { createRelevanceTest, type StorySubject } from '#story/subject.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { formatLogs, formatTranscript } from '#texts/describe/story/transcript.ts';
-import { en } from '#texts/en/index.ts';
-import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -90,7 +89,6 @@ export const storySubcommand: Subcommand = {
 async function executeStory(scenario: Scenario, args: StoryArguments, io: CliIo): Promise<ExitCode> {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const endUs = simulateToEnd(timeline, args, io);
-  if (scenario.lesson !== undefined) await loadProtocolTexts('en');
   const input = createFigureInput(scenario, timeline, { step: timeline.steps, atUs: endUs }, args.fromUs, en);
   const firstStep = getFirstStepFrom(input);
   const problem = findWindowProblem(input, firstStep);
@@ -116,7 +114,7 @@ async function executeStory(scenario: Scenario, args: StoryArguments, io: CliIo)
     io.out(`${JSON.stringify({ rows: rows.map((row) => storyRowToJson(row, context)) }, null, 2)}\n`);
     return ExitCode.ok;
   }
-  enableDeviationNotes();
+  await deviationNotesPort.load();
   const story = buildStory(timeline, { firstStep, lastStep: timeline.steps, subject: subject.value });
   const headings = listStoryHeadings(input, story).map(({ text }) => text);
   io.out(`${joinLines([...headings, ...formatTranscript(story, context), ...formatLogs(timeline.steps, context)])}\n`);

@@ -8,10 +8,10 @@ import { type EntryCopy, searchEntryHistory } from '#timeline/history/value-hist
 import type { Timeline } from '#timeline/timeline.ts';
 import { askWhyNot, openPane } from '../layout/panes.ts';
 import { getHiddenValues } from '../scene/focus.ts';
-import { scriptRuntime } from '../script/open.ts';
 import { type CommandContext, createCommand, isEnabled, type UiCommand, withOptions } from '../store/command.ts';
 import { getFeatures } from '../store/feature.ts';
 import { formatPlaybackSpeed, getFixedSpeed, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
+import { scriptRuntimePort } from '../store/ports.ts';
 import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { isSelection } from '../store/view/open-menu.ts';
@@ -63,7 +63,7 @@ function targetCommands(
 ): readonly UiCommand[] {
   switch (target.kind) {
     case 'server': {
-      const lines = scriptRuntime.peek()?.listLineCommands(target.id) ?? null;
+      const lines = scriptRuntimePort.peek()?.listLineCommands(target.id) ?? null;
       if (lines !== null) return lines;
 
       const host = context.world.hosts.find((other) => other.address === target.id);

@@ -36,7 +36,7 @@ import {
   withOptions,
 } from '../store/command.ts';
 import { hasStops } from '../store/current-run.ts';
-import { getFeatures } from '../store/feature.ts';
+import { getFeatures, isPaneProvided } from '../store/feature.ts';
 import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
@@ -179,7 +179,7 @@ function appCommands({ item, store }: CommandContext): readonly UiCommand[] {
 }
 
 function scriptCommands({ store, texts: { actionBar }, why }: CommandContext): readonly UiCommand[] {
-  if (isEmbedded(store)) return [];
+  if (isEmbedded(store) || !isPaneProvided('script')) return [];
 
   const lacksButton = store.route !== null || !getLayout(store).hasScriptButton;
   return [
@@ -194,6 +194,8 @@ function scriptCommands({ store, texts: { actionBar }, why }: CommandContext): r
 }
 
 function paneCommands({ store, texts, item }: CommandContext): readonly UiCommand[] {
+  if (!isPaneProvided('story')) return [];
+
   const { shell, choices, actionBar } = texts;
   const queries = store.scenario.lesson === undefined ? (['watches', 'properties'] as const) : [];
 

@@ -2,7 +2,7 @@ import './work-dialog.css';
 import { useState, useSyncExternalStore } from 'react';
 import { Button } from '../controls/button.tsx';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
-import { openSavedScript } from '../script/open.ts';
+import { openScriptEditor } from '../script/open.ts';
 import { downloadFile } from '../sharing/save-file.ts';
 import { getFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -17,7 +17,7 @@ type ListedPiece = Pick<SavedPiece, 'text' | 'title'> & Partial<SavedPiece>;
 
 function openPiece(kind: WorkKind, { id }: ListedPiece, text: string): void {
   closeDialog();
-  if (kind === 'scripts') void openSavedScript(text);
+  if (kind === 'scripts') void openScriptEditor({ kind: 'text', text });
   else for (const { openWork } of getFeatures()) openWork?.[kind]?.(text, id);
 }
 

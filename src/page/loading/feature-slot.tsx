@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import { type FeatureSlotProps, getFeatures, type PaneProps, useFeatures } from '../store/feature.ts';
+import { type FeatureSlotProps, getFeatures, type PaneProps, useFeatures, useHasStarted } from '../store/feature.ts';
 import { LoadingPlaceholder } from './error-boundary.tsx';
 import { isLazy } from './lazy-component.ts';
 
@@ -26,7 +26,7 @@ export async function preloadSlot(at: keyof FeatureSlotProps): Promise<void> {
 /** Renders the pane `id` of the feature that owns it, and a placeholder until the features have loaded. */
 export function FeaturePane<P extends keyof PaneProps>({ id, ...paneProps }: { readonly id: P } & PaneProps[P]) {
   const features = useFeatures();
-  if (features.length === 0) return <LoadingPlaceholder />;
+  if (!useHasStarted()) return <LoadingPlaceholder />;
 
   const Pane = features.find(({ panes }) => panes?.[id])?.panes?.[id] as ComponentType<object> | undefined;
   return Pane && <Pane {...paneProps} />;

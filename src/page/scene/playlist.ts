@@ -13,6 +13,7 @@ import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { persistedValue } from '../store/persisted.ts';
+import { findScriptRefusal } from '../store/ports.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
@@ -105,7 +106,11 @@ export async function openSceneByRef(ref: SceneRef, onOpened?: () => void): Prom
   const loading = import('#scenario/library/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(ref));
   const found = await withLoadError('scene', loading);
   if (navigation.isSuperseded()) return;
-  const { openScenario, setNotice } = appStore.getState();
+
+  const { language, openScenario, setNotice } = appStore.getState();
+  const refusal = found.ok && found.value.script !== undefined ? findScriptRefusal(language) : null;
+  if (refusal !== null) return setNotice({ kind: 'problem', text: refusal });
+
   if (found.ok) openScenario(found.value, toSceneOrigin(ref));
   else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });
   closeRoute();

@@ -1,35 +1,33 @@
-import { ok } from '#base/result.ts';
-import type { ExampleName } from '#languages/script/model/writing/examples.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { whileBusy } from '#scheduler/busy.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { loadTexts } from '#texts/index.ts';
-import { lazyModule } from '../loading/lazy-module.ts';
-import { lateBindings } from '../store/late-bindings.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { watchStore } from '../store/page-store.ts';
+import { type EditorRequest, type ScriptRuntime, scriptRuntimePort } from '../store/ports.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
 import { closeScriptEditor, isEditorShown } from '../store/script/script.ts';
 import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
+import { refreshViews } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { followPlayback } from './playback.ts';
 
-/** The ways into the script editor. The rest of this folder, which needs the parser, loads later. */
+/** The ways into a script. The runtime, which needs the parser, loads on demand. */
 
-export const scriptRuntime = lazyModule(async () => {
-  // Knip cannot follow an import that is an element of `Promise.all`, and would call its exports unused.
-  const chunk = import('#languages/script/page/runtime.ts');
-  const [runtime] = await Promise.all([chunk, loadTexts('en')]);
-  lateBindings.getScriptStops = runtime.getScriptStops;
+/** Selectors read the runtime, so they run again once it has loaded. */
+export async function loadScriptRuntime(): Promise<ScriptRuntime> {
+  const loaded = scriptRuntimePort.peek();
+  if (loaded !== null) return loaded;
+
+  const runtime = await whileBusy(scriptRuntimePort.load());
+  refreshViews();
   return runtime;
-});
-
-type ScriptRuntime = Awaited<ReturnType<typeof scriptRuntime.load>>;
+}
 
 /** Resolves once the stops of this scenario are known, without blocking the page for a long script. */
 export async function loadScriptStops(scenario: Scenario): Promise<void> {
   const { script } = scenario;
   if (script === undefined) return;
-  const runtime = await loadWithRetry('rest', scriptRuntime.load);
+  const runtime = await loadWithRetry('rest', loadScriptRuntime);
   await runtime.prepareDraft(script.text, undefined, scenario);
 }
 
@@ -38,7 +36,7 @@ const waitingInputs = pageState<((runtime: ScriptRuntime) => void)[]>(() => []);
 
 /** Handles an input in a script: at once, or when the chunk has loaded. It means the same either way. */
 export function withScriptRuntime(handle: (runtime: ScriptRuntime) => void): void {
-  const runtime = scriptRuntime.peek();
+  const runtime = scriptRuntimePort.peek();
   if (runtime !== null && waitingInputs().length === 0) return handle(runtime);
 
   waitingInputs().push(handle);
@@ -48,7 +46,7 @@ export function withScriptRuntime(handle: (runtime: ScriptRuntime) => void): voi
 async function handleWaitingInputs(): Promise<void> {
   appStore.getState().pause();
   const { editId, cursor } = appStore.getState();
-  const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntime.load));
+  const runtime = await withProgressBar(loadWithRetry('rest', loadScriptRuntime));
   const inputs = waitingInputs().splice(0);
 
   // The inputs belong to the run and the moment in which they were made.
@@ -58,7 +56,7 @@ async function handleWaitingInputs(): Promise<void> {
 }
 
 async function prepareScript(isNewlyOpened: boolean): Promise<void> {
-  const runtime = await loadWithRetry('rest', scriptRuntime.load);
+  const runtime = await loadWithRetry('rest', loadScriptRuntime);
   if (isNewlyOpened) await loadWithRetry('rest', runtime.reportOutdatedScript);
 }
 
@@ -68,41 +66,29 @@ watchStore(appStore, (state, before) => {
   followPlayback(state, before);
 });
 
-async function open(how: 'openEditor' | 'openEditorWithLogs', example?: ExampleName): Promise<void> {
+export async function openScriptEditor(request: EditorRequest): Promise<void> {
   appStore.getState().pause();
   const navigation = beginNavigation();
-  const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntime.load));
-  const opening = how === 'openEditor' ? await runtime.prepareOpening(example) : null;
+  const runtime = await withProgressBar(loadWithRetry('rest', loadScriptRuntime));
+  const open = await runtime.prepareEditor(request);
   if (navigation.isSuperseded()) return;
 
-  if (opening === null) runtime.openEditorWithLogs();
-  else runtime.openEditor(opening);
+  open();
   if (isPresentationMode(appStore.getState())) updateOverlay({ showsEditor: true });
 }
 
 export function toggleScriptEditor(): void {
   const state = appStore.getState();
-  if (state.scriptDraft === null) void open('openEditor');
+  if (state.scriptDraft === null) void openScriptEditor({ kind: 'run' });
   else if (isPresentationMode(state)) updateOverlay({ showsEditor: !isEditorShown(state) });
   else closeScriptEditor();
 }
 
 export function startScriptFromLogs(): void {
-  void open('openEditorWithLogs');
+  void openScriptEditor({ kind: 'logs' });
 }
 
 /** Opens the editor with example logs, for the user to replace with those of an exam or a slide. */
 export function startTypingLogs(): void {
-  void open('openEditor', 'logs');
-}
-
-export function openExampleScript(example: ExampleName): Promise<void> {
-  return open('openEditor', example);
-}
-
-export async function openSavedScript(text: string): Promise<void> {
-  const navigation = beginNavigation();
-  const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntime.load));
-  await runtime.prepareDraft(text);
-  if (!navigation.isSuperseded()) runtime.openEditor(ok({ text, origin: 'elsewhere' }));
+  void openScriptEditor({ kind: 'example', name: 'logs' });
 }

@@ -1,7 +1,7 @@
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
-import { withTranslations } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { serializeQueries } from '../store/breakpoints/debug-queries.ts';
+import { lineBreakpointsPort } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import type { AppState } from '../store/types.ts';
 
@@ -27,5 +27,12 @@ export function getSharedDebug(state: AppState): LinkDebug | undefined {
 
 /** A line breakpoint needs the listing, for which other links should not wait. */
 export function loadQueryRestorer() {
-  return loadWithRetry('rest', () => withTranslations(import('./restore-debug-queries.ts')));
+  return loadWithRetry('rest', async () => {
+    const lineBreakpoints = lineBreakpointsPort.isProvided() ? lineBreakpointsPort.load() : undefined;
+    const [{ restoreDebugQueries, restoreLinkDebug }] = await Promise.all([
+      import('./restore-debug-queries.ts'),
+      lineBreakpoints,
+    ]);
+    return { restoreDebugQueries, restoreLinkDebug };
+  });
 }

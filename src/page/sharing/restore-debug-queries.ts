@@ -1,13 +1,14 @@
-import { createLineTrigger } from '#languages/code/page/line-trigger.ts';
 import { parseClaim, parseCondition, parseQuery, type Query } from '#scenario/conditions/compile.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
+import type { LineTarget } from '#timeline/line-target.ts';
 import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '../store/breakpoints/condition-trigger.ts';
 import { combineQueries, type SerializedDebugQueries, setClaims } from '../store/breakpoints/debug-queries.ts';
 import { getQueryServers } from '../store/breakpoints/query-servers.ts';
+import { lineBreakpointsPort } from '../store/ports.ts';
 import { appStore, currentTimeline, selectQueries } from '../store/store.ts';
 import { getCurrentNamer } from '../store/texts.ts';
-import type { AppState } from '../store/types.ts';
+import type { AppState, BreakpointTrigger } from '../store/types.ts';
 import { followServers } from '../store/view/view-actions.ts';
 
 /** Restores the user's breakpoints, watches and claims after a reload, skipping any that this version cannot parse. */
@@ -36,9 +37,14 @@ function parseQueries(stored: Omit<SerializedDebugQueries, 'claims'>): ParsedQue
     return query === null ? [] : [query];
   };
 
+  const readLine = (line: LineTarget): BreakpointTrigger[] => {
+    const trigger = lineBreakpointsPort.peek()?.createLineTrigger(line);
+    if (trigger === undefined) invalid.push(line.id);
+    return trigger === undefined ? [] : [trigger];
+  };
+
   const breakpoints = stored.breakpoints.flatMap(({ source, line, isOn, fromHit }) => {
-    const triggers =
-      line === undefined ? read(source, parseCondition).map(createConditionTrigger) : [createLineTrigger(line)];
+    const triggers = line === undefined ? read(source, parseCondition).map(createConditionTrigger) : readLine(line);
     return triggers.map((trigger) => createBreakpoint(trigger, isOn, fromHit, false));
   });
   const watches = stored.watches.flatMap((source) => read(source, parseQuery));

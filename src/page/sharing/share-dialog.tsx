@@ -1,10 +1,9 @@
-import { hasNotes } from '#languages/script/model/writing/student-copy.ts';
-import { getDraft } from '#languages/script/page/script-drafts.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { getCurrentRun } from '../store/current-run.ts';
+import { scriptRuntimePort } from '../store/ports.ts';
 import { useRoute } from '../store/view/route.ts';
 import './share-dialog.css';
 import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
-import { formatScriptAsMarkdown } from '#languages/script/describe/script-draft.ts';
 import { withoutLinkOriginal } from '#scenario/links/link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { Button } from '../controls/button.tsx';
@@ -60,6 +59,11 @@ export default function ShareDialog() {
       )}
     </ModalDialog>
   );
+}
+
+function hasNotes({ beats = [], script }: Scenario): boolean {
+  if (beats.some(({ notes }) => notes !== undefined)) return true;
+  return script !== undefined && scriptRuntimePort.peek()?.hasNoteLines(script.text) === true;
 }
 
 /** Says where the link has less, or more, than the screen shows. */
@@ -204,7 +208,9 @@ function ScriptSection({ url, onProblem }: { readonly url: string | undefined; r
   const texts = useTexts();
   // The block can be pasted as a script, which would run without the edited code.
   const script = useAppState(({ scenario }) => (scenario.code === undefined ? scenario.script : undefined));
-  const block = useMemo(() => script && formatScriptAsMarkdown(getDraft(script.text), texts), [script, texts]);
+  const runtime = useAppState(scriptRuntimePort.peek);
+  const language = useAppState((state) => state.language);
+  const block = useMemo(() => script && runtime?.formatAsMarkdown(script.text, language), [script, runtime, language]);
   if (block === undefined) return null;
 
   const labels = texts.scriptEditor;

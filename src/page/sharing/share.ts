@@ -52,6 +52,7 @@ import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scen
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
+import { findScriptRefusal, scriptReaderPort } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { appStore, currentBranch } from '../store/store.ts';
@@ -219,6 +220,11 @@ export async function openUrlHash(hash: string, navigation = beginNavigation()):
 
 const SUPERSEDED = { kind: 'superseded' } as const;
 
+function refuseScript(): OpenLinkResult | null {
+  const message = findScriptRefusal(appStore.getState().language);
+  return message === null ? null : { kind: 'problem', message };
+}
+
 async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWork<OpenLinkResult> {
   const read =
     (await appStore.playhead.runAsyncTask(parseLinkIncrementally(hash, deflateCompression))) ??
@@ -306,6 +312,8 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
     const variant = await resolveLinkVariant(link);
     const scene = await loadSceneScenario(link.scene, variant);
     if (!scene.ok) return { kind: 'problem', message: scene.error.map(formatScenarioProblem).join(' ') };
+    const refusal = scene.value.script && refuseScript();
+    if (refusal) return refusal;
     if (!navigation.open(scene.value, { kind: 'scene', id: link.scene, variant })) return SUPERSEDED;
     if (link.position === null) return { kind: 'fine' };
     appStore.getState().openAt(link.position.step, link.position.offsetUs);
@@ -315,6 +323,9 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
 }
 
 async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<OpenLinkResult> {
+  const refusal = link.scenario.script && refuseScript();
+  if (refusal) return refusal;
+
   const problem = yield* validateQuestions(link.scenario);
   if (problem !== null) return { kind: 'problem', message: problem };
 
@@ -348,8 +359,11 @@ async function* openHandwrittenLink(
     slips.push({ kind: 'oneOf', written: `language=${view.language}`, known: listLanguages() });
   const opened = { kind: 'written', slips, request } as const;
   if (script !== undefined) {
+    const refusal = refuseScript();
+    if (refusal) return refusal;
+
     // The caller retries a link whose files fail to load.
-    const { openScript, reportCorrectedScript } = await import('#languages/script/page/open-script.ts');
+    const { openScript, reportCorrectedScript } = await scriptReaderPort.load();
     const result = await openScript(script, { kind: 'link' }, navigation);
     if (result.kind !== 'fine') return result;
     reportCorrectedScript(script, version !== undefined);
@@ -459,13 +473,19 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   }
 
   if (isScript(text, file.name)) {
-    const { openScript } = await loadWithRetry('file', () => import('#languages/script/page/open-script.ts'));
+    const refusal = refuseScript();
+    if (refusal) return refusal;
+
+    const { openScript } = await loadWithRetry('file', scriptReaderPort.load);
     return openScript(text, { kind: 'file', name: file.name }, navigation);
   }
 
   const read = parseScenarioFile(bytes);
   if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
   const { scenario } = read.value;
+
+  const refusal = scenario.script && refuseScript();
+  if (refusal) return refusal;
 
   const prepared = await prepareScenario(ok(scenario));
   if (!prepared.ok) return { kind: 'problem', message: prepared.error.map(formatScenarioProblem).join('\n') };

@@ -18,10 +18,10 @@ import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { ActionBar } from '../menus/action-bar.tsx';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
-import { scriptRuntime } from '../script/open.ts';
 import { hasStops } from '../store/current-run.ts';
-import { useFeatures } from '../store/feature.ts';
+import { isPaneProvided, useFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { scriptRuntimePort } from '../store/ports.ts';
 import { useTexts } from '../store/texts.ts';
 import { unfoldTable } from '../store/view/view-actions.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
@@ -119,6 +119,7 @@ const DebuggerColumn = preload(lazyComponent(() => import('./debugger-column.tsx
 const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));
 
 function Footer({ layout }: { readonly layout: Layout }) {
+  const features = useFeatures();
   return (
     <div className="live-foot">
       <ErrorBoundary>
@@ -127,8 +128,8 @@ function Footer({ layout }: { readonly layout: Layout }) {
       <div className="foot-end">
         {layout.hasSafetyStatus && <InvariantStatus />}
         {layout.hasLegendButton && <LegendButton />}
-        {layout.hasScriptButton && <ScriptButton />}
-        {layout.hasDebuggerButton && <DebuggerButton />}
+        {layout.hasScriptButton && isPaneProvided('script', features) && <ScriptButton />}
+        {layout.hasDebuggerButton && isPaneProvided('story', features) && <DebuggerButton />}
       </div>
     </div>
   );
@@ -149,7 +150,7 @@ function LogAnswerArea({ layout, asks }: { readonly layout: Layout; readonly ask
 }
 
 function useShowsLogAnswer({ isComparison }: Layout): boolean {
-  return useAppState((state) => !isComparison && scriptRuntime.peek()?.showsLogAnswer(state) === true);
+  return useAppState((state) => !isComparison && scriptRuntimePort.peek()?.showsLogAnswer(state) === true);
 }
 
 /** Words on the left, and the picture on the right. */

@@ -1,9 +1,8 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { setCodeNotesLoader } from '#scenario/code.ts';
 import { whileBusy } from '#scheduler/busy.ts';
 import { beginPageLifetime, getPageSignal, onPageEnd } from '#scheduler/page-lifetime.ts';
-import { loadTexts, withTranslations } from '#texts/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { isInFrame } from '../hooks/host-page.ts';
 import { ignoreComposingKeys } from '../input/composition.ts';
 import { dismissPopovers } from '../input/light-dismiss.ts';
@@ -149,5 +148,3 @@ async function startDeferredModules(loadFeatures: PageOptions['loadFeatures']): 
   deferred.syncStoredViewAcrossTabs();
   return deferred;
 }
-
-setCodeNotesLoader(() => withTranslations(import('#languages/code/page/deviations.ts')));

@@ -8,7 +8,7 @@ import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { reopenBet } from '../scene/bet.ts';
 import { openFirstVisitRun } from '../scene/first-run.ts';
 import { getActivePlaylist } from '../scene/playlist.ts';
-import { useFeatures } from '../store/feature.ts';
+import { useFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useScenarioTitle, useTexts } from '../store/texts.ts';
@@ -124,6 +124,7 @@ function PageLinks() {
   const { topbar } = useTexts();
   const current = useRoute();
   const features = useFeatures();
+  const hasStarted = useHasStarted();
 
   const isLibrary = current !== null && isLibraryRoute(current);
   const links = [
@@ -132,7 +133,7 @@ function PageLinks() {
     { route: 'teach', part: '', label: topbar.places.teach, isCurrent: current?.place === 'teach' },
   ] as const;
   // Show all links until the features have loaded, to avoid a layout shift.
-  const shown = links.filter(({ route }) => features.length === 0 || features.some(({ slots }) => slots?.[route]));
+  const shown = links.filter(({ route }) => !hasStarted || features.some(({ slots }) => slots?.[route]));
 
   return shown.map(({ route, part, label, isCurrent }) => (
     <RouteLink key={route + part} route={route} part={part} aria-current={isCurrent ? 'page' : undefined}>

@@ -1,5 +1,5 @@
 import type { ClusterAction } from '#engine/cluster/types.ts';
-import { getInterpreter, toServerProgram } from '#scenario/code.ts';
+import { interpreterPort, toServerProgram } from '#scenario/code.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
 import type { AppState } from './types.ts';
@@ -9,7 +9,7 @@ export function findCodeRefusal({ scenario, language }: AppState, actions: reado
   if (scenario.code === undefined) return null;
 
   const { code } = toServerProgram(scenario);
-  const hasGap = actions.some((action) => getInterpreter().findActionGap(action, code) !== null);
+  const hasGap = actions.some((action) => interpreterPort.get().nameActionGap(action, code) !== null);
   return hasGap ? getTexts(language).menus.why.notInCode : null;
 }
 
@@ -18,7 +18,7 @@ export function findSettingsRefusal({ scenario, language }: AppState, changed: S
   if (scenario.code === undefined || changed.code === undefined) return null;
 
   const { code } = toServerProgram(scenario);
-  const switches = getInterpreter().listFixedSwitchChanges(scenario.raft ?? {}, changed.raft ?? {}, code);
+  const switches = interpreterPort.get().listFixedSwitchChanges(scenario.raft ?? {}, changed.raft ?? {}, code);
   const names = [...switches, ...(changed.broken ?? []), ...Object.keys(changed.rules ?? {})];
   const { edits, betweenNames } = getTexts(language);
   return names.length === 0 ? null : edits.fixedByCode(names.join(betweenNames));

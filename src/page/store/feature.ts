@@ -179,8 +179,10 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   share: object;
 }
 
-/** Empty until the features are loaded, after the first render. */
-const featureStore = createPageStore<readonly Feature[]>(() => []);
+/** Stands for the features until they have loaded, after the first render. A build may also have none. */
+const NOT_LOADED: readonly Feature[] = [];
+
+const featureStore = createPageStore(() => NOT_LOADED);
 
 export function registerFeatures(all: readonly Feature[]): void {
   featureStore.setState(all, true);
@@ -199,9 +201,14 @@ export function useFeatures(): readonly Feature[] {
   return useStore(featureStore);
 }
 
+/** Whether a feature fills this pane. True until the features have loaded, so that the first screen does not shift. */
+export function isPaneProvided(id: keyof PaneProps, features = getFeatures()): boolean {
+  return features === NOT_LOADED || features.some(({ panes }) => panes?.[id] !== undefined);
+}
+
 /** The features load last at startup. Optional downloads wait for this, so that they do not compete with them. */
 export function useHasStarted(): boolean {
-  return useStore(featureStore, (features) => features.length > 0);
+  return useStore(featureStore, (features) => features !== NOT_LOADED);
 }
 
 /** Returns the function that opens the next scene if a feature generated the current one, else null. */

@@ -1,7 +1,3 @@
-import type { RunStop } from '#analysis/questions/answer.ts';
-import type { ClusterSpec } from '#engine/cluster/types.ts';
-import type { Scenario } from '#scenario/types.ts';
-import type { Language } from '#texts/index.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { RunCursor } from './types.ts';
@@ -13,8 +9,6 @@ import type { RunCursor } from './types.ts';
 export const lateBindings: {
   /** Set by scene/narration.ts. */
   getAutomaticPace?: (timeline: Timeline, position: RunCursor) => Pace;
-  /** Set by script/open.ts. */
-  getScriptStops?: (scenario: Scenario, spec: ClusterSpec, language: Language) => readonly RunStop[];
   /** Set by sharing/url-sync.ts. */
   saveBeforeReload?: () => void;
 } = {};

@@ -4,7 +4,7 @@ import { US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { setProtocolTextsLoader } from '#scenario/protocols.ts';
+import { protocolTextsPort } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
@@ -91,7 +91,7 @@ export function selectQueries(state: AppState, owner: 'own' | 'linked'): Pick<Ap
 }
 
 // A small protocol must load with its texts, but the scenario layer knows neither texts nor the current language.
-setProtocolTextsLoader(() => loadProtocolTexts(appStore.getState().language));
+protocolTextsPort.provide(() => loadProtocolTexts(appStore.getState().language));
 
 function shellTexts(): Texts['shell'] {
   return getTexts(appStore.getState().language).shell;

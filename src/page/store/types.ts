@@ -1,12 +1,12 @@
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import type { LineTarget, UncheckedSteps } from '#languages/code/model/paths/line-scan.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Language } from '#texts/index.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
+import type { LineTarget, UncheckedSteps } from '#timeline/line-target.ts';
 import type { DrawnMoment } from '#timeline/playback/message-progress.ts';
 import type { QueryHit, RunScan } from '#timeline/query-scan.ts';
 import type { StepMarkName } from '#timeline/step-index.ts';

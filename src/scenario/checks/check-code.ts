@@ -1,5 +1,5 @@
 import { fail } from '#base/result.ts';
-import { getInterpreter } from '../code.ts';
+import { interpreterPort, NO_INTERPRETER } from '../code.ts';
 import { scheduledActionsFromJson } from '../json/action-json.ts';
 import type { ParsedScenario, ScenarioWithWarnings } from '../parse.ts';
 import { MAX_PROBLEMS, type ScenarioProblem } from '../problem.ts';
@@ -11,7 +11,10 @@ import type { Scenario } from '../types.ts';
 
 /** Loads what a scenario needs in order to run, and checks its code. */
 export async function prepareScenario(parsed: ParsedScenario): Promise<ParsedScenario> {
-  if (parsed.ok) await loadProtocol(parsed.value);
+  if (!parsed.ok) return parsed;
+  if (parsed.value.code !== undefined && !interpreterPort.isProvided()) return fail([NO_INTERPRETER]);
+
+  await loadProtocol(parsed.value);
   return checkCode(parsed);
 }
 
@@ -19,7 +22,7 @@ export async function prepareScenario(parsed: ParsedScenario): Promise<ParsedSce
 export function checkCode(parsed: ParsedScenario): ParsedScenario {
   if (!parsed.ok || parsed.value.code === undefined) return parsed;
 
-  const compiled = getInterpreter().compileProgram(parsed.value.code, parsed.value.raft ?? {});
+  const compiled = interpreterPort.get().compileProgram(parsed.value.code, parsed.value.raft ?? {});
   const problems = compiled.ok ? listConflicts(parsed.value) : compiled.error.map(toScenarioProblem);
   return problems.length === 0 ? parsed : fail(problems.slice(0, MAX_PROBLEMS));
 }
@@ -27,7 +30,7 @@ export function checkCode(parsed: ParsedScenario): ParsedScenario {
 export function listCodeWarnings({ code, raft = {} }: Scenario): Omit<ScenarioWithWarnings, 'scenario'> {
   if (code === undefined) return { warnings: [], notes: [] };
 
-  const { compileProgram, splitWarnings } = getInterpreter();
+  const { compileProgram, splitWarnings } = interpreterPort.get();
   const compiled = compileProgram(code, raft);
   const { warnings, notes } = splitWarnings(compiled.ok ? compiled.warnings : []);
   return { warnings: warnings.map(toScenarioProblem), notes: notes.map(toScenarioProblem) };
@@ -40,21 +43,21 @@ function toScenarioProblem({ line, column, message }: Omit<ScenarioProblem, 'pat
 
 /** Lists what a scenario uses although its code alone decides. */
 function listConflicts(scenario: Scenario): ScenarioProblem[] {
-  const { findActionGap, formatGap, listGaps } = getInterpreter();
+  const { nameActionGap, nameGaps } = interpreterPort.get();
   const problems: ScenarioProblem[] = [];
   const refuse = (path: string, what: string): void => {
     problems.push({ path, message: `edited code has no lines for ${what}; remove that, or the code` });
   };
 
   const spec = scenarioToSpec({ ...scenario, actions: [] });
-  const gaps = listGaps(spec);
-  if (gaps.length > 0) refuse('code', gaps.map(formatGap).join(', '));
+  const gaps = nameGaps(spec);
+  if (gaps.length > 0) refuse('code', gaps.join(', '));
   else if ((scenario.broken ?? []).length > 0)
     problems.push({ path: 'broken', message: 'edited code decides alone; write the mistake into the code instead' });
 
   for (const [index, json] of (scenario.actions ?? []).entries()) {
-    const [kind] = scheduledActionsFromJson(json).flatMap(({ action }) => findActionGap(action, spec.code) ?? []);
-    if (kind !== undefined) refuse(`actions[${index}]`, formatGap({ kind }));
+    const [gap] = scheduledActionsFromJson(json).flatMap(({ action }) => nameActionGap(action, spec.code) ?? []);
+    if (gap !== undefined) refuse(`actions[${index}]`, gap);
   }
   return problems;
 }

@@ -5,6 +5,7 @@ import { hash64 } from '#base/hash.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { type AsyncWork, runToCompletionAsync, type Work } from '#base/work.ts';
 import { prepareScenario } from '../checks/check-code.ts';
+import { NO_INTERPRETER } from '../code.ts';
 import { canonicalScenario } from '../format.ts';
 import { formatPlaylist, type Playlist, playlistToJson } from '../library/playlist.ts';
 import { validatePlaylist } from '../library/playlist-file.ts';
@@ -346,7 +347,10 @@ async function inflatePayload(
   if (!inflated.ok) return failWithLinkProblem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
 
   const json = await unpackLinkedCode(readJson(inflated.value));
-  return json.ok ? ok({ json: json.value, version }) : failWithLinkProblem(json.error);
+  if (json.ok) return ok({ json: json.value, version });
+  return json.error === 'noInterpreter'
+    ? fail({ kind: 'scenario', message: formatScenarioProblem(NO_INTERPRETER) })
+    : failWithLinkProblem(json.error);
 }
 
 interface RunParts {

@@ -1,5 +1,5 @@
-import { ok, type Result } from '#base/result.ts';
-import { getInterpreter, loadInterpreter } from '../code.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { interpreterPort } from '../code.ts';
 
 /** Converts between a scenario's `code`, which is a whole program, and the short form that links hold. */
 
@@ -28,18 +28,19 @@ export function hasCode(part: object): boolean {
 
 export async function withPackedCode(part: object): Promise<object> {
   if (!hasCode(part)) return part;
-  await loadInterpreter();
+  await interpreterPort.load();
 
   const copy = JSON.parse(JSON.stringify(part)) as object;
-  for (const holder of findCodeHolders(copy)) holder['code'] = getInterpreter().packCode(holder['code'] as string);
+  for (const holder of findCodeHolders(copy)) holder['code'] = interpreterPort.get().packCode(holder['code'] as string);
   return copy;
 }
 
 /** Restores the programs in freshly parsed JSON, in place. */
-export async function unpackLinkedCode(part: unknown): Promise<Result<unknown, 'newer' | 'foreign'>> {
+export async function unpackLinkedCode(part: unknown): Promise<Result<unknown, 'newer' | 'foreign' | 'noInterpreter'>> {
   for (const holder of findCodeHolders(part)) {
-    await loadInterpreter();
-    const text = getInterpreter().unpackCode(holder['code']);
+    if (!interpreterPort.isProvided()) return fail('noInterpreter');
+
+    const text = (await interpreterPort.load()).unpackCode(holder['code']);
     if (!text.ok) return text;
     holder['code'] = text.value;
   }

@@ -161,6 +161,7 @@ export const missing = {
   kept: 'If that does not help, reload the page. You will not lose anything.',
   broken: 'Something went wrong while displaying this part.',
   redraw: 'Try again',
+  scripts: 'This build of Raftlight cannot play scripts. Open this one in the full version.',
 };
 
 /** Translations of scene texts, keyed by the English original. Empty for English. */

@@ -1,6 +1,5 @@
 /** Re-exports all text files of the language. */
 
-export * from '#languages/script/texts/en/index.ts';
 export * from './decisions.ts';
 export * from './diagrams.ts';
 export * from './dialogs.ts';

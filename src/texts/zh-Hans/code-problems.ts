@@ -1,5 +1,4 @@
-import type { ProblemKind } from '#languages/code/model/language/problems.ts';
-
+/** The kinds are the interpreter's. test/languages/code/problems.test.ts checks that none is missing. */
 export const codeProblems: Readonly<Record<string, string>> = {
   empty: '代码中没有处理函数。请从 Raft 的代码开始修改。',
   tooManyLines: '代码超过了 {limit} 行。请删掉一些。',
@@ -106,4 +105,4 @@ export const codeProblems: Readonly<Record<string, string>> = {
   tooManyItems: '列表、元组、集合或表超过了 {limit} 项。',
   tooManyMessages: '这个事件发送了超过 {limit} 条消息。',
   tooManyWrites: '这个事件写磁盘超过了 {limit} 次。',
-} satisfies Record<ProblemKind, string>;
+};

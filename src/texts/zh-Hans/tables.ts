@@ -1,6 +1,5 @@
 /** 这种语言的全部文字，每个文件一行。 */
 
-export * from '#languages/script/texts/zh-Hans/index.ts';
 export * from './action-bar.ts';
 export * from './actions.ts';
 export * from './branches.ts';

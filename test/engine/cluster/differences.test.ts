@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { diffWorlds, type WorldDifference } from '#engine/cluster/differences.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { DifferenceFinder } from '#timeline/editing/comparison.ts';
 import { findDivergenceStep } from '#timeline/editing/edit.ts';
 import { editCode } from '../../languages/code/programs.ts';
@@ -21,7 +21,7 @@ describe('the differences between two worlds', () => {
   });
 
   test('begin where edited code first acts differently', async () => {
-    await loadInterpreter();
+    await interpreterPort.load();
     const code = editCode({ 'vote.record': null }, scenario.raft);
     const finder = new DifferenceFinder(cluster(), runTimeline({ ...scenario, code }, { steps: 200 }));
 

@@ -8,7 +8,7 @@ import { listManualEntries } from '#features/article/search-entries.ts';
 import { labels } from '#features/article/texts/en/labels.ts';
 import { describeDraft } from '#languages/script/describe/script-draft.ts';
 import { readDraft } from '#languages/script/model/draft.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { listManualPages } from '../../project-files.ts';
 
 const SITE = 'https://example.org/courses/raft/';

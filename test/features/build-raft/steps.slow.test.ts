@@ -10,12 +10,12 @@ import {
   LAST_STEP,
 } from '#features/build-raft/model/steps.ts';
 import { isFlawless, judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { DESIGNS } from '../../languages/code/designs.ts';
 import { compileOrThrow, RAFT_CODE } from '../../languages/code/programs.ts';
 import { atLevel } from '../../level.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 const judge = (step: number, code: string) => runToCompletion(judgeCode(getStepSubject(step, code)));
 

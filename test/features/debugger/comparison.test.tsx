@@ -10,7 +10,7 @@ import { withScriptVersion } from '#languages/script/page/versions.ts';
 import { HeadlineActions, WhatIfActions } from '#page/headline/headline-actions.tsx';
 import { askWhyNot, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { getScreen } from '#page/sharing/link-screen.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { compareWith, getComparedBranches } from '#page/store/branches/comparison.ts';
@@ -270,7 +270,7 @@ describe('what was changed', () => {
   });
 
   it('quotes the lines in which two versions of a script differ', async () => {
-    await scriptRuntime.load();
+    await loadScriptRuntime();
     openText('servers: A B C\nA wins\nA crashes');
     const { scenario } = getDraft('servers: A B C\nA wins\nB crashes');
     appStore.setState(withScriptVersion(app(), scenario, String));

@@ -6,11 +6,11 @@ import { useNotes } from '#features/editor/use-notes.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { finishPendingEdit } from '#languages/script/page/typing.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { app } from '../../page/page.tsx';
 
 beforeEach(async () => {
-  await scriptRuntime.load();
+  await loadScriptRuntime();
 });
 
 function listMistakes(text: string) {

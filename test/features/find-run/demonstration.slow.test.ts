@@ -6,11 +6,11 @@ import { playDemonstration } from '#features/find-run/demonstration.ts';
 import type { ComparedRuns } from '#features/find-run/describe/compared-runs.ts';
 import { drawComparison, layOutComparison } from '#features/find-run/picture/draw-counterexample.ts';
 import { buildHarmFigure } from '#features/find-run/picture/harm.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import { describeStoryItem } from '#texts/describe/story/story.ts';
-import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 
 const LAPTOP_WIDTH = 1200;

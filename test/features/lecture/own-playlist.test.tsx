@@ -9,7 +9,7 @@ import { editScript, openText } from '#languages/script/page/editing.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { exitPresentationMode, togglePresentationMode } from '#page/scene/presenting.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { buildPlaylistHash, openUrlHash } from '#page/sharing/share.ts';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
 import { openDialog } from '#page/store/view/open-dialog.ts';
@@ -24,7 +24,7 @@ const edit = (): Promise<void> => editPlaylistScene(persistedUserPlaylist.get(),
 const getSavedScene = () => at(persistedUserPlaylist.get(), 0);
 
 beforeAll(async () => {
-  await scriptRuntime.load();
+  await loadScriptRuntime();
 });
 
 async function changeSavedScript(): Promise<void> {

@@ -6,7 +6,7 @@ import { playCounterexample } from '#features/find-run/model/played-counterexamp
 import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
 import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
 import { NAIVE_RULES } from '#features/rules/model/exercises.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '#languages/script/texts/english.ts';
 
 test('the commit exercise fails without starting logs or switches, and counts the copies that are shown', () => {
   const verdict = runToCompletion(tryStoredScripts({ commit: NAIVE_RULES.commit }));

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { formatLines } from '#languages/code/model/language/lines.ts';
-import { splitWarnings } from '#languages/code/model/language/problems.ts';
+import { MESSAGES, splitWarnings } from '#languages/code/model/language/problems.ts';
 import { getListing } from '#languages/code/model/listing.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
 import { BUG_PATCHES } from '#languages/code/model/source/bugs.ts';
 import { LISTED_SWITCHES } from '#languages/code/model/source/switches.ts';
+import { codeProblems } from '#texts/zh-Hans/code-problems.ts';
 import { DESIGNS } from './designs.ts';
 import { CORRECT_VARIATIONS, compileOrThrow, editCode, IDIOMATIC_CODE, RAFT_CODE } from './programs.ts';
 
@@ -221,4 +222,8 @@ it('reads full-width signs like their ASCII forms, and leaves comments alone', (
 
 it.each(['pass # \u001b[0m', 'assert \u0007', '"abcdef\u0000"'])('locates the control character in %j', (code) => {
   expect(listErrors(`on start():\n  ${code}`)).toMatchObject([{ kind: 'controlCharacter', line: 2, column: 10 }]);
+});
+
+it('has a Chinese message for each kind of problem', () => {
+  expect(Object.keys(codeProblems).sort()).toEqual(Object.keys(MESSAGES).sort());
 });

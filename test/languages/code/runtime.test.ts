@@ -4,12 +4,12 @@ import type { ServerMember, TraceEvent } from '#engine/cluster/types.ts';
 import { quoteValue } from '#languages/code/model/language/values.ts';
 import { findLineHits } from '#languages/code/model/paths/line-scan.ts';
 import type { Memory } from '#languages/code/model/runtime/server-turn.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { editCode, IDIOMATIC_CODE, RAFT_CODE } from './programs.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 const ELECT = { at: 1, do: 'fireTimer', server: 'S1', timer: 'election' };
 const WRITE = { at: 50, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' };

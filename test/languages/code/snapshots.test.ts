@@ -3,14 +3,14 @@ import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { listGaps } from '#languages/code/model/gaps.ts';
 import { traceEvent } from '#languages/code/model/paths/path.ts';
 import { checkCode } from '#scenario/checks/check-code.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { PRESETS } from '#scenario/presets.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { listInputs } from './paths/random-inputs.ts';
 import { editCode, editSnapshotCode, RAFT_CODE } from './programs.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 it('gives every event a path under mit-lab, and lets its code be edited', () => {
   const writes = Array.from({ length: 11 }, () => ({

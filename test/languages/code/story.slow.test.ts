@@ -3,13 +3,13 @@ import { isCommitSafe } from '#analysis/logs/entry-verdict.ts';
 import { findMajorities, NO_MAJORITIES } from '#analysis/majorities/majorities.ts';
 import { runToCompletion } from '#base/work.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
-import { enableDeviationNotes } from '#languages/code/describe/deviation-notes.ts';
 import { withAuthorship } from '#languages/code/model/authorship.ts';
 import { readDraft } from '#languages/script/model/draft.ts';
 import { describeSituation } from '#page/headline/situation.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { deviationNotesPort } from '#story/deviations.ts';
 import { readNewFollower } from '#story/facts/elections.ts';
 import { listHeadlines } from '#story/headlines.ts';
 import { listStoryRows } from '#story/rows.ts';
@@ -24,8 +24,8 @@ import { runTimeline } from '../../run-timeline.ts';
 import { patternOf } from '../../text-patterns.ts';
 import { compileOrThrow, editCode, editSnapshotCode, RAFT_CODE, withCode } from './programs.ts';
 
-enableDeviationNotes();
-await loadInterpreter();
+await deviationNotesPort.load();
+await interpreterPort.load();
 
 /** S1 is cut off with y=2, and S2 commits y=3 at the same index. */
 const SCENARIO: Scenario = {

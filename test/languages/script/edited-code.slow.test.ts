@@ -6,7 +6,7 @@ import { listGaps } from '#languages/code/model/gaps.ts';
 import { describeScript, readScript } from '#languages/script/describe/script.ts';
 import { compileDraft } from '#languages/script/model/compile.ts';
 import { readDraft } from '#languages/script/model/draft.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { en } from '../../english.ts';
 import { simulateToStep } from '../../golden/world-at.ts';
@@ -14,7 +14,7 @@ import { sampleCases } from '../../level.ts';
 import { editCode, listSmallEdits, RAFT_CODE } from '../code/programs.ts';
 import { readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 const compile = (text: string, code?: string) => runToCompletion(compileDraft(text, code)).script;
 

@@ -1,8 +1,8 @@
 import { assert, expect, test } from 'vitest';
 import { readScript } from '#languages/script/describe/script.ts';
 import { splitLines } from '#languages/script/model/source-lines.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { formatScript } from '#package/cli/script.ts';
-import { en } from '#texts/en/index.ts';
 
 test.each([
   ['say: Entry #2 is gone // for good ✓', 'say', 'Entry #2 is gone // for good ✓'],

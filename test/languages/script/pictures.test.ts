@@ -3,12 +3,12 @@ import type { World } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { buildLogAnswerFigure } from '#features/export/formats/log-answer.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { layOutCluster } from '#picture/cluster/cluster-layout.ts';
 import { drawLogs, flattenLogsDrawing } from '#picture/logs/logs.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
 import { getPayloadAppearance } from '#picture/messages/message-appearance.ts';
 import { listDrawnMessages } from '#picture/messages/message-layout.ts';
-import { en } from '#texts/en/index.ts';
 import { createFigureInputAt } from '../../picture/moments.ts';
 
 const SIZE = { width: 620, height: 480 };

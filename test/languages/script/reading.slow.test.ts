@@ -8,8 +8,8 @@ import { isKeyword, SPELLINGS } from '#languages/script/model/grammar/vocabulary
 import { parseLine } from '#languages/script/model/parse.ts';
 import { parseSetupLine } from '#languages/script/model/setup/lines.ts';
 import { listWords } from '#languages/script/model/spelling.ts';
-import { scriptTexts as english } from '#languages/script/texts/en/index.ts';
-import { scriptTexts as chinese } from '#languages/script/texts/zh-Hans/index.ts';
+import { messages as english } from '#languages/script/texts/en/index.ts';
+import { messages as chinese } from '#languages/script/texts/zh-Hans/index.ts';
 import { fillTemplateUnchecked } from '#texts/template.ts';
 import { sampleSize } from '../../level.ts';
 import { writeRandomClause } from './random-lines.ts';
@@ -80,7 +80,9 @@ test('a suggested line does not use a server that only the unread line adds', ()
 
 test.each(CLUSTERS)('the lines in the advice parse in a cluster with %s', (...names) => {
   const cast = castServers('', names);
-  const templates = [english, chinese].flatMap(({ problems, expects }) => Object.values({ ...problems, ...expects }));
+  const templates = [english, chinese].flatMap(({ scriptTexts: { problems, expects } }) =>
+    Object.values({ ...problems, ...expects }),
+  );
 
   for (const template of templates) {
     // A quotation with a server in it is a line, unless it leaves something out.

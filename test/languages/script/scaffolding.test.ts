@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readScript } from '#languages/script/describe/script.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
-import { en } from '#texts/en/index.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { createFigureInputAt } from '../../picture/moments.ts';

@@ -3,9 +3,9 @@ import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { readScript } from '#languages/script/describe/script.ts';
 import type { CompiledScript } from '#languages/script/model/compile.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { formatPlayedLines } from '#package/cli/script.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
-import { en } from '#texts/en/index.ts';
 import { formatCase, readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 
 function formatProblems(severity: string, problems: readonly ScenarioProblem[]): string[] {

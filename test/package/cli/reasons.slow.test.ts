@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { en } from '#texts/en/index.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { patternOf } from '../../text-patterns.ts';
 import { runCliInMemory } from './memory-io.ts';
 

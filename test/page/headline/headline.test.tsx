@@ -5,7 +5,7 @@ import { InvariantStatus } from '#page/headline/safety-rules.tsx';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { AppShell } from '#page/shell/shell.tsx';
 import { appStore } from '#page/store/store.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { RAFT_CODE } from '../../languages/code/programs.ts';
@@ -123,7 +123,7 @@ it('says why fewer safety rules count under edited code', async () => {
   render(<InvariantStatus />);
   expect(screen.queryByText(en.narration.fewerRules)).toBeNull();
 
-  await loadInterpreter();
+  await interpreterPort.load();
   openDefaultRun({ code: RAFT_CODE });
   expect(screen.getByRole('button', { name: en.narration.holds(9) })).toBeInTheDocument();
   expect(screen.getByText(en.narration.fewerRules)).toBeInTheDocument();

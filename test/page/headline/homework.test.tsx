@@ -3,7 +3,7 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { advanceScene, isAtSceneEnd, seekToStop } from '#page/scene/presenting.ts';
 import { REVEALED_WITHOUT_GUESS, resetQuestion, submitGuess } from '#page/scene/quiz.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
@@ -20,7 +20,7 @@ const NO = 1;
 const headline = () => screen.getByRole('region', { name: en.narration.region });
 
 beforeEach(async () => {
-  await scriptRuntime.load();
+  await loadScriptRuntime();
 });
 
 function openHomework(script: string): void {

@@ -2,8 +2,9 @@ import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { applyEdit } from '#languages/script/page/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getStepAfterLine } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
 import { getStops } from '#scenario/types.ts';
@@ -28,7 +29,7 @@ async function play(...inputs: readonly Input[]): Promise<void> {
 }
 
 beforeAll(async () => {
-  await Promise.all([scriptRuntime.load(), import('#features/practise/state/task-attempt.ts')]);
+  await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
 });
 beforeEach(() => {
   tab = new Tab();
@@ -81,7 +82,7 @@ it("leads back to the script from a what-if's link, which does not have the orig
 
 it('writes the clicks that came before the script chunk as lines, in order', async () => {
   await openScript('S1 wins');
-  const peek = vi.spyOn(scriptRuntime, 'peek').mockReturnValue(null);
+  const peek = vi.spyOn(scriptRuntimePort, 'peek').mockReturnValue(null);
   performActions({ do: 'crash', server: 3 });
   performActions({ do: 'crash', server: 2 });
   expect(app().scriptDraft).toBe('S1 wins');

@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render } from '@testing-library/react';
 import fc from 'fast-check';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { AppShell } from '#page/shell/shell.tsx';
 import { imitateTranslation } from '../../imitate-translation.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
@@ -65,7 +65,7 @@ function listBareTexts(page: HTMLElement): string[] {
 
 beforeAll(async () => {
   // Modules stay loaded, so without this a sequence would play differently the first time.
-  await Promise.all([scriptRuntime.load(), import('#features/practise/state/task-attempt.ts')]);
+  await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
 });
 
 it.each([THROUGH_LISTING, ...SEQUENCES])(

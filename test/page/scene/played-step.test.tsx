@@ -10,7 +10,7 @@ import { Headline } from '#page/headline/headline.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { playNextEvent } from '#page/scene/played-step.ts';
 import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
 import { storeGuess } from '#page/store/scene/scene-actions.ts';
 import { appStore } from '#page/store/store.ts';
@@ -27,7 +27,7 @@ const FRAME_MS = 20;
 const { playhead } = appStore;
 
 beforeEach(async () => {
-  await scriptRuntime.load();
+  await loadScriptRuntime();
   openDefaultRun({ actions: [{ at: 900, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' }] });
   playhead.reducedMotion = () => false;
   playhead.stoppedMs = -Infinity;

@@ -2,8 +2,8 @@ import { assert, expect, it } from 'vitest';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { FactType } from '#engine/cluster/types.ts';
 import { readScript } from '#languages/script/describe/script.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
-import { en } from '#texts/en/index.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { patternOf } from '../../text-patterns.ts';
 

@@ -5,6 +5,7 @@ import { findSceneEnd, type StopPositions, simulateToLastStop } from '#analysis/
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { readScript } from '#languages/script/describe/script.ts';
 import { listScriptStops } from '#languages/script/describe/script-stops.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import { type Figure, groupAt } from '#picture/marks/mark.ts';
@@ -16,7 +17,6 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { getChoiceText, getStops, type Scenario, type StopJson } from '#scenario/types.ts';
 import { listStoryRows } from '#story/rows.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
-import { en } from '#texts/en/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { drawTablePanel } from '../pictures/moments.ts';
 import { PANEL_WIDTH } from '../pictures/panel.ts';

@@ -24,7 +24,7 @@ import { appStore, currentTimeline, isPresentationMode } from '#page/store/store
 import type { CodeExercise } from '#page/store/types.ts';
 import { applyLinkView, endFirstVisit, leavePlaylist } from '#page/store/view/page-actions.ts';
 import { closeRoute } from '#page/store/view/route.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { getSolution } from '../model/solution.ts';
 import { getBuildStep, getStepSuite, LAST_STEP, parseStepNumber, tryFixedTests } from '../model/steps.ts';
@@ -48,7 +48,7 @@ function listTexts(isReceived: boolean): (string | undefined)[] {
 /** Opens a step on the run in which the code fails it, with the editor at the cause. */
 export async function openStep(step: number, isReceived: boolean): Promise<void> {
   const navigation = beginNavigation();
-  await withLoadError('rest', loadInterpreter());
+  await withLoadError('rest', interpreterPort.load());
 
   const code =
     listTexts(isReceived).find((text) => text !== undefined && compileProgram(text, {}).ok) ?? getSolution(0);

@@ -4,6 +4,7 @@ import { buildAskedTable } from '#languages/script/model/asked-table.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
 import { isAnsweredByVerdicts } from '#languages/script/model/verdict-questions.ts';
 import { buildVerdictTable } from '#languages/script/picture/verdict-table.ts';
+import { messages as englishScriptTexts } from '#languages/script/texts/en/index.ts';
 import { captionAt, type FigureInput } from '#picture/figure-input.ts';
 import { FontSize } from '#picture/layout/font-size.ts';
 import { wrapText } from '#picture/layout/text-metrics.ts';
@@ -22,7 +23,7 @@ export function buildLogAnswerFigure({
   timeline,
   step,
   name,
-  texts,
+  texts: given,
   room,
   recording,
   hidden,
@@ -34,6 +35,8 @@ export function buildLogAnswerFigure({
   const line = script.lines.findLast(({ lastStep }) => lastStep === step)?.line ?? 0;
   if (!compiled.ok || !isAnsweredByVerdicts(compiled.value, line)) return null;
 
+  // A caller that draws in another language passes `getScriptTexts`, which replaces the English ones.
+  const texts = { ...englishScriptTexts, ...given };
   const asked = compiled.value.lines.findLast((played) => played.line <= line);
   const table = runToCompletion(buildAskedTable(timeline, step, asked));
   const isHidden = compiled.value.hidesAnswers || hidden.commitment;

@@ -1,10 +1,10 @@
 import { joinLines } from '#base/escape-controls.ts';
 import { omit } from '#base/omit.ts';
-import { enableDeviationNotes } from '#languages/code/describe/deviation-notes.ts';
 import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { deviationNotesPort } from '#story/deviations.ts';
 import { buildStory } from '#story/story.ts';
 import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
@@ -35,12 +35,12 @@ import { type JudgeOptions, saveFoundRun } from './judge.ts';
 const words = en.codeVerdict;
 
 /** Runs `raftlight search` for a scenario with edited code, and prints the verdict that the page would show. */
-export function runJudgeCodeCommand(
+export async function runJudgeCodeCommand(
   ownRun: Scenario,
   subject: CodeSubject,
   options: JudgeOptions,
   io: CliIo,
-): ExitCode {
+): Promise<ExitCode> {
   const { seed, seconds, out, json } = options;
   const judgement = judgeWithin(judgeCode(subject, seed, ownRun), seconds, io);
   const { phase, exhaustedIn, tests, finding, events } = judgement;
@@ -58,6 +58,7 @@ export function runJudgeCodeCommand(
   }
   if (!saveFoundRun(finding?.scenario ?? deviations[0]?.scenario, out, io)) return ExitCode.badInput;
 
+  await deviationNotesPort.load();
   const text = formatJudgement(judgement);
   const lastPhase = exhaustedIn ?? phase;
   const unfinished = lastPhase === 'done' ? [] : JUDGING_PHASES.slice(JUDGING_PHASES.indexOf(lastPhase));
@@ -181,7 +182,6 @@ function formatStory({ kind, scenario, step }: CodeFinding | ObservedDeviation):
   timeline.extendTo({ steps: lastStep });
 
   const context = { timeline, texts: en, name: (address: number) => getHostLabel(scenario, address) };
-  enableDeviationNotes();
   const story = formatTranscript(buildStory(timeline, { firstStep: 1, lastStep }), context);
   return [...describeCodeAtStart(context), ...story].map((line) => `  ${line}`);
 }

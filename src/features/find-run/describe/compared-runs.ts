@@ -1,6 +1,7 @@
 import { groupBy } from '#base/arrays.ts';
 import { US_PER_MS } from '#base/time.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { ScriptTexts } from '#languages/script/texts/types.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { listRowFacts } from '#story/facts/row-facts.ts';
 import type { StoryRow } from '#story/rows.ts';
@@ -80,7 +81,7 @@ export interface Narration {
 export function compareScriptRuns(
   compared: ComparedScript,
   explained: readonly ExplainedLine[],
-  texts: Texts,
+  texts: ScriptTexts,
 ): ComparedRuns {
   const { own, comparison } = compared;
   const { scenario, setup, world } = own.script;

@@ -1,6 +1,7 @@
 import type { Violation } from '#engine/safety/invariants.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { describeRemark } from '#languages/script/describe/script.ts';
+import type { ScriptTextContext, ScriptTexts } from '#languages/script/texts/types.ts';
 import { listNotes, type StoryNote } from '#story/facts/notes.ts';
 import { listRowFacts } from '#story/facts/row-facts.ts';
 import { isRefusal } from '#story/reasons.ts';
@@ -12,7 +13,6 @@ import { describeFacts } from '#texts/describe/story/story.ts';
 import { formatLog } from '#texts/describe/story/transcript.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { Texts } from '#texts/texts.ts';
 import {
   type ComparedScript,
   findLastRaftLine,
@@ -44,7 +44,7 @@ interface ExplainedCounterexample {
 }
 
 /** Explains a script that was found, with marks that are derived from its run. */
-export function explainCounterexample(played: PlayedCounterexample, texts: Texts): ExplainedCounterexample {
+export function explainCounterexample(played: PlayedCounterexample, texts: ScriptTexts): ExplainedCounterexample {
   const { own, harm, harmLine } = played;
   const context = createContext(own, texts);
 
@@ -60,7 +60,7 @@ export function explainCounterexample(played: PlayedCounterexample, texts: Texts
 /** Gives each line of a script its answer and its marks. */
 export function explainLines(
   compared: ComparedScript,
-  texts: Texts,
+  texts: ScriptTexts,
   listMarks: (line: number) => readonly LineMark[],
 ): ExplainedLine[] {
   const { own } = compared;
@@ -76,7 +76,10 @@ export function explainLines(
   return lines.filter(({ text }) => text.trim() !== '');
 }
 
-function createContext({ script: { scenario }, timeline }: ScriptRun, texts: Texts): StoryTextContext {
+function createContext(
+  { script: { scenario }, timeline }: ScriptRun,
+  texts: ScriptTexts,
+): StoryTextContext & ScriptTextContext {
   return { timeline, name: getNamerAt(scenario, timeline.spec, 0), texts, rules: scenario.rules };
 }
 
@@ -84,7 +87,7 @@ function join(sentences: readonly string[], { texts }: StoryTextContext): string
   return [...new Set(sentences)].filter((sentence) => sentence !== '').join(texts.betweenSentences);
 }
 
-function describeVerdict({ script }: ScriptRun, line: number, context: StoryTextContext): string {
+function describeVerdict({ script }: ScriptRun, line: number, context: StoryTextContext & ScriptTextContext): string {
   const remarks = script.lines.find((played) => played.line === line)?.remarks ?? [];
   // The story beside the verdict already tells of a discarded log and of the broken rule. Advice is for the editor.
   const untold = remarks.filter(({ key }) => key !== 'discardsLog' && key !== 'brokenRule' && key !== 'advice');
@@ -127,7 +130,7 @@ function describeHarm(harm: Violation, rows: readonly StoryRow[], context: Story
   return join(isLoss ? describeNotes(losses, context) : describeViolations([harm], context), context);
 }
 
-function describeRaft({ comparison }: ComparedScript, texts: Texts): ExplainedCounterexample['raft'] {
+function describeRaft({ comparison }: ComparedScript, texts: ScriptTexts): ExplainedCounterexample['raft'] {
   if (comparison === null) return null;
   const { line, raft, server, reply } = comparison;
   const context = createContext(raft, texts);
@@ -148,7 +151,7 @@ function describeRaft({ comparison }: ComparedScript, texts: Texts): ExplainedCo
 }
 
 /** Says how the lines end under Raft. Empty if only the labels on the lanes differ. */
-export function describeRaftEnding({ own, comparison }: ComparedScript, texts: Texts): string {
+export function describeRaftEnding({ own, comparison }: ComparedScript, texts: ScriptTexts): string {
   if (comparison === null) return '';
   const { raft, server, reply } = comparison;
   const context = createContext(raft, texts);
@@ -189,7 +192,7 @@ function describeDifference({ field, own, raft }: ServerDifference, { name, text
 }
 
 /** Returns a counterexample as numbered lines with comments, which can be run as they are, and Raft's answer to it. */
-export function formatScriptedCounterexample(played: PlayedCounterexample, texts: Texts): string[] {
+export function formatScriptedCounterexample(played: PlayedCounterexample, texts: ScriptTexts): string[] {
   const { lines, raft } = explainCounterexample(played, texts);
   const { counterexample } = texts.story;
   const width = String(lines.at(-1)?.line).length + 3;

@@ -1,5 +1,5 @@
 import type { Work } from '#base/work.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import type { BackgroundJob } from '#scheduler/background-job.ts';
 import type { RuleSources } from '#story/custom-rules.ts';
 import { type CodeSearchProgress, type CodeSearchTask, searchCode } from '../model/code/search-code.ts';
@@ -17,7 +17,7 @@ export type VerdictUpdate<Task = VerdictTask> = Progress<Task> & { readonly isDo
 
 /** The background job that judges custom rules or edited code. Both share a worker, since each worker bundles the engine. */
 export const verdictJob: BackgroundJob<VerdictTask, VerdictUpdate> = async function* (task) {
-  if ('subject' in task) await loadInterpreter();
+  if ('subject' in task) await interpreterPort.load();
 
   const search: Work<Progress<VerdictTask>, () => Progress<VerdictTask>> = 'subject' in task
     ? searchCode(task)

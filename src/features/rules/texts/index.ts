@@ -1,7 +1,8 @@
+import { getScriptTexts } from '#languages/script/texts/index.ts';
+import type { ScriptTexts } from '#languages/script/texts/types.ts';
 import { extendTexts } from '#texts/feature-texts.ts';
-import type { Texts } from '#texts/texts.ts';
 import { messages } from './en/index.ts';
 
-export type RuleTexts = Texts & typeof messages;
+export type RuleTexts = ScriptTexts & typeof messages;
 
-export const getRuleTexts = extendTexts(messages, import.meta.glob(['./*/index.ts', '!./en/*']));
+export const getRuleTexts = extendTexts(messages, import.meta.glob(['./*/index.ts', '!./en/*']), getScriptTexts);

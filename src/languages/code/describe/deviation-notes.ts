@@ -1,6 +1,5 @@
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
-import { setDeviationFinder } from '#story/step-reader.ts';
-import { setDeviationDescriber } from '#texts/describe/story/notes.ts';
+import type { DeviationNotes } from '#story/deviations.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findForbiddenStep } from '../model/deviations/forbidden-steps.ts';
 import { messages } from '../texts/en/deviations.ts';
@@ -15,15 +14,19 @@ interface Options {
   readonly getExcused?: () => readonly DeviationKind[] | undefined;
 }
 
-/** Makes stories and headlines tell what edited code does against the paper. Call it before such a run is told. */
-export function enableDeviationNotes({ getSentences = () => messages, findCause, getExcused }: Options = {}): void {
-  setDeviationDescriber((deviation, { name }) => describeDeviation(deviation, name, getSentences()));
+export function createDeviationNotes({
+  getSentences = () => messages,
+  findCause,
+  getExcused,
+}: Options = {}): DeviationNotes {
+  return {
+    find: (timeline, step) => {
+      const cause = findCause?.(timeline);
+      if (cause?.step === step) return cause;
 
-  setDeviationFinder((timeline, step) => {
-    const cause = findCause?.(timeline);
-    if (cause?.step === step) return cause;
-
-    const forbidden = findForbiddenStep(timeline.spec, step, getExcused?.());
-    return forbidden?.isNews === true ? forbidden.deviation : null;
-  });
+      const forbidden = findForbiddenStep(timeline.spec, step, getExcused?.());
+      return forbidden?.isNews === true ? forbidden.deviation : null;
+    },
+    describe: (deviation, name) => describeDeviation(deviation, name, getSentences()),
+  };
 }

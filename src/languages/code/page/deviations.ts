@@ -2,7 +2,7 @@ import { findUnchangedExample, getCodeExercise } from '#page/store/current-run.t
 import { appStore } from '#page/store/store.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { enableDeviationNotes } from '../describe/deviation-notes.ts';
+import { createDeviationNotes } from '../describe/deviation-notes.ts';
 import { findForbiddenStep } from '../model/deviations/forbidden-steps.ts';
 import { getDeviationTexts } from '../texts/deviations.ts';
 
@@ -22,4 +22,8 @@ export function findDeviationAt(timeline: Timeline, step: number): Deviation | n
   return cause?.step === step ? cause : (findForbiddenStep(timeline.spec, step, getExcused())?.deviation ?? null);
 }
 
-enableDeviationNotes({ getSentences: () => getDeviationTexts(appStore.getState().language), findCause, getExcused });
+export const deviationNotes = createDeviationNotes({
+  getSentences: () => getDeviationTexts(appStore.getState().language),
+  findCause,
+  getExcused,
+});

@@ -3,17 +3,12 @@ import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { getCurrentNamer } from '#page/store/texts.ts';
 import type { AppState, BreakpointTrigger } from '#page/store/types.ts';
+import type { LineTarget, UncheckedSteps } from '#timeline/line-target.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { describeGaps, formatCode, getLineComment } from '../describe/code-lines.ts';
 import { listGaps } from '../model/gaps.ts';
 import { getFunctionName, getListing, type Listing } from '../model/listing.ts';
-import {
-  findLineHits,
-  LINE_BATCH_SIZE,
-  LineScan,
-  type LineTarget,
-  type UncheckedSteps,
-} from '../model/paths/line-scan.ts';
+import { findLineHits, LINE_BATCH_SIZE, LineScan } from '../model/paths/line-scan.ts';
 import { LISTED_SWITCHES } from '../model/source/switches.ts';
 import { getListingTexts } from '../texts/listing.ts';
 

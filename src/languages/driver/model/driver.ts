@@ -25,7 +25,7 @@ import type { Configuration, ServerId } from '#raft/configuration.ts';
 import type { Log } from '#raft/log.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
 import { type Leader, peersOf, type Server } from '#raft/server.ts';
-import { getInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { CommitHistory, type CommitPoint } from '#timeline/commitments.ts';
@@ -174,7 +174,7 @@ export class ScriptDriver extends RunDriver {
   /** An election timer runs from a pause until it is reset. It is then frozen at once, with a whole timeout left. */
   override perform(action: ClusterAction): void {
     const { code } = this.engine.spec;
-    const isUncovered = code !== undefined && getInterpreter().findActionGap(action, code) !== null;
+    const isUncovered = code !== undefined && interpreterPort.get().nameActionGap(action, code) !== null;
     if (isUncovered) throw new InstructionError({ key: 'notInCode' });
 
     const overrulesRaft = action.do === 'tell' && (isDecideOrder(action.order) || isEditOrder(action.order));

@@ -10,6 +10,7 @@ import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { TextContext } from '#texts/types.ts';
 import { formatLine } from '../model/writing/format-instructions.ts';
+import type { ScriptTextContext } from '../texts/types.ts';
 
 export function formatListWithOr(names: readonly string[], { texts }: TextContext): string {
   const last = names.at(-1) ?? '';
@@ -101,7 +102,7 @@ function describeRefusals({ refusing, refused }: Refusals, context: TextContext)
 }
 
 /** Says briefly what can become of an entry that is not committed. Null if nothing is known. */
-export function describeProspect(found: EntryFate, context: TextContext): string | null {
+export function describeProspect(found: EntryFate, context: ScriptTextContext): string | null {
   const { fate } = context.texts.whyAnswers;
   if (found.verdict === 'lost') return null;
   if ('endings' in found) return describeEndings(found.endings, context);

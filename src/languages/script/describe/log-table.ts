@@ -4,7 +4,7 @@ import type { LogTable, LogTableRow } from '#languages/driver/model/fate-types.t
 import { formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import { formatTally } from '#texts/describe/tally.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
-import type { TextContext } from '#texts/types.ts';
+import type { ScriptTextContext, ScriptTexts } from '../texts/types.ts';
 
 /** Consecutive entries. The term is null where no other entry has their indexes. */
 interface EntryRun {
@@ -16,7 +16,7 @@ interface EntryRun {
 /** More ranges than this are easier to read in the table. */
 const MAX_LISTED_RUNS = 3;
 
-function describeRuns(template: string, runs: readonly EntryRun[], { texts }: TextContext): string {
+function describeRuns(template: string, runs: readonly EntryRun[], { texts }: ScriptTextContext): string {
   return fillTemplateUnchecked(template, { entries: nameRuns(runs, texts), count: countIndexes(runs) });
 }
 
@@ -24,7 +24,7 @@ function countIndexes(runs: readonly EntryRun[]): number {
   return runs.reduce((sum, { first, last }) => sum + last - first + 1, 0);
 }
 
-function nameRuns(runs: readonly EntryRun[], texts: TextContext['texts']): string {
+function nameRuns(runs: readonly EntryRun[], texts: ScriptTexts): string {
   const { logs } = texts.scriptTexts;
   if (runs.length > MAX_LISTED_RUNS) {
     const first = Math.min(...runs.map((run) => run.first));
@@ -46,7 +46,7 @@ function nameRuns(runs: readonly EntryRun[], texts: TextContext['texts']): strin
 }
 
 /** Returns "1, 2 and 5 to 7". */
-function formatRanges(runs: readonly EntryRun[], texts: TextContext['texts']): string {
+function formatRanges(runs: readonly EntryRun[], texts: ScriptTexts): string {
   const parts: string[] = [];
   for (const { first, last } of runs) {
     if (last === first) parts.push(String(first));
@@ -75,7 +75,10 @@ function listRuns({ rows }: LogTable, verdict: EntryVerdict): EntryRun[] {
   return runs;
 }
 
-export function describeTableWinners({ rows, assumesRepairs, countsFaults }: LogTable, context: TextContext): string {
+export function describeTableWinners(
+  { rows, assumesRepairs, countsFaults }: LogTable,
+  context: ScriptTextContext,
+): string {
   const { logs, remarks } = context.texts.scriptTexts;
   const winners = rows.filter(({ canWin }) => canWin).map(({ server }) => server);
   if (winners.length === 0) return countsFaults === true ? remarks.nobodyCanWin : logs.noWinner;
@@ -88,7 +91,7 @@ export function describeTableWinners({ rows, assumesRepairs, countsFaults }: Log
 /** Returns the heading of the column that says who can win. */
 export function getOutlookHeading(
   { assumesRepairs, countsFaults }: LogTable,
-  { texts }: Pick<TextContext, 'texts'>,
+  { texts }: Pick<ScriptTextContext, 'texts'>,
 ): string {
   const { logs } = texts.scriptTexts;
   if (countsFaults === true) return logs.canWinNow;
@@ -96,7 +99,7 @@ export function getOutlookHeading(
 }
 
 /** Returns a sentence for each verdict that the table has. The first is about the safe entries, unless that is unknown. */
-export function describeTableVerdicts(table: LogTable, context: TextContext): string[] {
+export function describeTableVerdicts(table: LogTable, context: ScriptTextContext): string[] {
   const { logs } = context.texts.scriptTexts;
   const sentences: string[] = [];
 
@@ -115,7 +118,7 @@ export function describeTableVerdicts(table: LogTable, context: TextContext): st
 export function describeCommittedEntries(
   committedIndex: number,
   possibleIndex: number,
-  context: TextContext,
+  context: ScriptTextContext,
 ): string[] {
   const { logs } = context.texts.scriptTexts;
   if (possibleIndex === 0) return [logs.noneCommitted];
@@ -131,7 +134,7 @@ export function describeCommittedEntries(
 }
 
 /** Returns "Yes, 5 of 7". */
-export function describeOutlook({ canWin, tally }: LogTableRow, { texts }: Pick<TextContext, 'texts'>): string {
+export function describeOutlook({ canWin, tally }: LogTableRow, { texts }: Pick<ScriptTextContext, 'texts'>): string {
   const { logs } = texts.scriptTexts;
   if (listVoters(tally).length === 0) return logs.notMember;
   // A candidate can win with votes that were cast before a fault, which the tally of a new term lacks.

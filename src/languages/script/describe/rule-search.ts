@@ -1,5 +1,5 @@
 import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
-import type { Texts } from '#texts/texts.ts';
+import type { ScriptTexts } from '../texts/types.ts';
 
 /** A setup line of a script, and what servers then do. */
 export interface RuleLine {
@@ -15,7 +15,7 @@ function toStem(word: string): string {
 }
 
 /** Returns the broken rules whose name or description has all the words. Stale reads need only a switch. */
-export function searchRuleLines(words: string, texts: Texts): RuleLine[] {
+export function searchRuleLines(words: string, texts: ScriptTexts): RuleLine[] {
   const lines: RuleLine[] = [
     ...BROKEN_RULE_NAMES.map((rule) => ({ line: `break: ${rule}`, description: texts.brokenRules[rule] })),
     { line: 'with: reads=local', description: texts.scriptTexts.localReads },

@@ -4,13 +4,13 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import type { ScriptDraft } from '../model/draft.ts';
 import type { ScriptProblem } from '../model/problems.ts';
 import { stripVerdict } from '../model/source-lines.ts';
+import type { ScriptTexts } from '../texts/types.ts';
 import { type DescribedScript, describeScript, describeScriptProblems, VERDICT_MARKS } from './script.ts';
 
 /** A draft with its verdicts and mistakes in words. */
@@ -28,7 +28,7 @@ const MANUAL_PATHS: Partial<Record<ScriptProblem['key'], string>> = {
   noSessions: 'scenario-format/#switches-and-presets',
 };
 
-export function describeDraft(draft: ScriptDraft, texts: Texts): DescribedDraft {
+export function describeDraft(draft: ScriptDraft, texts: ScriptTexts): DescribedDraft {
   const script = draft.script === null ? null : describeScript(draft.script, texts);
 
   const manualPaths = new Map<number, string>();
@@ -44,7 +44,7 @@ export function describeDraft(draft: ScriptDraft, texts: Texts): DescribedDraft 
 export function describeLineViolations(
   { spec, violations }: Pick<Timeline, 'spec' | 'violations'>,
   name: HostNamer,
-  texts: Texts,
+  texts: ScriptTexts,
 ): Map<number, string> {
   const byLine = new Map<number, string>();
   for (const violation of violations) {
@@ -62,7 +62,7 @@ export function describeLineViolations(
  * Writes a script as a Markdown code block, with its verdict and any violation behind each line. The block can be read
  * as a script again, and its verdicts are then replaced.
  */
-export function formatScriptAsMarkdown({ script, scenario }: DescribedDraft, texts: Texts): string {
+export function formatScriptAsMarkdown({ script, scenario }: DescribedDraft, texts: ScriptTexts): string {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: script?.compiled.world.step ?? 0 });
   const violations = describeLineViolations(timeline, getNamerAt(scenario, timeline.spec, 0), texts);

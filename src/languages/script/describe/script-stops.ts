@@ -7,10 +7,10 @@ import { listPresentWinners, type Remark } from '#languages/driver/model/remarks
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { Texts } from '#texts/texts.ts';
 import { type NarrationLine, splitLines } from '../model/source-lines.ts';
 import { isAnsweredByVerdicts } from '../model/verdict-questions.ts';
 import { formatCheckAsQuestion } from '../model/writing/format-question.ts';
+import type { ScriptTexts } from '../texts/types.ts';
 import { type DescribedLine, type DescribedScript, describeRemark } from './script.ts';
 
 /**
@@ -25,7 +25,7 @@ import { type DescribedLine, type DescribedScript, describeRemark } from './scri
 /** The texts of a stop are keyed by language, with English as the fallback. These are in the reader's language. */
 const toText = (text: string) => ({ en: text });
 
-export function listScriptStops(script: DescribedScript, texts: Texts): RunStop[] {
+export function listScriptStops(script: DescribedScript, texts: ScriptTexts): RunStop[] {
   const { narration, reachability, names } = script.compiled;
   const hasOnlyLogs = script.lines.length === 0 && reachability !== null;
   const { broken = [], rules, code } = script.scenario;
@@ -76,7 +76,7 @@ function focusOnElection({ clauses, remarks, answer }: DescribedLine): Pick<RunS
 }
 
 /** Lists the stops of a stored script from one of its lines on, without verdicts: those would be about another run. */
-export function listOutdatedStops(stored: AttachedScript, firstLine: number, texts: Texts): RunStop[] {
+export function listOutdatedStops(stored: AttachedScript, firstLine: number, texts: ScriptTexts): RunStop[] {
   const { lines, narration } = splitLines(stored.text);
   const stops: RunStop[] = [];
   let previous = stored.lines.findLast(({ line }) => line < firstLine) ?? { line: 0, lastStep: 0 };
@@ -165,7 +165,7 @@ function capitalize(line: string, names: readonly string[]): string {
   return isOrdinary ? line.charAt(0).toUpperCase() + line.slice(1) : line;
 }
 
-function createLineStop(played: DescribedLine, parts: LineParts, script: DescribedScript, texts: Texts): RunStop {
+function createLineStop(played: DescribedLine, parts: LineParts, script: DescribedScript, texts: ScriptTexts): RunStop {
   const { names } = script.compiled;
   const { line, lastStep: afterStep, status, verdict } = played;
   if (status === 'answered') return createQuestionStop(played, parts, texts);
@@ -183,7 +183,7 @@ function createLineStop(played: DescribedLine, parts: LineParts, script: Describ
 }
 
 /** A refused line and its `say:` state something that has not happened, so neither can be the headline. */
-function describeRefusedLine(played: DescribedLine, names: readonly string[], texts: Texts): string {
+function describeRefusedLine(played: DescribedLine, names: readonly string[], texts: ScriptTexts): string {
   const { stops } = texts.scriptTexts;
   const server = findPlainCandidate(played, names);
   return server === undefined
@@ -192,7 +192,7 @@ function describeRefusedLine(played: DescribedLine, names: readonly string[], te
 }
 
 /** Raft lets any voter try to become leader, so it is the outcome that fails and not the attempt that is forbidden. */
-function describeFailedAttempt(played: DescribedLine, names: readonly string[], texts: Texts): string {
+function describeFailedAttempt(played: DescribedLine, names: readonly string[], texts: ScriptTexts): string {
   const { stops } = texts.scriptTexts;
   const { verdict: reason, remarks } = played;
   const server = findPlainCandidate(played, names);
@@ -210,7 +210,7 @@ function findPlainCandidate({ clauses }: DescribedLine, names: readonly string[]
   return isPlainElection ? names[first.server - 1] : undefined;
 }
 
-function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Texts): RunStop {
+function createQuestionStop(played: DescribedLine, parts: LineParts, texts: ScriptTexts): RunStop {
   const { said, question, action } = parts;
   const form = createAnswerForm(played, texts);
   // The safe entries are a prefix of the log, so the form takes a single index.
@@ -231,7 +231,7 @@ function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Text
 }
 
 /** Logs alone are a question. */
-function createLogsStop({ compiled, scenario }: DescribedScript, texts: Texts): RunStop {
+function createLogsStop({ compiled, scenario }: DescribedScript, texts: ScriptTexts): RunStop {
   const remarks = explainWhoCanWin(compiled.forkDriver());
   const context = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
   const because = remarks.map((remark) => describeRemark(remark, context)).join(texts.betweenSentences);
@@ -259,7 +259,7 @@ type AnswerForm = Pick<RunStop, 'choices' | 'tap' | 'key'>;
 const FATES = ['safe', 'open', 'doomed', 'lost'] as const;
 
 /** A question whose answer is unknown, depends on something or is no choice gets no form, and so no key. */
-function createAnswerForm({ remarks, answer, question }: DescribedLine, texts: Texts): AnswerForm {
+function createAnswerForm({ remarks, answer, question }: DescribedLine, texts: ScriptTexts): AnswerForm {
   const { stops } = texts.scriptTexts;
   const offer = (choices: readonly string[], right: number): AnswerForm =>
     right < 0 ? {} : { choices: choices.map(toText), key: { kind: 'choice', right, holding: 1 } };

@@ -14,12 +14,11 @@ import { describeQueryError } from '#texts/describe/problems.ts';
 import { getTallyValues } from '#texts/describe/tally.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
-import type { Texts } from '#texts/texts.ts';
-import type { TextContext } from '#texts/types.ts';
 import { type CompiledScript, compileScript, type PlayedLine } from '../model/compile.ts';
 import { castServers } from '../model/example-cast.ts';
 import type { ScriptProblem } from '../model/problems.ts';
 import { formatLine } from '../model/writing/format-instructions.ts';
+import type { ScriptTextContext, ScriptTexts } from '../texts/types.ts';
 import { describeCommitment, describeEntryFate } from './entry-fate.ts';
 import { describeCommittedEntries, describeTableVerdicts } from './log-table.ts';
 import { searchRuleLines } from './rule-search.ts';
@@ -44,16 +43,16 @@ export const VERDICT_MARKS: Record<PlayedLine['status'], string> = {
 /** Compiles a script, and puts its verdicts and mistakes into words. */
 export function readScript(
   text: string,
-  texts: Texts,
+  texts: ScriptTexts,
   code?: string,
 ): Result<DescribedScript, readonly ScenarioProblem[]> {
   const compiled = compileScript(text, code);
   return compiled.ok ? ok(describeScript(compiled.value, texts)) : fail(describeScriptProblems(compiled.error, texts));
 }
 
-export function describeScript(compiled: CompiledScript, texts: Texts): DescribedScript {
+export function describeScript(compiled: CompiledScript, texts: ScriptTexts): DescribedScript {
   const { scenario, warnings, notes } = compiled;
-  const context: TextContext = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
+  const context: ScriptTextContext = { name: getNamerAt(scenario, scenarioToSpec(scenario), 0), texts };
   const lines = compiled.lines.map((line) => {
     const sentences = line.remarks.map((remark) => describeRemark(remark, context));
     return { ...line, verdict: sentences.join(texts.betweenSentences) };
@@ -68,7 +67,7 @@ export function describeScript(compiled: CompiledScript, texts: Texts): Describe
   };
 }
 
-export function describeScriptProblems(problems: readonly ScriptProblem[], texts: Texts): ScenarioProblem[] {
+export function describeScriptProblems(problems: readonly ScriptProblem[], texts: ScriptTexts): ScenarioProblem[] {
   return problems.map((problem) => {
     return { path: '', message: describeProblem(problem, texts), line: problem.line, column: problem.column };
   });
@@ -77,7 +76,7 @@ export function describeScriptProblems(problems: readonly ScriptProblem[], texts
 const DEFAULT_CAST = castServers('', ['S1', 'S2', 'S3']);
 const MAX_MATCHING_RULES = 4;
 
-function describeProblem(problem: ScriptProblem, texts: Texts): string {
+function describeProblem(problem: ScriptProblem, texts: ScriptTexts): string {
   if (problem.key === 'query') return describeQueryError(problem.problem, texts);
 
   const { scriptTexts } = texts;
@@ -96,7 +95,7 @@ function describeProblem(problem: ScriptProblem, texts: Texts): string {
   return sentences.join(texts.betweenSentences);
 }
 
-export function describeRemark(remark: Remark, context: TextContext): string {
+export function describeRemark(remark: Remark, context: ScriptTextContext): string {
   const { name, texts } = context;
   if (remark.key === 'condition') return describeCondition(remark.condition, context);
   if (remark.key === 'jointVotes') return describeJointVotes(remark.tally, context);
@@ -124,19 +123,19 @@ export function describeRemark(remark: Remark, context: TextContext): string {
   });
 }
 
-function describeJointVotes(tally: Tally, { name, texts }: TextContext): string {
+function describeJointVotes(tally: Tally, { name, texts }: ScriptTextContext): string {
   const votes = texts.whyNotTexts.votes[tally.of === 'preVotes' ? 'preVotes' : 'votes'];
   const values = { ...getTallyValues(tally), server: name(tally.server), votes };
   return fillTemplateUnchecked(texts.scriptTexts.remarks.jointVotes, values);
 }
 
-function describeDecision(event: TraceEvent, { name, texts }: TextContext): string {
+function describeDecision(event: TraceEvent, { name, texts }: ScriptTextContext): string {
   const { title, sentence, ruling } = describeEvent(event, name, texts, null);
   return ruling === null ? sentence : title + texts.fullStop + texts.betweenSentences + ruling.why;
 }
 
 /** Returns a short sentence for the usual reasons to refuse a request, and null for any other event. */
-function describeRefusal({ server, fact }: TraceEvent, { name, texts }: TextContext): string | null {
+function describeRefusal({ server, fact }: TraceEvent, { name, texts }: ScriptTextContext): string | null {
   const isVote = fact.type === 'VoteDecided' || fact.type === 'PreVoteDecided';
   if (!isVote && fact.type !== 'StaleRequestRefused') return null;
   if ((isVote && fact.granted) || isDecisionOverruled(fact.decision)) return null;

@@ -11,7 +11,7 @@ import type { InstructionError } from '#languages/driver/model/instruction-error
 import { playLines, type Verdict } from '#languages/driver/model/play.ts';
 import type { DrawnClusterState, ReachabilityResult } from '#languages/driver/model/reachability/reachability.ts';
 import type { Switches } from '#raft/switches.ts';
-import { getInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
@@ -135,7 +135,7 @@ function findUncoveredLine(
 ): Pick<SourceLine, 'line' | 'column'> | undefined {
   const hasGaps = (lines: readonly ParsedLine[]): boolean => {
     const spec = scenarioToSpec({ raftlight: 1, servers: 1, raft: adaptSwitches(switches, lines), code });
-    return getInterpreter().listGaps(spec).length > 0;
+    return interpreterPort.get().nameGaps(spec).length > 0;
   };
 
   if (hasGaps([])) return setup.findLast(({ kind }) => kind === 'with');

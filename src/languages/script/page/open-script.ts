@@ -1,4 +1,5 @@
 import type { Navigation } from '#page/store/navigation.ts';
+import type { OpenScriptResult } from '#page/store/ports.ts';
 import { chooseScriptLine, showScriptDraft } from '#page/store/script/script.ts';
 import { appStore, isEmbedded } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
@@ -6,10 +7,6 @@ import { formatScenarioProblem } from '#scenario/problem.ts';
 import { getTexts, loadTexts } from '#texts/index.ts';
 import { normalizeScriptText } from '../model/source-lines.ts';
 import { getDraft, prepareDraft } from './script-drafts.ts';
-
-type OpenScriptResult =
-  | { readonly kind: 'fine' | 'superseded' }
-  | { readonly kind: 'problem'; readonly message: string };
 
 /** Opens a script in the editor, at the last line that is played. */
 export async function openScript(

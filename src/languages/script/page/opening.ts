@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '#base/result.ts';
 import { isFirstRunUnchanged } from '#page/scene/first-run.ts';
+import type { EditorRequest } from '#page/store/ports.ts';
 import { withProgressBar } from '#page/store/resource-loading.ts';
 import { savedScripts } from '#page/store/saved-work.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
@@ -7,21 +8,32 @@ import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { getTexts } from '#texts/index.ts';
 import { describeRunDifferences } from '../describe/written-run.ts';
 import { normalizeLineBreaks } from '../model/source-lines.ts';
 import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../model/transcription/write-run.ts';
 import type { ExampleName } from '../model/writing/examples.ts';
+import { getScriptTexts } from '../texts/index.ts';
 import { getExample, offerWayBack, openEditorWithLogs, openText } from './editing.ts';
 import { prepareDraft } from './script-drafts.ts';
 
 /** Decides which text the editor opens with. */
 
-export interface InitialEditorText {
+interface InitialEditorText {
   readonly text: string;
   readonly origin: 'script' | 'run' | 'elsewhere';
   /** Set if the text was written from a run. */
   readonly written?: WrittenRun;
+}
+
+export async function prepareEditor(request: EditorRequest): Promise<() => void> {
+  if (request.kind === 'logs') return openEditorWithLogs;
+  if (request.kind === 'text') {
+    await prepareDraft(request.text);
+    return () => openEditor(ok({ text: request.text, origin: 'elsewhere' }));
+  }
+
+  const opening = await prepareOpening(request.kind === 'example' ? request.name : undefined);
+  return () => openEditor(opening);
 }
 
 /** The first visit plays by itself, so its run is not the user's until they act. */
@@ -55,9 +67,9 @@ export async function prepareOpening(example?: ExampleName): Promise<Result<Init
 }
 
 /** A run that cannot be written stays as it is. */
-export function openEditor(opening: Result<InitialEditorText, Unwritable>): void {
+function openEditor(opening: Result<InitialEditorText, Unwritable>): void {
   const { language, setNotice, undo, undoStack } = appStore.getState();
-  const texts = getTexts(language);
+  const texts = getScriptTexts(language);
   const { scriptEditor, scriptTexts, actionBar, betweenSentences } = texts;
   closeRoute();
   if (!opening.ok) {

@@ -1,11 +1,33 @@
-/** What a script needs in the page apart from the editor's pane, as one chunk. */
+import type { ScriptRuntime } from '#page/store/ports.ts';
+import { formatScriptAsMarkdown } from '../describe/script-draft.ts';
+import { splitLines } from '../model/source-lines.ts';
+import { getScriptTexts } from '../texts/index.ts';
+import { rearrangeLine, writeActionsAsLines, writeOverrideAsLine, writeSettingsAsLines } from './acting.ts';
+import { editScript, returnToScript } from './editing.ts';
+import { addQuestionLine, listLineCommands } from './inserting.ts';
+import { showsLogAnswer } from './log-answer-state.ts';
+import { prepareEditor } from './opening.ts';
+import { reportOutdatedScript } from './outdated.ts';
+import { getDraft, prepareDraft } from './script-drafts.ts';
+import { stepByLine } from './stepping.ts';
+import { getScriptStops } from './stops.ts';
 
-export { rearrangeLine, writeActionsAsLines, writeOverrideAsLine, writeSettingsAsLines } from './acting.ts';
-export { editScript, openEditorWithLogs, returnToScript } from './editing.ts';
-export { addQuestionLine, listLineCommands } from './inserting.ts';
-export { showsLogAnswer } from './log-answer-state.ts';
-export { openEditor, prepareOpening } from './opening.ts';
-export { reportOutdatedScript } from './outdated.ts';
-export { prepareDraft } from './script-drafts.ts';
-export { stepByLine } from './stepping.ts';
-export { getScriptStops } from './stops.ts';
+/** What a script needs in the page apart from the editor's pane, as one chunk. */
+export const scriptRuntime: ScriptRuntime = {
+  prepareEditor,
+  prepareDraft,
+  getScriptStops,
+  reportOutdatedScript,
+  writeActionsAsLines,
+  writeOverrideAsLine,
+  writeSettingsAsLines,
+  rearrangeLine,
+  editScript,
+  addQuestionLine,
+  stepByLine,
+  returnToScript,
+  listLineCommands,
+  showsLogAnswer,
+  hasNoteLines: (text) => splitLines(text).narration.some(({ kind }) => kind === 'note'),
+  formatAsMarkdown: (text, language) => formatScriptAsMarkdown(getDraft(text), getScriptTexts(language)),
+};

@@ -4,9 +4,10 @@ import { withProgressBar } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { delay, runSlice, runWork } from '#scheduler/run-work.ts';
-import { getTexts, type Language } from '#texts/index.ts';
+import type { Language } from '#texts/index.ts';
 import { type DescribedDraft, describeDraft } from '../describe/script-draft.ts';
 import { readDraft } from '../model/draft.ts';
+import { getScriptTexts } from '../texts/index.ts';
 
 /**
  * Compiles each text once for the run, the verdicts, the headline and the suggested lines. It imports the parser, so
@@ -26,7 +27,7 @@ function getKey(text: string, language: Language, { code }: CodeOwner): string {
 }
 
 function* compileIntoCache(key: string, text: string, language: Language, { code }: CodeOwner): Work {
-  const draft = describeDraft(yield* readDraft(text, code), getTexts(language));
+  const draft = describeDraft(yield* readDraft(text, code), getScriptTexts(language));
   const [oldest] = drafts.keys();
   if (drafts.size >= MAX_CACHED_DRAFTS && oldest !== undefined) drafts.delete(oldest);
   drafts.set(key, draft);

@@ -3,10 +3,11 @@ import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { AttachedScript, ClusterSpec } from '#engine/cluster/types.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { getTexts, type Language } from '#texts/index.ts';
+import type { Language } from '#texts/index.ts';
 import { findFirstOutdatedLine, listScriptLines } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { listOutdatedStops, listScriptStops } from '../describe/script-stops.ts';
+import { getScriptTexts } from '../texts/index.ts';
 import { getDraft } from './script-drafts.ts';
 
 const getCachedStops = createWeakCache<object, readonly RunStop[]>();
@@ -25,7 +26,7 @@ export function getScriptStops(scenario: Scenario, spec: ClusterSpec, language: 
 }
 
 function deriveStops(attached: AttachedScript, language: Language, under: Scenario): RunStop[] {
-  const texts = getTexts(language);
+  const texts = getScriptTexts(language);
   const { script, scenario } = getDraft(attached.text, language, under);
   const stops = script === null ? [] : listScriptStops(script, texts);
   const outdatedLine = findFirstOutdatedLine(attached, scenario.script);

@@ -14,13 +14,13 @@ import { drawSnapshotCard } from '#picture/logs/log-row.ts';
 import { type Figure, type FigureMark, groupAt, strokedPathMark } from '#picture/marks/mark.ts';
 import type { Meaning } from '#picture/marks/meaning.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { Texts } from '#texts/texts.ts';
 import { describeOutlook, getOutlookHeading } from '../describe/log-table.ts';
 import type { VerdictPart } from '../model/verdict-questions.ts';
+import type { ScriptTextContext, ScriptTexts } from '../texts/types.ts';
 
 /** Draws whole logs with who can win and the verdict on each entry. No verdict relies on colour. */
 
-export interface VerdictTableOptions extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts'> {
+export interface VerdictTableOptions extends Pick<FigureInput, 'timeline' | 'step'>, ScriptTextContext {
   /** The figure is larger than this only if its cells would become too small. */
   readonly room: Size;
   /** The answers to leave out. The logs keep their places. */
@@ -259,7 +259,7 @@ function drawUnknownMark({ width }: Size): FigureMark {
   ]);
 }
 
-function drawBrackets({ rows, safeIndex }: LogTable, grid: Grid, texts: Texts): FigureMark[] {
+function drawBrackets({ rows, safeIndex }: LogTable, grid: Grid, texts: ScriptTexts): FigureMark[] {
   const openIndexes = rows.flatMap(({ cells }) =>
     cells.filter(({ verdict }) => verdict === 'open').map(({ index }) => index),
   );

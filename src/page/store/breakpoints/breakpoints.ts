@@ -1,6 +1,6 @@
 import type { Work } from '#base/work.ts';
-import type { UncheckedSteps } from '#languages/code/model/paths/line-scan.ts';
 import { getTexts } from '#texts/index.ts';
+import type { UncheckedSteps } from '#timeline/line-target.ts';
 import type { QueryHit } from '#timeline/query-scan.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { hasStops } from '../current-run.ts';

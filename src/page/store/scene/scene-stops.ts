@@ -5,7 +5,7 @@ import { findScriptLine } from '#timeline/source-map.ts';
 import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getSnapshotBranch, hasStops } from '../current-run.ts';
-import { lateBindings } from '../late-bindings.ts';
+import { scriptRuntimePort } from '../ports.ts';
 import type { AppState } from '../types.ts';
 import { withHomeworkStops } from './homework-stops.ts';
 
@@ -15,7 +15,7 @@ export function getRunStops(state: AppState): readonly RunStop[] {
   if (scenario.script === undefined || !hasStops(state)) return getStops(scenario);
 
   const { spec } = getSnapshotBranch(state).timeline;
-  const stops = lateBindings.getScriptStops?.(scenario, spec, language) ?? getStops(scenario);
+  const stops = scriptRuntimePort.peek()?.getScriptStops(scenario, spec, language) ?? getStops(scenario);
   return withHomeworkStops(stops, state);
 }
 

@@ -1,6 +1,6 @@
 import { groupBy } from '#base/arrays.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import type { Deviation } from '#story/deviation-kinds.ts';
+import { deviationNotesPort } from '#story/deviations.ts';
 import type { StoryNote } from '#story/facts/notes.ts';
 import type { Story } from '#story/story.ts';
 import { relabelHost } from '../../host-namer.ts';
@@ -16,15 +16,6 @@ import {
   type Subjects,
 } from './context.ts';
 import { describeCodeAtStart, describeDifference } from './differences.ts';
-
-type DeviationDescriber = (deviation: Deviation, context: StoryTextContext) => string;
-
-/** Set by `enableDeviationNotes`, because these sentences load only with edited code. */
-let describeDeviation: DeviationDescriber | undefined;
-
-export function setDeviationDescriber(describer: DeviationDescriber): void {
-  describeDeviation = describer;
-}
 
 /** Words the notes of a row, and says once what holds for several servers. */
 export function describeNotes(notes: readonly StoryNote[], context: StoryTextContext): string[] {
@@ -92,7 +83,7 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
     case 'differs':
       return describeDifference(note.difference, nameHosts([note.step.host], context).who, context);
     case 'breaksPaper':
-      return describeDeviation?.(note.deviation, context);
+      return deviationNotesPort.get().describe(note.deviation, context.name);
     case 'brokenRule':
       return fillTemplate(deviations.brokenRule, { ...subjects, rule: texts.brokenRules[note.rule] });
     case 'deviates':

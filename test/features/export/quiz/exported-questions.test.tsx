@@ -9,7 +9,7 @@ import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { applyLinkLanguage, openUrlHash } from '#page/sharing/share.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
@@ -21,7 +21,7 @@ import { app, openSceneAt } from '../../../page/page.tsx';
 import { importGift } from './moodle.ts';
 
 beforeAll(async () => {
-  await scriptRuntime.load();
+  await loadScriptRuntime();
 });
 
 function exportOpenRun(language: Language = 'en') {

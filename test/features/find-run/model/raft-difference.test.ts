@@ -10,7 +10,7 @@ import {
 import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';
 import { findRaftDifference } from '#features/find-run/model/raft-difference.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
-import { en as texts } from '#texts/en/index.ts';
+import { en as texts } from '#languages/script/texts/english.ts';
 
 const toText = (lines: string): string => lines.replaceAll(' / ', '\n');
 

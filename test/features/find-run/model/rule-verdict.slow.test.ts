@@ -5,7 +5,7 @@ import { formatScriptedCounterexample } from '#features/find-run/describe/script
 import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';
 import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';
 import { writeVerdictScript } from '#features/find-run/model/verdict-script.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { atLevel } from '../../../level.ts';
 import { anyOf } from '../../../text-patterns.ts';
 import { findCounterexample, tell } from './find-counterexample.ts';

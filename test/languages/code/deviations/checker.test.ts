@@ -4,12 +4,12 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { findCauseOfViolation } from '#languages/code/model/deviations/cause.ts';
 import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { editCode, RAFT_CODE } from '../programs.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 function check(scenario: Scenario, lastStep = scenario.script?.lines.at(-1)?.lastStep ?? 150) {
   const spec = scenarioToSpec(scenario);

@@ -7,13 +7,13 @@ import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
 import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
 import { messages } from '#languages/code/texts/en/deviations.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { DeviationKind } from '#story/deviation-kinds.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { editCode, editSnapshotCode, SNAPSHOT_BUGS } from '../programs.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 const without = (id: string) => editCode({ [id]: null });
 const change = (id: string, code: string) => editCode({ [id]: code });

@@ -1,11 +1,11 @@
 import { beforeEach, expect, it } from 'vitest';
 import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { buildLinkHash, buildScenarioFile, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { app, openDefaultRun, openRun, world } from '../../../page/page.tsx';
 import { editCode } from '../programs.ts';
 
@@ -13,7 +13,7 @@ const code = editCode({ 'vote.persist': null });
 const openScript = (text: string) => openRun(getDraft(text, 'en', { code }).scenario);
 
 beforeEach(async () => {
-  await Promise.all([loadInterpreter(), scriptRuntime.load()]);
+  await Promise.all([interpreterPort.load(), loadScriptRuntime()]);
 });
 
 it('keeps the code in the link of a script that would otherwise shrink to its text', async () => {

@@ -14,6 +14,7 @@ import { showsLogAnswer } from '#languages/script/page/log-answer-state.ts';
 import { prepareOpening } from '#languages/script/page/opening.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { goToLine, stepByLine } from '#languages/script/page/stepping.ts';
+import { en as texts } from '#languages/script/texts/english.ts';
 import { openFirstVisitRun } from '#page/scene/first-run.ts';
 import { openPlaylist } from '#page/scene/playlist.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
@@ -22,7 +23,6 @@ import { savedScripts } from '#page/store/saved-work.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
-import { en as texts } from '#texts/en/index.ts';
 import { allowMotion, openRun } from '../../../page/page.tsx';
 import { startTestPage } from '../../../page/test-page.ts';
 

@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from 'vitest';
 import { moveToLine, openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
-import { scriptRuntime } from '#page/script/open.ts';
+import { en } from '#languages/script/texts/english.ts';
+import { loadScriptRuntime } from '#page/script/open.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { openRun } from '../../../page/page.tsx';
 
@@ -14,7 +14,7 @@ const { getState } = appStore;
 const { outdated } = en.scriptTexts.stops;
 
 beforeEach(async () => {
-  await scriptRuntime.load();
+  await loadScriptRuntime();
   openRun({ raftlight: 1, servers: 3 });
 });
 

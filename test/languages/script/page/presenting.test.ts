@@ -5,13 +5,14 @@ import { openText } from '#languages/script/page/editing.ts';
 import { isVerdictPartHidden, showsLogAnswer } from '#languages/script/page/log-answer-state.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { goToLine } from '#languages/script/page/stepping.ts';
+import { en } from '#languages/script/texts/english.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { buildHeadline } from '#page/headline/headline-content.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { isAtSceneEnd } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
-import { scriptRuntime, toggleScriptEditor } from '#page/script/open.ts';
+import { loadScriptRuntime, toggleScriptEditor } from '#page/script/open.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
@@ -21,14 +22,13 @@ import { appStore, currentTimeline } from '#page/store/store.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
-import { en } from '#texts/en/index.ts';
 import { openRun } from '../../../page/page.tsx';
 import { startTestPage } from '../../../page/test-page.ts';
 
 const { getState } = appStore;
 
 beforeEach(async () => {
-  await scriptRuntime.load();
+  await loadScriptRuntime();
   openRun({ raftlight: 1, servers: 5 });
 });
 

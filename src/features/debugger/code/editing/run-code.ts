@@ -18,7 +18,7 @@ import {
 } from '#page/store/store.ts';
 import type { AppState, Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { pageState, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
@@ -146,7 +146,7 @@ function differsOnlyInCode(state: AppState, unedited: Branch): boolean {
 }
 
 async function createCodeVariant(state: AppState, code: string | undefined): Promise<ReturnType<typeof createVariant>> {
-  await withLoadError('rest', loadInterpreter());
+  await withLoadError('rest', interpreterPort.load());
 
   if (followsScript(state)) {
     const { replayScript } = await withLoadError('rest', import('./script-variant.ts'));

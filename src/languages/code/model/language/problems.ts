@@ -1,5 +1,5 @@
 /** What can be wrong with a program. Each `{placeholder}` stands for a piece of code or a number. */
-const MESSAGES = {
+export const MESSAGES = {
   // Reading
   empty: 'The code has no handlers. Start from Raft’s code, and change its lines.',
   tooManyLines: 'The code has more than {limit} lines. Remove some.',

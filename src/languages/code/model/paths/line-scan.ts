@@ -1,18 +1,8 @@
-import type { Address } from '#engine/simulation/types.ts';
+import type { LineTarget, UncheckedSteps } from '#timeline/line-target.ts';
 import { type QueryHit, RunScan } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { canHavePaths, type NoPath, traceEvent } from './path.ts';
+import { canHavePaths, traceEvent } from './path.ts';
 import { replayInputs } from './replay.ts';
-
-/** A line of the listing, on some servers. */
-export interface LineTarget {
-  readonly id: string;
-  /** Empty for all servers. */
-  readonly servers: readonly Address[];
-}
-
-/** The steps that have no path, each with the reason. */
-export type UncheckedSteps = Map<number, NoPath['reason']>;
 
 interface LineHits {
   readonly hits: QueryHit[];

@@ -1,5 +1,5 @@
 /** The verdicts on the lines of a script, and the mistakes in its text. Its keywords are English in every language. */
-export const scriptTexts = {
+const scriptTexts = {
   /** Why a run cannot be written as a script. */
   unwritable: {
     otherKind: 'This run cannot be written as a script: it is another protocol, a recording, or a lab with a secret.',
@@ -461,3 +461,5 @@ export const scriptTexts = {
   matchingRules: 'These lines match: {lines}.',
   allRules: 'Type “break:” in the editor to see them all, such as commitOldTerm.',
 } as const;
+
+export const messages = { scriptTexts };

@@ -1,5 +1,8 @@
+import type { Translated } from '#texts/template.ts';
+import type { messages as english } from '../en/index.ts';
+
 /** 脚本各行的结论，以及脚本中的错误。关键字在所有语言中都是英文。 */
-export const scriptTexts = {
+const scriptTexts = {
   unwritable: {
     editedCode: '这次运行不能写成脚本：脚本不包含修改后的代码。请把它保存为场景文件。',
     otherKind: '这次运行不能写成脚本：它是另一种协议、一段记录，或带有秘密的实验。',
@@ -412,3 +415,7 @@ export const scriptTexts = {
   matchingRules: '这些行与之相符：{lines}。',
   allRules: '在编辑器中输入“break:”可以看到全部规则，例如 commitOldTerm。',
 } as const;
+
+const own = { scriptTexts };
+
+export const messages = own satisfies Translated<typeof english, typeof own>;

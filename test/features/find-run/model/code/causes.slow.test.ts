@@ -8,14 +8,14 @@ import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { type CodeTestName, listCodeTests } from '#features/find-run/model/code/tests.ts';
 import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { editDesign } from '../../../../languages/code/designs.ts';
 import { editCode, HARMLESS_DEVIATION, RAFT_CODE } from '../../../../languages/code/programs.ts';
 import { en } from '../../texts.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 const toSubject = (code: string) => ({ code, raft: DEFAULT_SWITCHES });
 const runTest = (name: CodeTestName, code: string) => runToCompletion(runCodeTest(name, toSubject(code))).finding;

@@ -7,13 +7,13 @@ import { drawRandomTest, playRandomTest, toScenario } from '#features/find-run/m
 import { MAX_JUDGING_STEPS, StepAllowance } from '#features/find-run/model/code/step-allowance.ts';
 import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
 import { pickSwitches } from '#raft/switches.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { DESIGNS } from '../../../../languages/code/designs.ts';
 import { CORRECT_SNAPSHOT_VARIATIONS, CORRECT_VARIATIONS, editCode } from '../../../../languages/code/programs.ts';
 import { firstSeed, sampleSize } from '../../../../level.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 const EVENTS = sampleSize(2000, 200_000, 5000);
 const SWITCHES = [

@@ -3,10 +3,10 @@ import { runToCompletion } from '#base/work.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { searchCode } from '#features/find-run/model/code/search-code.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { CORRECT_SNAPSHOT_VARIATIONS, editSnapshotCode, SNAPSHOT_BUGS } from '../../../../languages/code/programs.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 const judge = (code: string) => runToCompletion(tryStoredRuns({ code, raft: DEFAULT_SWITCHES }));
 

@@ -12,14 +12,14 @@ import { listGaps } from '#languages/code/model/gaps.ts';
 import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { pickSwitches } from '#raft/switches.ts';
-import { loadInterpreter } from '#scenario/code.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { CORRECT_VARIATIONS, editCode, RAFT_CODE, withCode } from '../../../../languages/code/programs.ts';
 
-beforeAll(loadInterpreter);
+beforeAll(interpreterPort.load);
 
 const toSubject = (code: string, raft = {}) => ({ code, raft: pickSwitches(raft) });
 const judge = (code: string, raft = {}) => runToCompletion(tryStoredRuns(toSubject(code, raft)));

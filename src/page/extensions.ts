@@ -1,0 +1,9 @@
+import type { Feature } from './store/feature.ts';
+
+/** Everything that the page has beyond the core. No other file of the core imports from above it. */
+
+export { providePagePorts } from '#languages/page-ports.ts';
+
+export async function loadFeatures(): Promise<readonly Feature[]> {
+  return (await import('#features/list.ts')).FEATURES;
+}

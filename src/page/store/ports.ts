@@ -1,0 +1,69 @@
+import type { RunStop } from '#analysis/questions/answer.ts';
+import { createPort } from '#base/port.ts';
+import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { getTexts, type Language } from '#texts/index.ts';
+import type { StepDecision } from '#timeline/decisions.ts';
+import type { LineTarget } from '#timeline/line-target.ts';
+import type { UiCommand } from './command.ts';
+import type { Navigation } from './navigation.ts';
+import type { AppState, BreakpointTrigger, ScenarioOrigin } from './types.ts';
+
+/** What the page needs from the languages. Each port is a chunk of its own, and extensions.ts provides them. */
+
+interface LineBreakpoints {
+  readonly createLineTrigger: (line: LineTarget) => BreakpointTrigger;
+}
+
+export const lineBreakpointsPort = createPort<LineBreakpoints>('line breakpoints');
+
+export type OpenScriptResult =
+  | { readonly kind: 'fine' | 'superseded' }
+  | { readonly kind: 'problem'; readonly message: string };
+
+/** Opens the script of a link or a file, which need not wait for the runtime. */
+interface ScriptReader {
+  readonly openScript: (text: string, source: ScenarioOrigin, navigation: Navigation) => Promise<OpenScriptResult>;
+  readonly reportCorrectedScript: (text: string, hasVersion: boolean) => void;
+}
+
+export const scriptReaderPort = createPort<ScriptReader>('script reader');
+
+/** What the script editor opens with: the current run, only its logs, an example, or a stored text. */
+export type EditorRequest =
+  | { readonly kind: 'run' | 'logs' }
+  | { readonly kind: 'example'; readonly name: 'logs' | 'exercise' }
+  | { readonly kind: 'text'; readonly text: string };
+
+/** Keeps a script's text and its run in step. */
+export interface ScriptRuntime {
+  /** Resolves to the function that opens the editor, so that a later navigation can still win. */
+  readonly prepareEditor: (request: EditorRequest) => Promise<() => void>;
+  /** Compiles a script in time slices, under the code of a scenario. */
+  readonly prepareDraft: (text: string, signal: AbortSignal | undefined, under: Scenario) => Promise<void>;
+  readonly getScriptStops: (scenario: Scenario, spec: ClusterSpec, language: Language) => readonly RunStop[];
+  readonly reportOutdatedScript: () => Promise<void>;
+
+  /** Returns false if no line can say it. */
+  readonly writeActionsAsLines: (actions: readonly ClusterAction[]) => boolean;
+  /** Returns false if no line can say it. */
+  readonly writeOverrideAsLine: (step: number, decision: StepDecision) => boolean;
+  readonly writeSettingsAsLines: (changed: Scenario) => void;
+  readonly rearrangeLine: (line: number, to: number | null) => void;
+  readonly editScript: (edit: { readonly text: string; readonly line: number }) => void;
+  readonly addQuestionLine: () => void;
+
+  readonly stepByLine: (direction: 1 | -1) => void;
+  readonly returnToScript: () => void;
+  readonly listLineCommands: (server: number) => UiCommand[] | null;
+  readonly showsLogAnswer: (state: AppState) => boolean;
+  readonly hasNoteLines: (text: string) => boolean;
+  readonly formatAsMarkdown: (text: string, language: Language) => string;
+}
+
+export const scriptRuntimePort = createPort<ScriptRuntime>('script runtime');
+
+/** Says why a build without scripts does not open one. Null in any other build. */
+export function findScriptRefusal(language: Language): string | null {
+  return scriptRuntimePort.isProvided() ? null : getTexts(language).missing.scripts;
+}

@@ -1,0 +1,14 @@
+import { createPort } from '#base/port.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import type { Deviation } from './deviation-kinds.ts';
+
+/** Tells what edited code does against the paper. */
+export interface DeviationNotes {
+  /** Returns the deviation that the story tells at a step, if any. */
+  find(timeline: Timeline, step: number): Deviation | null;
+  describe(deviation: Deviation, name: (address: Address) => string): string;
+}
+
+/** Stories and headlines have no such notes until this has loaded. */
+export const deviationNotesPort = createPort<DeviationNotes>('notes on edited code');
