@@ -9,7 +9,7 @@ export default {
     // Scripts that are started by other scripts: see scripts/more/commands.json.
     'scripts/{lib,more}/*.mjs',
     'scripts/more/*.ts',
-    'scripts/{bench,compare/main,docs/main,lib/engine-report}.ts',
+    'scripts/{bench,compare/main,core/main,docs/main,lib/engine-report}.ts',
     'plugins/*/scripts/*',
     '{test,plugins}/**/*.spec.ts',
     // Imported by a path that contains the language.

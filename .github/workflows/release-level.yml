@@ -26,8 +26,8 @@ jobs:
             run: npm run test:build && npm run test:browser -- --shard 2/3
           - name: Browser tests 3/3
             run: npm run test:build && npm run test:browser -- --shard 3/3
-          - name: Package
-            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package
+          - name: Package and core
+            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package test:core
     runs-on: ubuntu-latest
     # As root on Debian, the checks install the browsers and JavaScript engines themselves.
     container:
