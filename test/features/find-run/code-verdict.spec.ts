@@ -68,6 +68,21 @@ test('the next edit ends the search in the worker, which finds what no test does
   await expect(page).toHaveTitle(new RegExp(words.tests.splitVote));
 });
 
+test.describe('without the files of the search', () => {
+  test.use({ expectedErrors: [/Failed to load resource/] });
+
+  test('the verdict says so, and goes on once they load', async ({ page }) => {
+    const files = /verdict-(worker|job)/;
+    await page.route(files, (route) => route.abort());
+    await openCode(page);
+    await remove(page, 'start.role');
+    await expect(getVerdict(page)).toContainText(words.searchNotLoaded, SEARCH);
+
+    await page.unroute(files);
+    await expect(getVerdict(page)).toContainText(words.kinds.nothingFound, SEARCH);
+  });
+});
+
 test('a symptom without a match leads to the editor', async ({ page }) => {
   await page.goto('./#/learn/bugs');
   await page.getByRole('searchbox').fill('zebra xylophone');
