@@ -84,7 +84,7 @@ function Notes() {
     <>
       {useIsClassRunning() && <ClassNotes />}
       <p className="speaker-aside">
-        <Button className="quiet" onClick={openClassDialog}>
+        <Button variant="quiet" onClick={openClassDialog}>
           {labels.command}
         </Button>
       </p>

@@ -174,7 +174,7 @@ function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
   return (
     <div className="log-answer-below">
       {isHidden && !isScene && (
-        <Button className="button" onClick={reveal}>
+        <Button variant="secondary" onClick={reveal}>
           {texts.scriptEditor.logs.reveal}
         </Button>
       )}

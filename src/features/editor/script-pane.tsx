@@ -99,7 +99,7 @@ function CompiledPane({ text }: { readonly text: string }) {
         {SHEETS.map((name) => (
           <Button
             key={name}
-            className="quiet"
+            variant="quiet"
             aria-expanded={sheet === name}
             onClick={() => setSheet(sheet === name ? null : name)}
           >
@@ -107,7 +107,7 @@ function CompiledPane({ text }: { readonly text: string }) {
           </Button>
         ))}
         {!isPresenting && (
-          <Button className="quiet" onClick={presentFromStart}>
+          <Button variant="quiet" onClick={presentFromStart}>
             {labels.present}
           </Button>
         )}
@@ -150,7 +150,7 @@ function Examples({ onChosen }: { readonly onChosen: () => void }) {
       openText(text);
     };
     return (
-      <Button key={text} className="quiet" onClick={() => void choose()}>
+      <Button key={text} variant="quiet" onClick={() => void choose()}>
         {label}
       </Button>
     );
@@ -164,7 +164,7 @@ function Examples({ onChosen }: { readonly onChosen: () => void }) {
         renderChoice(labels.titles[name], getExample(name)),
       )}
       <Button
-        className="quiet"
+        variant="quiet"
         onClick={() => {
           onChosen();
           openDialog({ kind: 'work' });
@@ -238,7 +238,7 @@ function PossibleLines({ text, currentLine }: { readonly text: string; readonly 
       <div className="live-buttons">
         {lines.map((line, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the focus stays on a button when its line changes
-          <Button key={index} className="button" translate="no" onClick={() => choose(line)}>
+          <Button key={index} variant="secondary" translate="no" onClick={() => choose(line)}>
             {line}
           </Button>
         ))}

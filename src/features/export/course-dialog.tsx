@@ -104,13 +104,13 @@ export default function CourseExportDialog({ request }: { readonly request: Cour
       {linkedCount > 0 && <p className="window-note">{course.needLink(linkedCount)}</p>}
       <div className="share-row">
         {exportActions.map(([label, onClick]) => (
-          <Button key={label} className="button" disabled={scenesWithQuestions.length === 0} onClick={onClick}>
+          <Button key={label} variant="secondary" disabled={scenesWithQuestions.length === 0} onClick={onClick}>
             {label}
           </Button>
         ))}
       </div>
       <CopyField label={course.frames} value={frames} rows={2}>
-        <Button className="button" onClick={savePage}>
+        <Button variant="secondary" onClick={savePage}>
           {course.savePage}
         </Button>
       </CopyField>
@@ -188,7 +188,7 @@ function CopyField(props: {
         readOnly
       />
       <div className="share-row">
-        <Button className="button" onClick={() => void copy()}>
+        <Button variant="secondary" onClick={() => void copy()}>
           {figures.course.copy}
         </Button>
         {props.children}

@@ -77,7 +77,7 @@ export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob
       />
       <div className="share-row">
         {kinds.map((kind) => (
-          <Button key={kind} className="button" onClick={() => void print(kind)}>
+          <Button key={kind} variant="secondary" onClick={() => void print(kind)}>
             {handout.print[kind]}
           </Button>
         ))}

@@ -114,14 +114,14 @@ function StillPictureSection({
         onChange={(value) => setWidth(Number(value))}
       />
       <div className="share-row">
-        <Button className="button" onClick={() => void savePng()}>
+        <Button variant="secondary" onClick={() => void savePng()}>
           PNG
         </Button>
-        <Button className="button" onClick={() => onPrint({ kind: 'slide', svg })}>
+        <Button variant="secondary" onClick={() => onPrint({ kind: 'slide', svg })}>
           PDF
         </Button>
         {formats.map((format) => (
-          <Button key={format} className="button" onClick={() => saveText(format)}>
+          <Button key={format} variant="secondary" onClick={() => saveText(format)}>
             {FORMAT_LABELS[format]}
           </Button>
         ))}

@@ -79,7 +79,7 @@ export function AnimationExportSection({ settings, view, onProblem }: Props) {
             // The same button starts and cancels the recording, so that it keeps the focus.
             <Button
               key={kind}
-              className="button"
+              variant="secondary"
               onClick={() => {
                 if (progress === null) void exportAnimation(kind);
                 else controller.current?.abort();

@@ -52,7 +52,7 @@ export function CoursePage() {
               {learn.askAgain(missed.length)}
             </Button>
           )}
-          <Button className="button primary" onClick={() => void openCourseStep(next)}>
+          <Button variant="primary" onClick={() => void openCourseStep(next)}>
             {next === undefined ? toRecap : describeNext(next.chapterNumber)}
           </Button>
         </div>

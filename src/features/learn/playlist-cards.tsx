@@ -105,7 +105,7 @@ function PresentButton({ name, list }: CardProps) {
   const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const present = () => openPlaylist(list, 0, () => openDialog({ kind: 'present' }));
   return (
-    <Button className="button primary" aria-label={messages.presentList(name)} onClick={() => void present()}>
+    <Button variant="primary" aria-label={messages.presentList(name)} onClick={() => void present()}>
       {messages.present}
     </Button>
   );

@@ -55,11 +55,11 @@ function RecapActions() {
         </Button>
       )}
       {missed.length > 0 ? (
-        <Button className="button primary" onClick={() => void askAgain(missed)}>
+        <Button variant="primary" onClick={() => void askAgain(missed)}>
           {learn.askAgain(missed.length)}
         </Button>
       ) : (
-        <Button className="button primary" onClick={() => openRoute('practise')}>
+        <Button variant="primary" onClick={() => openRoute('practise')}>
           {learn.toPractise}
         </Button>
       )}

@@ -174,7 +174,7 @@ function ChoiceListEditor(props: {
       })}
       <p className="author-row">
         {choices.length < MAX_CHOICES && (
-          <Button className="quiet" onClick={add}>
+          <Button variant="quiet" onClick={add}>
             {author.addChoice}
           </Button>
         )}
@@ -242,13 +242,13 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
             text={reply.says}
             onChange={(says) => set(replies.with(position, { ...reply, says }))}
           />
-          <Button className="quiet" onClick={() => set(replies.toSpliced(position, 1))}>
+          <Button variant="quiet" onClick={() => set(replies.toSpliced(position, 1))}>
             {author.removeReply}
           </Button>
         </div>
       ))}
       <Button
-        className="quiet"
+        variant="quiet"
         onClick={() => set([...replies, { to: isIndex ? 0 : ['S1'], says: BLANK_TEXT } as Reply])}
       >
         {author.addReply}

@@ -95,7 +95,7 @@ function AskHereButton() {
   const isOffered = useAppState(isAskOffered);
   if (useIsEditorOpen() || !isOffered) return null;
   return (
-    <Button className="quiet large-screen-only" onClick={askHere}>
+    <Button variant="quiet" className="large-screen-only" onClick={askHere}>
       {menus.askHere}
     </Button>
   );
@@ -126,11 +126,11 @@ function AddScriptButton() {
   // The text may be a correction of the saved scene or the author's next example, so the author says which.
   return (
     <div className="live-buttons">
-      <Button className="quiet" onClick={() => save('add')}>
+      <Button variant="quiet" onClick={() => save('add')}>
         {isEdited ? labels.addAsNew : labels.addScript}
       </Button>
       {isEdited && (
-        <Button className="quiet" onClick={() => save('replace')}>
+        <Button variant="quiet" onClick={() => save('replace')}>
           {labels.replaceScript}
         </Button>
       )}

@@ -32,7 +32,7 @@ export default function SceneEditorPane() {
     <aside className="side-pane author" aria-label={author.title}>
       <header>
         <p>{author.title}</p>
-        <Button className="quiet" onClick={closeSceneEditor}>
+        <Button variant="quiet" onClick={closeSceneEditor}>
           {dialogs.close}
         </Button>
       </header>
@@ -44,10 +44,10 @@ export default function SceneEditorPane() {
         onChange={(event) => changeScene({ title: event.target.value })}
       />
       <div className="live-buttons">
-        <Button className="button" onClick={() => addStopAtCursor(true)}>
+        <Button variant="secondary" onClick={() => addStopAtCursor(true)}>
           {author.askHere}
         </Button>
-        <Button className="button" onClick={() => addStopAtCursor(false)}>
+        <Button variant="secondary" onClick={() => addStopAtCursor(false)}>
           {author.addHere}
         </Button>
       </div>
@@ -90,7 +90,7 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
               </span>
             </Button>
             {openStop === index && (
-              <Button className="quiet" onClick={() => remove(index)}>
+              <Button variant="quiet" onClick={() => remove(index)}>
                 {author.remove}
               </Button>
             )}
@@ -129,13 +129,13 @@ function Footer() {
       <ValidationErrorList problems={problems} />
       <p role="status">{approved === scenario && author.fine}</p>
       <div className="live-buttons">
-        <Button className="button primary" onClick={saveToPlaylist}>
+        <Button variant="primary" onClick={saveToPlaylist}>
           {isReplacing ? author.saveInPlaylist : author.addToPlaylist}
         </Button>
-        <Button className="quiet" onClick={checkAndPlay}>
+        <Button variant="quiet" onClick={checkAndPlay}>
           {author.check}
         </Button>
-        <Button className="quiet" onClick={downloadScenario}>
+        <Button variant="quiet" onClick={downloadScenario}>
           {author.save}
         </Button>
       </div>

@@ -42,7 +42,7 @@ export default function SpeakerView() {
         <h1>{speaker.title}</h1>
         <SpeakerClock />
         <OpenAudienceWindowButton onStatus={setStatus} />
-        <Button className="quiet" onClick={() => exitPresentationMode()}>
+        <Button variant="quiet" onClick={() => exitPresentationMode()}>
           {presentation.leave}
         </Button>
       </header>
@@ -72,7 +72,8 @@ function OpenAudienceWindowButton({ onStatus }: { readonly onStatus: (status: st
   const { speaker, present } = useFeatureTexts(getLectureTexts);
   return (
     <Button
-      className="quiet speaker-open"
+      variant="quiet"
+      className="speaker-open"
       onClick={() => onStatus(openAudienceWindow() ? speaker.opened : present.refused)}
     >
       {speaker.open}
@@ -102,7 +103,7 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
         <Button
           // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its index when its label changes
           key={index}
-          className={label === speaker.next ? 'button primary' : 'button'}
+          variant={label === speaker.next ? 'primary' : 'secondary'}
           aria-pressed={isPressed}
           onClick={onClick}
         >
@@ -196,7 +197,7 @@ function SpeakerClock() {
           <dd>{`${minutes}:${String(seconds).padStart(2, '0')}`}</dd>
         </div>
       </dl>
-      <Button className="quiet" onClick={restart}>
+      <Button variant="quiet" onClick={restart}>
         {speaker.restart}
       </Button>
     </div>
@@ -327,7 +328,7 @@ function SuggestedActions({ stop }: { readonly stop: StopJson }) {
     <>
       <h2>{texts.scenePlayback.whatIf}</h2>
       {offers.map(([label, action]) => (
-        <Button key={label} className="button" onClick={() => performActions(action)}>
+        <Button key={label} variant="secondary" onClick={() => performActions(action)}>
           {label}
         </Button>
       ))}

@@ -55,7 +55,7 @@ export function StopEditor({ stop, index, onChange }: Props & { readonly index: 
   return (
     <div className="author-fields">
       <Button
-        className="quiet"
+        variant="quiet"
         disabled={isAtAnyStop}
         title={author.moveHelp}
         onClick={() => moveStopToCursor(stop, index)}
@@ -69,7 +69,7 @@ export function StopEditor({ stop, index, onChange }: Props & { readonly index: 
       {optional('notes')}
       {asks && <RevealField stop={stop} index={index} onChange={onChange} />}
       <HighlightField stop={stop} onChange={onChange} />
-      <Button className="quiet" onClick={toggleQuestion}>
+      <Button variant="quiet" onClick={toggleQuestion}>
         {asks ? author.removeQuestion : author.addQuestion}
       </Button>
     </div>
@@ -91,12 +91,12 @@ function RevealField({ stop: stopJson, index, onChange }: Props & { readonly ind
         {stopJson.reveal === undefined ? author.revealAtOnce : author.revealAt(formatPosition(stopJson.reveal))}
       </span>
       {isLater && (
-        <Button className="quiet" onClick={() => onChange({ ...stopJson, reveal: getCursorPosition() })}>
+        <Button variant="quiet" onClick={() => onChange({ ...stopJson, reveal: getCursorPosition() })}>
           {author.revealHere}
         </Button>
       )}
       {stopJson.reveal !== undefined && (
-        <Button className="quiet" onClick={() => onChange(omit(stopJson, 'reveal'))}>
+        <Button variant="quiet" onClick={() => onChange(omit(stopJson, 'reveal'))}>
           {author.removeReveal}
         </Button>
       )}
@@ -124,7 +124,7 @@ function HighlightField({ stop, onChange }: Props) {
   const light = stop.focus?.light;
   return (
     <p className="author-row">
-      <Button className="quiet" onClick={highlightSelection}>
+      <Button variant="quiet" onClick={highlightSelection}>
         {author.lightSelected}
       </Button>
       {light !== undefined && author.lit(typeof light === 'string' ? light : `${light.index} (${light.term})`)}

@@ -29,11 +29,11 @@ export default function UnsavedScenesDialog({ request }: { readonly request: Dia
       <div className="window-options" data-first>
         <p>{unsaved.about}</p>
         {request.scenes.map((scene) => (
-          <Button key={formatSceneRef(scene)} className="button" onClick={() => openChanges(scene)}>
+          <Button key={formatSceneRef(scene)} variant="secondary" onClick={() => openChanges(scene)}>
             {unsaved.open(getTitle(scene))}
           </Button>
         ))}
-        <Button className="button" onClick={presentSaved}>
+        <Button variant="secondary" onClick={presentSaved}>
           {unsaved.present}
         </Button>
       </div>

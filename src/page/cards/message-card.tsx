@@ -114,7 +114,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
         {shown.map((command) => (
           <Button
             key={command.id}
-            className="button"
+            variant="secondary"
             aria-disabled={!isEnabled(command)}
             aria-description={command.reasonIfNot ?? undefined}
             aria-keyshortcuts={command.keys?.[0]}

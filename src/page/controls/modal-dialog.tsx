@@ -70,10 +70,12 @@ export function DialogFooter({ submitLabel }: { readonly submitLabel: string }) 
   const { dialogs } = useTexts();
   return (
     <footer>
-      <Button onClick={closeDialog}>{dialogs.cancel}</Button>
-      <button type="submit" className="primary">
+      <Button variant="secondary" onClick={closeDialog}>
+        {dialogs.cancel}
+      </Button>
+      <Button type="submit" variant="primary">
         {submitLabel}
-      </button>
+      </Button>
     </footer>
   );
 }

@@ -13,7 +13,7 @@ export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress 
   return (
     <p className="looking" role="status">
       <progress value={progress} aria-label={status} /> <span>{status}</span>{' '}
-      <Button className="button" onClick={isStopped ? resume : stop}>
+      <Button variant="secondary" onClick={isStopped ? resume : stop}>
         {isStopped ? labels.goOnLooking : labels.stopLooking}
       </Button>
     </p>

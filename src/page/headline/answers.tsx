@@ -35,11 +35,7 @@ export function QuestionAnswers() {
   // An open-ended question has no options to choose from.
   return (
     stage === 'asked' && (
-      <Button
-        className="button primary"
-        onClickCapture={stopStrayTap}
-        onClick={() => revealAnswerWithoutGuess(stopIndex)}
-      >
+      <Button variant="primary" onClickCapture={stopStrayTap} onClick={() => revealAnswerWithoutGuess(stopIndex)}>
         {quiz.show}
       </Button>
     )
@@ -112,7 +108,7 @@ export function GuessFeedback() {
     <p className="answers-reply">
       {verdict === 'wrong' && listWrongGuessFeedback(context, json, guessed).join(' ')}{' '}
       {verdict !== 'right' && (
-        <Button className="quiet" onClickCapture={keepFocus} onClick={() => resetQuestion(stopIndex)}>
+        <Button variant="quiet" onClickCapture={keepFocus} onClick={() => resetQuestion(stopIndex)}>
           {context.texts.quiz.again}
         </Button>
       )}
@@ -127,7 +123,7 @@ function SkipButton() {
 
   return (
     hasPaneControls && (
-      <Button className="quiet answers-skip" onClick={() => void advanceScene()}>
+      <Button variant="quiet" className="answers-skip" onClick={() => void advanceScene()}>
         {scenePlayback.skip}
       </Button>
     )
@@ -236,7 +232,7 @@ function TargetPicker({ stopIndex, isIndex }: { readonly stopIndex: number; read
         {all.map((target) => (
           <Button
             key={target}
-            className="button"
+            variant="secondary"
             aria-label={isIndex ? quiz.index(target) : undefined}
             aria-pressed={chosen.includes(target)}
             onClick={() => choose(target)}
@@ -245,7 +241,7 @@ function TargetPicker({ stopIndex, isIndex }: { readonly stopIndex: number; read
           </Button>
         ))}
         <Button
-          className="button primary"
+          variant="primary"
           disabled={guessed === undefined}
           onClick={() => guessed !== undefined && submitGuess(stopIndex, guessed)}
         >

@@ -21,7 +21,7 @@ export default function CompareWithFix() {
   };
 
   return (
-    <Button className="quiet" onClick={compare}>
+    <Button variant="quiet" onClick={compare}>
       {narration.compareWithFix}
     </Button>
   );

@@ -76,7 +76,7 @@ function Bet({ leader, servers }: { readonly leader: Address; readonly servers: 
           .map((server) => (
             <Button
               key={server}
-              className="button"
+              variant="secondary"
               aria-label={fillTemplate(bet.on, { who: name(server) })}
               aria-describedby={questionId}
               onClick={() => placeBet(server, leader)}
@@ -110,22 +110,22 @@ function NextSteps({ next, hasTakenOver }: NextStepsProps) {
   return (
     <div className="live-buttons">
       {next !== 'done' && (
-        <Button className="button" onClick={() => acceptInvitation(next)}>
+        <Button variant="secondary" onClick={() => acceptInvitation(next)}>
           {fillTemplate(firstSteps.next[next.name], { who: name(next.who) })}
         </Button>
       )}
       {next === 'done' && (
-        <Button className="button primary" onClick={() => openRoute('learn')}>
+        <Button variant="primary" onClick={() => openRoute('learn')}>
           {firstSteps.toCourse}
         </Button>
       )}
       {hasTakenOver && next !== 'done' && next.name === 'restart' && (
-        <Button className="button" onClick={() => betAgain(next)}>
+        <Button variant="secondary" onClick={() => betAgain(next)}>
           {firstSteps.bet.again}
         </Button>
       )}
       {hasTakenOver && (
-        <Button className="quiet" onClick={showElection}>
+        <Button variant="quiet" onClick={showElection}>
           {firstSteps.seeVote}
         </Button>
       )}

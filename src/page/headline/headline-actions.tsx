@@ -63,18 +63,18 @@ export function HeadlineActions() {
       <FeatureSlot at="nextQuestion" />
       <FeatureSlot at="event" timeline={timeline} step={step} />
       {broken !== null && (
-        <Button className="quiet" onClick={() => showBroken(broken.step)}>
+        <Button variant="quiet" onClick={() => showBroken(broken.step)}>
           {narration.goThere}
         </Button>
       )}
       {offersFix && <CompareWithFix />}
       {stall !== null && (
-        <Button className="quiet" onClick={() => askWhyNot(stall.question)}>
+        <Button variant="quiet" onClick={() => askWhyNot(stall.question)}>
           {narration.standstill.why}
         </Button>
       )}
       {offersSharing && (
-        <Button className="quiet" onClick={() => openDialog({ kind: 'share' })}>
+        <Button variant="quiet" onClick={() => openDialog({ kind: 'share' })}>
           {scenePlayback.send}
         </Button>
       )}
@@ -111,7 +111,7 @@ export function WhatIfActions() {
   if (isExample)
     return (
       <div className="live-buttons original-run">
-        <Button className="quiet" aria-keyshortcuts="R" onClick={returnToOriginal}>
+        <Button variant="quiet" aria-keyshortcuts="R" onClick={returnToOriginal}>
           {scenePlayback.toOwnRun}
         </Button>
       </div>
@@ -120,7 +120,7 @@ export function WhatIfActions() {
   if (kind !== 'whatIf' && interruptsLecture)
     return (
       <div className="live-buttons original-run">
-        <Button className="quiet" onClick={() => void interruption.load().then(({ resumeLecture }) => resumeLecture())}>
+        <Button variant="quiet" onClick={() => void interruption.load().then(({ resumeLecture }) => resumeLecture())}>
           {scenePlayback.toLecture}
         </Button>
       </div>
@@ -131,11 +131,11 @@ export function WhatIfActions() {
   if (base !== 'scene' && base !== 'recording')
     return (
       <div className="live-buttons original-run">
-        <Button className="quiet" aria-keyshortcuts="R" onClick={returnToOriginal}>
+        <Button variant="quiet" aria-keyshortcuts="R" onClick={returnToOriginal}>
           {base === 'script' ? scenePlayback.toScript : scenePlayback.toOriginal}
         </Button>
         {original !== null && !hasOtherCompareButton && (
-          <Button className="quiet" onClick={() => compareWith(original.id)}>
+          <Button variant="quiet" onClick={() => compareWith(original.id)}>
             {branches.compare}
           </Button>
         )}
@@ -147,13 +147,13 @@ export function WhatIfActions() {
     <>
       {stallKey !== null && <FeaturePane key={stallKey} id="repairs" />}
       <div className="live-buttons what-if">
-        <Button className="button primary" aria-keyshortcuts="R" onClick={returnToOriginal}>
+        <Button variant="primary" aria-keyshortcuts="R" onClick={returnToOriginal}>
           {base === 'scene' ? scenePlayback.toScene : scenePlayback.toRecord}{' '}
           <span aria-hidden="true">
             <kbd>R</kbd>
           </span>
         </Button>
-        <Button className="button" onClick={playing ? pause : play}>
+        <Button variant="secondary" onClick={playing ? pause : play}>
           {playing ? scenePlayback.stopWatching : quiz.watch}
         </Button>
         {returnsByArrow && <ReturnHint />}

@@ -51,7 +51,8 @@ export default function NextButton() {
     step !== null && (
       <Button
         ref={handFocusOn}
-        className="button primary headline-next"
+        variant="primary"
+        className="headline-next"
         onClickCapture={recordTap}
         onClick={() => void step.open()}
       >

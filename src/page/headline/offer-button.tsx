@@ -22,7 +22,8 @@ export function OfferButton({ offer }: { readonly offer: Offer }) {
   if (!isEnabled(command)) return null;
   return (
     <Button
-      className="quiet headline-offer"
+      variant="quiet"
+      className="headline-offer"
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => {
         command.run();

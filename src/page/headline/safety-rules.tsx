@@ -60,7 +60,7 @@ export function InvariantStatus() {
           <b>{title}</b> {statement} {allowed !== undefined && narration.staleAllowed}
         </span>
         {step !== undefined && (
-          <Button className="quiet" popoverTarget={list} onClick={() => appStore.getState().seekStep(step)}>
+          <Button variant="quiet" popoverTarget={list} onClick={() => appStore.getState().seekStep(step)}>
             {narration.event(step)}
           </Button>
         )}

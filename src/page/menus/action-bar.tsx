@@ -58,7 +58,7 @@ export function ActionBar() {
       onClickCapture={keepFocusInBar}
     >
       {isFolded ? (
-        <Button className="action-unfold" onClick={unfoldActions}>
+        <Button variant="tinted" className="action-unfold" onClick={unfoldActions}>
           {text.unfold}
         </Button>
       ) : (
@@ -232,6 +232,7 @@ function BarButton({
 
   return (
     <Button
+      variant="secondary"
       {...button}
       aria-disabled={reason !== undefined}
       title={reason}

@@ -45,7 +45,7 @@ function Option(props: { readonly label: string; readonly about: string; readonl
     confirmPresenting(props.onChoose);
   };
   return (
-    <Button className="button" aria-labelledby={id} aria-describedby={`${id}-about`} onClick={choose}>
+    <Button variant="secondary" aria-labelledby={id} aria-describedby={`${id}-about`} onClick={choose}>
       <b id={id}>{props.label}</b>
       <span id={`${id}-about`}>{props.about}</span>
     </Button>

@@ -92,7 +92,7 @@ function RunOptions({ url, hasScenario, onProblem }: RunOptionsProps) {
       <ShareOption title={hasScript ? labels.fileOrText : labels.file}>
         <SandboxWarning />
         <div className="share-row">
-          <Button className="button" disabled={!hasScenario} onClick={downloadScenario}>
+          <Button variant="secondary" disabled={!hasScenario} onClick={downloadScenario}>
             {labels.save}
           </Button>
           <OpenFileButton className="button" onProblem={onProblem} />
@@ -190,11 +190,7 @@ function CopyField(props: {
         ) : (
           <textarea {...field} className="share-link share-code" rows={rows} />
         )}
-        <Button
-          className={rows === undefined ? 'button primary' : 'button'}
-          disabled={!isReady}
-          onClick={() => void copy()}
-        >
+        <Button variant={rows === undefined ? 'primary' : 'secondary'} disabled={!isReady} onClick={() => void copy()}>
           {props.button}
         </Button>
       </div>
@@ -245,7 +241,7 @@ function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
   return (
     <div className="share-row share-qr">
       <QrCode url={url} label={embed.qrImage(url)} />
-      <Button className="button" onClick={enlarge}>
+      <Button variant="secondary" onClick={enlarge}>
         {embed.qrLarge}
       </Button>
     </div>

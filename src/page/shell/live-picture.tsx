@@ -254,7 +254,7 @@ function Head({ isVisible, hasActions }: { readonly isVisible: boolean; readonly
 /** Brings back a server table that the scene or the viewer has folded away. */
 function UnfoldTableButton() {
   return (
-    <Button className="quiet unfold-table" onClick={unfoldTable}>
+    <Button variant="quiet" className="unfold-table" onClick={unfoldTable}>
       {useTexts().table.unfold}
     </Button>
   );

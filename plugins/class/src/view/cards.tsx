@@ -43,7 +43,7 @@ export default function AnswerCardDialog() {
       </div>
       <div className="live-buttons class-letters-row">
         {LETTERS.map((letter) => (
-          <Button key={letter} className="button" aria-pressed={letter === shown} onClick={() => setShown(letter)}>
+          <Button key={letter} variant="secondary" aria-pressed={letter === shown} onClick={() => setShown(letter)}>
             <CardFace letter={letter} />
           </Button>
         ))}

@@ -29,10 +29,16 @@ export default function ClassDialog() {
       <ServersSection />
       {isOn && (
         <footer>
-          <Button onClick={endClass}>{messages.end}</Button>
-          {!isPresenting && <Button onClick={() => enterMode('speaker')}>{menus.speaker}</Button>}
+          <Button variant="secondary" onClick={endClass}>
+            {messages.end}
+          </Button>
           {!isPresenting && (
-            <Button className="primary" onClick={() => enterMode('presentation')}>
+            <Button variant="secondary" onClick={() => enterMode('speaker')}>
+              {menus.speaker}
+            </Button>
+          )}
+          {!isPresenting && (
+            <Button variant="primary" onClick={() => enterMode('presentation')}>
               {menus.present}
             </Button>
           )}
@@ -91,7 +97,7 @@ function PhonesSection() {
       {server === null ? (
         <>
           <p className="window-note">{messages.phonesAbout}</p>
-          <Button className="button" disabled={key !== null} onClick={() => beginClass(true)}>
+          <Button variant="secondary" disabled={key !== null} onClick={() => beginClass(true)}>
             {key === null ? messages.open : messages.opening}
           </Button>
         </>
@@ -139,18 +145,21 @@ function CardsSection() {
       </p>
       <div className="share-row">
         {!isOn && (
-          <Button className="button" onClick={() => beginClass(false)}>
+          <Button variant="secondary" onClick={() => beginClass(false)}>
             {messages.count}
           </Button>
         )}
-        <Button className="button" onClick={() => openPrintDialog('cards')}>
+        <Button variant="secondary" onClick={() => openPrintDialog('cards')}>
           {messages.print}
         </Button>
-        <Button className="button" onClick={() => openPrintDialog('letters')}>
+        <Button variant="secondary" onClick={() => openPrintDialog('letters')}>
           {messages.printPages}
         </Button>
         {isPublic && (
-          <Button className="button" onClick={() => openDialog({ kind: 'code', url: link, title: messages.cardsLink })}>
+          <Button
+            variant="secondary"
+            onClick={() => openDialog({ kind: 'code', url: link, title: messages.cardsLink })}
+          >
             {messages.cardsLink}
           </Button>
         )}
@@ -180,7 +189,7 @@ function ServersSection() {
       <h3>{messages.servers}</h3>
       <p className="window-note">{isPossible ? messages.playsAbout : messages.onlyRaft}</p>
       {isPossible && <CheckboxField label={messages.plays} checked={plays} onChange={choose} />}
-      <Button className="button" onClick={() => void openScene()}>
+      <Button variant="secondary" onClick={() => void openScene()}>
         {messages.openScene}
       </Button>
     </section>

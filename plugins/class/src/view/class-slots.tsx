@@ -125,7 +125,7 @@ function GroupDecisionList({
             [true, false].map((answer) => (
               <Button
                 key={String(answer)}
-                className="button"
+                variant="secondary"
                 aria-pressed={deciding?.hands[to] === answer}
                 onClick={() => enter(to, answer)}
               >
@@ -224,15 +224,12 @@ function PollNotes({
       {poll.isOpen && (
         <div className="live-buttons">
           {poll.round === 1 && (
-            <Button
-              className={asksAgain ? 'button primary' : 'button'}
-              onClick={() => setPollProgress(now, poll, 2, false)}
-            >
+            <Button variant={asksAgain ? 'primary' : 'secondary'} onClick={() => setPollProgress(now, poll, 2, false)}>
               {messages.askAgain} {asksAgain && <kbd>→</kbd>}
             </Button>
           )}
           <Button
-            className={evaluation?.advice === 'goOn' ? 'button primary' : 'button'}
+            variant={evaluation?.advice === 'goOn' ? 'primary' : 'secondary'}
             onClick={() => setPollProgress(now, poll, poll.round, true)}
           >
             {messages.showBars} {evaluation?.advice === 'goOn' && <kbd>→</kbd>}

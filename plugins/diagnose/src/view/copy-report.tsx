@@ -32,7 +32,7 @@ export function CopyReportButton(shown: LogDiagramProps) {
 
   return (
     <>
-      <Button className="button" title={messages.copyAbout} onClick={() => void copy()}>
+      <Button variant="secondary" title={messages.copyAbout} onClick={() => void copy()}>
         {messages.copy}
       </Button>
       <span role="status">{status}</span>

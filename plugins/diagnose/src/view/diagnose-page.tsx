@@ -36,7 +36,7 @@ export default function DiagnosePage() {
       <LogReportView key={logsState.incident.report.fromUs} {...logsState}>
         <ChooseFilesButton label={messages.other} />
         {logsState.incident.report.files.some(({ format }) => format === null || format === 'described') && (
-          <Button className="button" onClick={() => setEditingFormatFor(logsState.incident)}>
+          <Button variant="secondary" onClick={() => setEditingFormatFor(logsState.incident)}>
             {texts.logFormat.form.open}
           </Button>
         )}
@@ -90,7 +90,7 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
                 <label>
                   {messages.reading(joinNames(now.names))} <progress value={now.share} />
                 </label>{' '}
-                <Button className="button" onClick={closeLogs}>
+                <Button variant="secondary" onClick={closeLogs}>
                   {messages.stop}
                 </Button>
               </p>
@@ -119,7 +119,7 @@ function ChooseFilesButton({ label }: { readonly label: string }) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <Button className="button" onClick={() => input.current?.click()}>
+      <Button variant="secondary" onClick={() => input.current?.click()}>
         {label}
       </Button>
       <input

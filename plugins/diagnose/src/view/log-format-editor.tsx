@@ -72,7 +72,7 @@ export function LogFormatEditor(props: {
       <p className="place-row">
         {current?.ok === true && (
           <Button
-            className="button"
+            variant="secondary"
             onClick={() => {
               setKnown(all);
               setDraft(null);
@@ -82,13 +82,13 @@ export function LogFormatEditor(props: {
           </Button>
         )}
         {(all.length > 0 || hasReport) && (
-          <Button className="button" onClick={() => reanalyzeLogsWithFormat({ timeUnit, lines: all })}>
+          <Button variant="secondary" onClick={() => reanalyzeLogsWithFormat({ timeUnit, lines: all })}>
             {messages.read}
           </Button>
         )}
         {all.length > 0 && (
           <Button
-            className="button"
+            variant="secondary"
             onClick={() =>
               downloadFile(
                 'log-format.json',
@@ -138,7 +138,7 @@ function LineRuleForm(props: {
       <fieldset className="place-row">
         <legend>{messages.mark}</legend>
         {LOG_PATTERN_PLACEHOLDERS.map((part) => (
-          <Button key={part} className="button" onClick={() => mark(part)}>
+          <Button key={part} variant="secondary" onClick={() => mark(part)}>
             {messages.parts[part]}
           </Button>
         ))}
@@ -177,7 +177,7 @@ function RuleList(props: {
         <li key={`${line.means} ${line.pattern.text}`}>
           <code>{line.pattern.text}</code> {messages.meanings[line.means]}{' '}
           <Button
-            className="button"
+            variant="secondary"
             aria-label={`${messages.remove} ${line.pattern.text}`}
             onClick={() => onChange(known.filter((other) => other !== line))}
           >

@@ -96,14 +96,14 @@ export function LogReportView({ incident, quoted, children }: Props) {
         <p>{rest}</p>
         <div className="place-row">
           <Button
-            className={showsLines ? 'button' : 'button primary'}
+            variant={showsLines ? 'secondary' : 'primary'}
             aria-pressed={showsLines}
             onClick={() => showLines(!showsLines)}
           >
             {messages.showLines}
           </Button>
           <Button
-            className="button"
+            variant="secondary"
             title={messages.playAbout}
             onClick={() => openAsScenario({ report, lanes }, time.atUs, clock, texts)}
           >
@@ -137,10 +137,10 @@ export function LogReportView({ incident, quoted, children }: Props) {
         </p>
         {inTime.length > 1 && (
           <p>
-            <Button className="button" aria-label={messages.previous} onClick={() => step(-1)}>
+            <Button variant="secondary" aria-label={messages.previous} onClick={() => step(-1)}>
               ←
             </Button>
-            <Button className="button" aria-label={messages.next} onClick={() => step(1)}>
+            <Button variant="secondary" aria-label={messages.next} onClick={() => step(1)}>
               →
             </Button>
           </p>

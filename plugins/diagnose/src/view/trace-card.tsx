@@ -102,7 +102,7 @@ export function TraceCard() {
             <tbody>
               <tr>
                 <th colSpan={2}>
-                  <Button className="quiet" onClick={() => showRuleInCode(description.rule)}>
+                  <Button variant="quiet" onClick={() => showRuleInCode(description.rule)}>
                     {texts.ruleAndSource(description.rule)}
                   </Button>
                 </th>
@@ -130,7 +130,7 @@ export function TraceCard() {
         <h3>{messages.stallsTitle}</h3>
         {otherStalls.map((otherStall) => (
           <p key={`${otherStall.kind} ${otherStall.place.nth}`}>
-            <Button className="quiet" onClick={() => seekToFinding(otherStall)}>
+            <Button variant="quiet" onClick={() => seekToFinding(otherStall)}>
               {fillTemplate(messages.line, otherStall.place)}
             </Button>{' '}
             {describeStall(otherStall, cluster, texts).what}
@@ -143,7 +143,7 @@ export function TraceCard() {
           <h3>{messages[title]}</h3>
           {lists[title].map((deviation) => (
             <p key={deviation.kind}>
-              <Button className="quiet" onClick={() => seekToFinding(deviation)}>
+              <Button variant="quiet" onClick={() => seekToFinding(deviation)}>
                 {fillTemplate(messages.times, { ...deviation.place, count: deviation.count })}
               </Button>{' '}
               {describeRaftDeviation(deviation, cluster, texts).did}
@@ -222,7 +222,7 @@ export function PlayOn() {
   };
   return (
     !useAppState(hasRaftTakenOver) && (
-      <Button className="button" onClick={begin}>
+      <Button variant="secondary" onClick={begin}>
         {playOn}
       </Button>
     )

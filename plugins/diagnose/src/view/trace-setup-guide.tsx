@@ -73,7 +73,7 @@ export function CopyableCode({ text = '', name }: { readonly text: string | unde
   const copy = async (): Promise<void> => navigator.clipboard.writeText(text).then(() => setCopied(text));
   return (
     <div className="code-to-copy">
-      <Button className="button" onClick={() => void copy().catch(() => setCopied(null))}>
+      <Button variant="secondary" onClick={() => void copy().catch(() => setCopied(null))}>
         {copied === text ? messages.copied : copied === null ? messages.byHand : messages.copy}
       </Button>
       <code>{copied === null ? text : (name ?? text)}</code>

@@ -212,9 +212,9 @@ function ExperimentOptions({ written, onChange, own }: Pick<Props, 'written' | '
         inputMode="numeric"
         onChange={(runs) => onChange({ ...written, runs })}
       />
-      <button type="submit" className="button primary">
+      <Button type="submit" variant="primary">
         {messages.start}
-      </button>
+      </Button>
     </>
   );
 }

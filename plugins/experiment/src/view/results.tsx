@@ -79,7 +79,7 @@ export function ExperimentResults({ playing, written, own }: Props) {
       {!isOver && (
         <div className="place-row">
           <progress value={done} max={all} aria-label={fillTemplate(messages.playing, { done, all })} />
-          <Button className="button" onClick={stopExperiment}>
+          <Button variant="secondary" onClick={stopExperiment}>
             {messages.stop}
           </Button>
         </div>
@@ -165,7 +165,7 @@ function ResultActions(
   return (
     <div className="place-row">
       <Button
-        className="button"
+        variant="secondary"
         onClick={() =>
           downloadFile(
             `${name}.csv`,
@@ -176,17 +176,17 @@ function ResultActions(
       >
         {messages.saveCsv}
       </Button>
-      <Button className="button" onClick={() => downloadFile(`${name}.svg`, renderSvg(), 'image/svg+xml')}>
+      <Button variant="secondary" onClick={() => downloadFile(`${name}.svg`, renderSvg(), 'image/svg+xml')}>
         {messages.saveSvg}
       </Button>
-      <Button className="button" onClick={() => void savePng()}>
+      <Button variant="secondary" onClick={() => void savePng()}>
         {messages.savePng}
       </Button>
-      <Button className="button" onClick={() => void copy()}>
+      <Button variant="secondary" onClick={() => void copy()}>
         {messages.copyLink}
       </Button>
       {REPLAYABLE_MEASURES.includes(experiment.measure) && (
-        <Button className="button" onClick={() => openSlowestRun(playing, combinations)}>
+        <Button variant="secondary" onClick={() => openSlowestRun(playing, combinations)}>
           {messages.showSlowest}
         </Button>
       )}

@@ -36,7 +36,7 @@ export default function StepCard({ exercise }: Props) {
       <header>
         <h2>{heading}</h2>
         {canFold && !isReceived && (
-          <Button className="quiet" aria-expanded={!isFolded} onClick={() => setIsFolded(!isFolded)}>
+          <Button variant="quiet" aria-expanded={!isFolded} onClick={() => setIsFolded(!isFolded)}>
             {build.task}
           </Button>
         )}
@@ -127,7 +127,7 @@ function NextStep({ exercise: { step, aheadCode } }: Props) {
     return (
       <p className="build-next">
         {build.finished}
-        <Button className="button primary" onClick={() => openDialog({ kind: 'share' })}>
+        <Button variant="primary" onClick={() => openDialog({ kind: 'share' })}>
           {build.handIn}
         </Button>
       </p>
@@ -137,7 +137,7 @@ function NextStep({ exercise: { step, aheadCode } }: Props) {
   return (
     <p className="build-next">
       {code === aheadCode && build.isAhead}
-      <Button className="button primary" onClick={() => void openOwnWork(step + 1)}>
+      <Button variant="primary" onClick={() => void openOwnWork(step + 1)}>
         {build.next}
       </Button>
     </p>

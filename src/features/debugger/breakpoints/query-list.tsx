@@ -128,9 +128,9 @@ function QueryField({ label, example, parse, kind, refuse, renderOffers, onAdd }
         }
         onChange={setSource}
       >
-        <button type="submit" className="button" disabled={source === '' || problem !== null || refusal !== null}>
+        <Button type="submit" variant="secondary" disabled={source === '' || problem !== null || refusal !== null}>
           {labels.add}
-        </button>
+        </Button>
       </QueryEditor>
       {problem !== null && renderOffers?.(source, () => setSource(''))}
     </form>

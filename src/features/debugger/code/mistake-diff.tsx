@@ -56,7 +56,7 @@ export default function MistakeDiff({ scenario }: FeatureSlotProps['cause']) {
           })}
         </figure>
       )}
-      <Button className="button" onClick={() => void opener.load().then(({ openMistake }) => openMistake(scenario))}>
+      <Button variant="secondary" onClick={() => void opener.load().then(({ openMistake }) => openMistake(scenario))}>
         {labels.debug}
       </Button>
     </>

@@ -117,7 +117,7 @@ function OppositeDecisionButton() {
   const { rule, outcome } = check.decision;
   const opposite = describeOutcome(rule, !outcome, context.texts, timeline.spec.raft.preVote);
   return (
-    <Button className="quiet" onClick={() => flipDecision(step, check, false, context)}>
+    <Button variant="quiet" onClick={() => flipDecision(step, check, false, context)}>
       {context.texts.workbench.flip + context.texts.common.signs.colon + opposite}
     </Button>
   );

@@ -117,12 +117,12 @@ function EditForm({ member, target, onDone }: Props) {
       />
       <ValidationErrorList problems={problem === null ? [] : [problem]} />
       <div className="share-row">
-        <Button className="button" onClick={onDone}>
+        <Button variant="secondary" onClick={onDone}>
           {texts.dialogs.cancel}
         </Button>
-        <button type="submit" className="button primary">
+        <Button type="submit" variant="primary">
           {texts.edits.apply}
-        </button>
+        </Button>
       </div>
     </form>
   );

@@ -146,7 +146,7 @@ function listEvents(story: Story, lastStep: number, listing: Listing): ListedEve
 function PageButton({ label, onClick }: { readonly label: string; readonly onClick: (() => void) | null }) {
   return (
     onClick && (
-      <Button className="quiet story-page" onClick={onClick}>
+      <Button variant="quiet" className="story-page" onClick={onClick}>
         {label}
       </Button>
     )

@@ -76,7 +76,7 @@ function Summary({ verdict, testMenu }: { readonly verdict: Judgement | null; re
       <HarmButton causeStep={open.cause?.step ?? open.step} harmStep={open.step} />
     ) : (
       show && (
-        <Button className="button primary" onClick={show}>
+        <Button variant="primary" onClick={show}>
           {texts.codeVerdict.showMe}
         </Button>
       )
@@ -148,7 +148,7 @@ function HarmButton({ causeStep, harmStep }: { readonly causeStep: number; reado
   };
 
   return (
-    <Button ref={takeLostFocus} className={isAtHarm ? 'button' : 'button primary'} onClick={seek}>
+    <Button ref={takeLostFocus} variant={isAtHarm ? 'secondary' : 'primary'} onClick={seek}>
       {isAtHarm ? words.goToCause : words.goToHarm}
     </Button>
   );

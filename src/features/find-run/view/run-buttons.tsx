@@ -32,11 +32,11 @@ export function RunButtons({ scenario, playRef }: Props) {
 
   return (
     <div className="place-row">
-      <Button ref={playRef} className="button primary" onClick={play}>
+      <Button ref={playRef} variant="primary" onClick={play}>
         {counterexample.play}
       </Button>
       {lastStep !== undefined && (
-        <Button className="button" onClick={() => edit(lastStep)}>
+        <Button variant="secondary" onClick={() => edit(lastStep)}>
           {counterexample.openScript}
         </Button>
       )}

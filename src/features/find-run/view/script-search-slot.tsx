@@ -30,7 +30,8 @@ export function ScriptSearchSlot(props: FeatureSlotProps['scriptEnd']) {
   return (
     !isPresenting && (
       <Button
-        className="quiet script-break"
+        variant="quiet"
+        className="script-break"
         onClick={() => requestScriptSearch({ text: props.text, addsLines: false })}
       >
         {labels.breakScript}

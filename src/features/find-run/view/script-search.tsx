@@ -74,11 +74,11 @@ function Panel({ message, action, children, onClose }: PanelProps) {
       {children}
       <div className="live-buttons">
         {action !== undefined && (
-          <Button className="button" onClick={action[1]}>
+          <Button variant="secondary" onClick={action[1]}>
             {action[0]}
           </Button>
         )}
-        <Button className="quiet" onClick={onClose}>
+        <Button variant="quiet" onClick={onClose}>
           {findRun.script.close}
         </Button>
       </div>

@@ -240,10 +240,10 @@ function SearchProgressBar({ seconds, state, reports }: SearchSession) {
     <div className="place-row">
       <progress value={spentMs} max={seconds * 1000} aria-label={status} />
       <p>{status}</p>
-      <Button className="button" onClick={() => setSearchPaused(state === 'running')}>
+      <Button variant="secondary" onClick={() => setSearchPaused(state === 'running')}>
         {state === 'resting' ? messages.goOn : messages.pause}
       </Button>
-      <Button className="button" onClick={stopSearch}>
+      <Button variant="secondary" onClick={stopSearch}>
         {messages.stop}
       </Button>
       <p className="place-row window-note">
@@ -292,7 +292,7 @@ function FoundResult({ session, found }: { readonly session: SearchSession; read
       <p className="place-row place-large">{describeFound(session, found, texts)}</p>
       {script === null ? (
         <div className="place-row">
-          <Button ref={focus} className="button primary" onClick={open}>
+          <Button ref={focus} variant="primary" onClick={open}>
             {texts.findRun.show}
           </Button>
           <FeatureSlot
@@ -379,7 +379,7 @@ function TimeLimitPicker(session: SearchSession) {
       {SEARCH_TIME_LIMITS_SECONDS.map((length) => (
         <Button
           key={length}
-          className="button"
+          variant="secondary"
           aria-pressed={!isOver && length === seconds}
           onClick={() => choose(length)}
         >

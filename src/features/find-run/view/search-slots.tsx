@@ -20,7 +20,7 @@ export function FindRunButton({ goal, breaking, what, isShort = false }: Feature
 
   const open = (): void => (breaking === undefined ? openSearchPage({ aim: goal }) : openDemonstration(breaking));
   return (
-    <Button className="quiet" aria-label={named(what)} onClick={open}>
+    <Button variant="quiet" aria-label={named(what)} onClick={open}>
       {isShort ? messages.buttonShort : label}
     </Button>
   );
@@ -66,7 +66,7 @@ export function ShowFoundEventButton({ timeline, step }: FeatureSlotProps['event
 
   return (
     <Button
-      className="quiet"
+      variant="quiet"
       // Take the focus: the search page has just closed, and this is the button that the user will press next.
       ref={(button) => button?.focus()}
       onClick={show}

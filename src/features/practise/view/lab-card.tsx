@@ -77,15 +77,15 @@ function GuessForm() {
       />
       <p role="status">{wrong !== null && lab.wrong(brokenRules[wrong])}</p>
       <div className="live-buttons">
-        <Button className="button primary" onClick={commit}>
+        <Button variant="primary" onClick={commit}>
           {lab.commit}
         </Button>
         {isBroken && !isDebuggerOpen && (
-          <Button className="button" onClick={toggleDebugger}>
+          <Button variant="secondary" onClick={toggleDebugger}>
             {lab.debug}
           </Button>
         )}
-        <Button className="button" onClick={() => giveUp()}>
+        <Button variant="secondary" onClick={() => giveUp()}>
           {lab.giveUp}
         </Button>
       </div>
@@ -112,16 +112,16 @@ function RevealedRule({ end }: { readonly end: LabOutcome }) {
       ))}
       <div className="live-buttons">
         {first !== undefined && (
-          <Button className="button" onClick={() => showRuleInCode(getBrokenRule(first).breaks)}>
+          <Button variant="secondary" onClick={() => showRuleInCode(getBrokenRule(first).breaks)}>
             {lab.rule}
           </Button>
         )}
         {rule !== undefined && end !== 'found' && (
-          <Button className="button" onClick={() => playFailingRun(rule, end)}>
+          <Button variant="secondary" onClick={() => playFailingRun(rule, end)}>
             {lab.watch}
           </Button>
         )}
-        <Button className="button primary" onClick={() => openNextLabExercise(rule)}>
+        <Button variant="primary" onClick={() => openNextLabExercise(rule)}>
           {lab.next}
         </Button>
       </div>

@@ -123,7 +123,7 @@ function NextTask({ task }: { readonly task: PractiseTask }) {
         <small>{texts.tasks.number(task.number, PRACTISE_TASKS.length)}</small>
         <h2>{localize(task.title)}</h2>
         <p>{texts.tasks.youHave(task.acts)}</p>
-        <Button className="button primary" onClick={() => openTask(task)}>
+        <Button variant="primary" onClick={() => openTask(task)}>
           {texts.tasks.begin}
         </Button>
       </div>
@@ -175,7 +175,7 @@ function OtherExercises() {
               </RouteLink>
             )}
           </div>
-          <Button className="button" onClick={open}>
+          <Button variant="secondary" onClick={open}>
             {start}
           </Button>
         </div>

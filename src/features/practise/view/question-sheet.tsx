@@ -26,17 +26,17 @@ export function QuestionSheet({ title, items }: Props) {
       <p className="window-note">{quiz.ways}</p>
       <SandboxWarning />
       <div className="place-row">
-        <Button className="button" onClick={() => openPrintDialog('sheet')}>
+        <Button variant="secondary" onClick={() => openPrintDialog('sheet')}>
           {quiz.printSheet}
         </Button>
-        <Button className="button" onClick={() => openPrintDialog('key')}>
+        <Button variant="secondary" onClick={() => openPrintDialog('key')}>
           {quiz.printKey}
         </Button>
-        <Button className="button" onClick={() => downloadFile(`${base}.gift.txt`, quizToGift(title, items, quiz))}>
+        <Button variant="secondary" onClick={() => downloadFile(`${base}.gift.txt`, quizToGift(title, items, quiz))}>
           {quiz.saveGift}
         </Button>
         <Button
-          className="button"
+          variant="secondary"
           onClick={() => downloadFile(`${base}.csv`, quizToCsv(quiz.columns, items, getCsvSeparator()), 'text/csv')}
         >
           {quiz.saveCsv}

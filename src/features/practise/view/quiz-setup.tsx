@@ -63,10 +63,10 @@ export function QuizSetupForm() {
         }
       />
       <div className="place-row">
-        <Button className="button primary" onClick={() => void openNextQuizQuestion()}>
+        <Button variant="primary" onClick={() => void openNextQuizQuestion()}>
           {randomQuestions.start}
         </Button>
-        <Button className="button" onClick={() => void makeSheet()}>
+        <Button variant="secondary" onClick={() => void makeSheet()}>
           {randomQuestions.sheet}
         </Button>
       </div>
@@ -104,7 +104,7 @@ export default function NextQuestionControls() {
     <>
       {all > 0 && <p>{quiz.score(right, all)}</p>}
       {isAnswered && (
-        <Button className="button primary" onClick={() => void openNextQuizQuestion()}>
+        <Button variant="primary" onClick={() => void openNextQuizQuestion()}>
           {randomQuestions.next}
         </Button>
       )}

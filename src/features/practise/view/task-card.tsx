@@ -103,7 +103,8 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
       </p>
       <div className="live-buttons">
         <Button
-          className={isOpen ? 'button primary task-main' : 'button task-main'}
+          variant={isOpen ? 'primary' : 'secondary'}
+          className="task-main"
           disabled={!isOpen}
           onClick={playing ? pause : play}
         >
@@ -111,18 +112,18 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
         </Button>
         {given === 0 && (
           <Button
-            className={isOpen ? 'button' : 'button primary'}
+            variant={isOpen ? 'secondary' : 'primary'}
             disabled={isOpen && acts.length === 0}
             onClick={undoMoveOrWait}
           >
             {menus.undo}
           </Button>
         )}
-        <Button className="button" onClick={() => openTask(task)}>
+        <Button variant="secondary" onClick={() => openTask(task)}>
           {given > 0 ? tasks.tryYourself : tasks.again}
         </Button>
         {given === 0 && (
-          <Button className="quiet" onClick={isHinted ? showSolution : () => setHinted(true)}>
+          <Button variant="quiet" onClick={isHinted ? showSolution : () => setHinted(true)}>
             {isHinted ? tasks.showSolution : tasks.hint}
           </Button>
         )}
@@ -150,11 +151,11 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
         {isInCourse ? (
           <FollowUpButton className="button primary" />
         ) : (
-          <Button className="button primary" onClick={() => (next ? openTask(next) : openRoute('practise'))}>
+          <Button variant="primary" onClick={() => (next ? openTask(next) : openRoute('practise'))}>
             {next ? tasks.next(localize(next.title)) : tasks.all}
           </Button>
         )}
-        <Button className="button" onClick={() => openTask(task)}>
+        <Button variant="secondary" onClick={() => openTask(task)}>
           {given > 0 ? tasks.tryYourself : tasks.again}
         </Button>
       </div>
@@ -166,7 +167,7 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
           value={getPageBaseUrl().url + hash}
           onChange={() => {}}
         />
-        <Button className="quiet" onClick={() => void copyLinkToClipboard(hash)}>
+        <Button variant="quiet" onClick={() => void copyLinkToClipboard(hash)}>
           {tasks.copy}
         </Button>
       </div>

@@ -32,7 +32,7 @@ export default function ExerciseCard() {
           ))}
         </ol>
       </div>
-      <Button className="button" onClick={() => openExercise()}>
+      <Button variant="secondary" onClick={() => openExercise()}>
         {rules.start}
       </Button>
     </div>

@@ -23,7 +23,7 @@ export default function LectureButtons({ onChange }: Props) {
     names.length > 0 && (
       <div className="rule-bar">
         {names.slice(0, MAX_BUTTONS).map((name) => (
-          <Button key={name} className="button" onClick={() => onChange(name)}>
+          <Button key={name} variant="secondary" onClick={() => onChange(name)}>
             {labels.changeThis(labels.rules[name])}
           </Button>
         ))}

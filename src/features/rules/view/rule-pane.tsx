@@ -44,7 +44,7 @@ export default function RulePane() {
   return (
     !isAudience && (
       <div className="rule-bar">
-        <Button className="button" onClick={showFullEditor}>
+        <Button variant="secondary" onClick={showFullEditor}>
           {rules.backToRule}
         </Button>
         <CloseButton editor={editor} />
@@ -56,7 +56,7 @@ export default function RulePane() {
 function CloseButton({ editor }: { readonly editor: RuleEditorState }) {
   const { rules } = useFeatureTexts(getRuleTexts);
   return (
-    <Button className={editor.lecture === null ? 'quiet' : 'button'} onClick={closeEditor}>
+    <Button variant={editor.lecture === null ? 'quiet' : 'secondary'} onClick={closeEditor}>
       {editor.lecture === null ? rules.close : rules.backToLecture}
     </Button>
   );
@@ -119,7 +119,7 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
         {topics.map((topic) => (
           <Button
             key={topic}
-            className="quiet"
+            variant="quiet"
             aria-expanded={help === topic}
             onClick={() => setHelp(help === topic ? null : topic)}
           >
@@ -180,7 +180,7 @@ function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; r
       </h2>
       {courseStep !== null && (
         <Button
-          className={trial?.verdict?.kind === 'sameAsRaft' ? 'button primary' : 'quiet'}
+          variant={trial?.verdict?.kind === 'sameAsRaft' ? 'primary' : 'quiet'}
           onClick={() => void courseStep.open()}
         >
           {courseStep.label}
@@ -251,11 +251,11 @@ function RuleForm({ id, editor, asked, children }: RuleFormProps) {
         />
       </div>
       <div className="rule-buttons">
-        <button type="submit" className={isSolved ? 'button' : 'button primary'} disabled={!parsed.ok}>
+        <Button type="submit" variant={isSolved ? 'secondary' : 'primary'} disabled={!parsed.ok}>
           {rules.tryIt}
-        </button>
+        </Button>
         {!isExercise && !isRecorded && (
-          <Button className="button" disabled={!parsed.ok} onClick={applyRuleToRun}>
+          <Button variant="secondary" disabled={!parsed.ok} onClick={applyRuleToRun}>
             {rules.useHere}
           </Button>
         )}

@@ -151,7 +151,7 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
         </div>
       </FeatureSlot>
       <div className="rule-buttons">
-        <Button className="button primary" disabled={!isSettled} onClick={revealVerdict}>
+        <Button variant="primary" disabled={!isSettled} onClick={revealVerdict}>
           {isSettled ? rules.reveal : rules.searching}
         </Button>
         {!isSettled && trial.progress === 'running' && <StopButton />}
@@ -162,7 +162,7 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
 
 function StopButton() {
   return (
-    <Button className="quiet" onClick={stopTrial}>
+    <Button variant="quiet" onClick={stopTrial}>
       {useFeatureTexts(getRuleTexts).rules.stop}
     </Button>
   );
@@ -197,7 +197,7 @@ function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdi
   }
 
   return steps.map(([label, onClick]) => (
-    <Button key={label} className="button" onClick={onClick}>
+    <Button key={label} variant="secondary" onClick={onClick}>
       {label}
     </Button>
   ));

@@ -22,7 +22,7 @@ export function EndingCards({ endings, action }: Props) {
         <header>
           <h3>{titles[kind]}</h3>
           {action !== null && (
-            <Button className="quiet" onClick={() => action.run(ending, outcomes[kind])}>
+            <Button variant="quiet" onClick={() => action.run(ending, outcomes[kind])}>
               {action.label}
             </Button>
           )}

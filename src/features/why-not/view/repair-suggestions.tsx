@@ -40,7 +40,7 @@ export default function RepairSuggestions() {
     <fieldset className="live-buttons what-helps">
       <legend>{texts.narration.standstill.help}</legend>
       {[...offers].slice(0, MAX_SUGGESTED_REPAIRS).map(([label, actions]) => (
-        <Button key={label} className="button" onClick={() => repair(actions)}>
+        <Button key={label} variant="secondary" onClick={() => repair(actions)}>
           {label}
         </Button>
       ))}

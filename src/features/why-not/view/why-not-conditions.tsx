@@ -217,7 +217,7 @@ function NextStep({ step }: { readonly step: ConditionRemedy }) {
       return <TimeButton text={whyNot.waits(formatMs(step.untilUs))} atUs={step.untilUs} />;
     case 'command':
       return (
-        <Button onClick={() => openDialog({ kind: 'command', client: null, server: step.server })}>
+        <Button variant="secondary" onClick={() => openDialog({ kind: 'command', client: null, server: step.server })}>
           {whyNot.acts.command}
         </Button>
       );
@@ -228,7 +228,11 @@ function NextStep({ step }: { readonly step: ConditionRemedy }) {
 
 /** Button that seeks to the time at which something happens by itself. */
 export function TimeButton({ text, atUs }: { readonly text: string; readonly atUs: number }) {
-  return <Button onClick={() => appStore.getState().seekTime(atUs)}>{text}</Button>;
+  return (
+    <Button variant="secondary" onClick={() => appStore.getState().seekTime(atUs)}>
+      {text}
+    </Button>
+  );
 }
 
 function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind: 'message' }> }) {
@@ -248,7 +252,7 @@ function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind:
         {noun} {fate}
       </span>{' '}
       {!isWaiting && (
-        <Button onClick={() => performActions({ do: 'deliver', message: step.ref })}>
+        <Button variant="secondary" onClick={() => performActions({ do: 'deliver', message: step.ref })}>
           {whyNot.acts.deliver(noun)}
         </Button>
       )}
@@ -263,7 +267,9 @@ function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] 
   const { world } = useWorldAtCursor();
   const label = actions.map((action) => getSpecialActionLabel(action, texts, name, world));
   return (
-    <Button onClick={() => performActions(...actions)}>{label[0] ?? getActionsLabel(actions, { name, texts })}</Button>
+    <Button variant="secondary" onClick={() => performActions(...actions)}>
+      {label[0] ?? getActionsLabel(actions, { name, texts })}
+    </Button>
   );
 }
 

@@ -77,7 +77,7 @@ function SearchProgress({ outlook, isStopped, onToggle }: SearchProgressProps) {
       <span>
         {outlook.isKnown ? whyNot.outlook.searching(outlook.experiment?.trials ?? 0) : whyNot.outlook.playing}
       </span>{' '}
-      <Button className="button" onClick={onToggle}>
+      <Button variant="secondary" onClick={onToggle}>
         {isStopped ? dialogs.breakpoints.goOnLooking : dialogs.breakpoints.stopLooking}
       </Button>
     </p>
@@ -107,7 +107,9 @@ function Remedies({ finding, report, nowUs }: RemediesProps) {
             if (actions === null) return null;
             return (
               <li key={text}>
-                <Button onClick={() => performActions(...actions)}>{formatRemedy(remedy, texts)}</Button>
+                <Button variant="secondary" onClick={() => performActions(...actions)}>
+                  {formatRemedy(remedy, texts)}
+                </Button>
               </li>
             );
           })}

@@ -42,7 +42,7 @@ export function useShowMoreList<T>(items: readonly T[]): readonly [shown: readon
   const [count, setCount] = useState(PAGE_SIZE);
   const remaining = items.length - count;
   const more = remaining > 0 && (
-    <Button className="button" onClick={() => setCount(count + PAGE_SIZE)}>
+    <Button variant="secondary" onClick={() => setCount(count + PAGE_SIZE)}>
       {dialogs.showMore(Math.min(PAGE_SIZE, remaining), remaining)}
     </Button>
   );

@@ -71,7 +71,7 @@ function FullScreenButton() {
   const isFull = useSyncExternalStore(subscribe, () => document.fullscreenElement !== null);
   if (!document.fullscreenEnabled) return null;
   return (
-    <Button className="quiet" aria-label={isFull ? embed.leaveFullScreen : embed.fullScreen} onClick={toggleFullScreen}>
+    <Button variant="quiet" aria-label={isFull ? embed.leaveFullScreen : embed.fullScreen} onClick={toggleFullScreen}>
       <Icon name={isFull ? 'notFull' : 'full'} />
     </Button>
   );

@@ -43,17 +43,17 @@ export default function PresentationView() {
       <PlaybackBar />
       <div className="live-buttons presentation-foot">
         {document.fullscreenEnabled && <p>{fullScreen}</p>}
-        <Button className="quiet presentation-touch" onClick={() => navigateByArrowKey(1)}>
+        <Button variant="quiet" className="presentation-touch" onClick={() => navigateByArrowKey(1)}>
           {next}
         </Button>
         {!isSecond && showsCode && (
-          <Button className="quiet" onClick={() => openDialog({ kind: 'share' })}>
+          <Button variant="quiet" onClick={() => openDialog({ kind: 'share' })}>
             {topbar.share}
           </Button>
         )}
         {!isSecond && offersCode && (
           <Button
-            className="quiet"
+            variant="quiet"
             aria-pressed={showsCode}
             aria-keyshortcuts="S"
             onMouseDown={(event) => event.preventDefault()}
@@ -63,12 +63,12 @@ export default function PresentationView() {
           </Button>
         )}
         {!isSecond && hasScript && (
-          <Button className="quiet" aria-pressed={showsEditor} aria-keyshortcuts="J" onClick={toggleScriptEditor}>
+          <Button variant="quiet" aria-pressed={showsEditor} aria-keyshortcuts="J" onClick={toggleScriptEditor}>
             {actionBar.script}
           </Button>
         )}
         {!isSecond && (
-          <Button className="quiet" onClick={() => exitPresentationMode()}>
+          <Button variant="quiet" onClick={() => exitPresentationMode()}>
             {leave}
           </Button>
         )}

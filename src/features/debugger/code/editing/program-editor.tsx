@@ -140,7 +140,7 @@ function Problem({ view, problem, onSolved }: ProblemProps) {
     <VerdictRow
       tone="failed"
       actions={
-        <Button className="button" onClick={move}>
+        <Button variant="secondary" onClick={move}>
           {editing.openBasicRaft}
         </Button>
       }
