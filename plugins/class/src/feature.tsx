@@ -71,7 +71,7 @@ function ClassItem() {
   const labels = useFeatureTexts(getClassLabels);
   return (
     <RouteCard title={labels.polls} about={labels.aboutPolls}>
-      <Button className="place-link" onClick={openClassDialog}>
+      <Button variant="secondary" onClick={openClassDialog}>
         {labels.command}
       </Button>
     </RouteCard>

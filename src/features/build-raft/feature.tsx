@@ -66,7 +66,7 @@ function Invitation() {
   const { title, about, start } = useFeatureTexts(getBuildLabels);
   return (
     <RouteCard title={title} about={about}>
-      <Button className="place-link" onClick={openLab}>
+      <Button variant="secondary" onClick={openLab}>
         {start}
       </Button>
     </RouteCard>

@@ -33,7 +33,7 @@ function CourseExportButton({ name, list }: FeatureSlotProps['scenes']) {
   const labels = useFeatureTexts(getPicturesLabels);
   return (
     <Button
-      className="place-link"
+      variant="quiet"
       aria-label={labels.course + common.signs.colon + name}
       onClick={() => openDialog({ kind: 'course', name, list })}
     >

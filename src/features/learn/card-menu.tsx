@@ -7,7 +7,13 @@ import { getLearnTexts } from './texts/index.ts';
 /** Holds all actions of a card but its main one. */
 export function CardMenu({ name, children }: { readonly name: string; readonly children: ReactNode }) {
   const label = useFeatureTexts(getLearnTexts).playlistCards.moreFor(name);
-  const button = { className: 'place-more', 'aria-label': label, title: label, children: <Icon name="more" /> };
+  const button = {
+    variant: 'icon',
+    className: 'place-more',
+    'aria-label': label,
+    title: label,
+    children: <Icon name="more" />,
+  } as const;
   return (
     <PopoverMenu label={label} button={button}>
       {children}

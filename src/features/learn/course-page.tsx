@@ -44,11 +44,11 @@ export function CoursePage() {
     <div className="course">
       <RoutePageHeader title={course.title} about={course.about}>
         <div className="place-actions">
-          <RouteLink className="place-link" route="learn" part={SYMPTOMS_PART}>
+          <RouteLink className="quiet" route="learn" part={SYMPTOMS_PART}>
             {symptoms.title}
           </RouteLink>
           {missed.length > 0 && (
-            <Button className="place-link" onClick={() => void askAgain(missed)}>
+            <Button variant="quiet" onClick={() => void askAgain(missed)}>
               {learn.askAgain(missed.length)}
             </Button>
           )}
@@ -69,18 +69,18 @@ export function CoursePage() {
         </section>
       ))}
       <nav className="place-actions" aria-label={course.more}>
-        <RouteLink className="place-link" route="learn" part={RECAP_PART}>
+        <RouteLink className="quiet" route="learn" part={RECAP_PART}>
           {learn.recap}
         </RouteLink>
         {steps.some(({ kind }) => kind === 'task') && (
-          <RouteLink className="place-link" route="practise">
+          <RouteLink className="quiet" route="practise">
             {topbar.places.practise}
           </RouteLink>
         )}
-        <Button className="place-link" onClick={startTypingLogs}>
+        <Button variant="quiet" onClick={startTypingLogs}>
           {typeLogs}
         </Button>
-        <RouteLink className="place-link" route="learn" part={OTHER_PROTOCOLS_PART}>
+        <RouteLink className="quiet" route="learn" part={OTHER_PROTOCOLS_PART}>
           {learn.others}
         </RouteLink>
       </nav>
@@ -102,7 +102,7 @@ function ChapterCard({ steps, next }: ChapterCardProps) {
 
   const { title, about } = course.chapters[entry.chapter.id];
   return (
-    <li className="place-tile">
+    <li className="pane place-tile">
       <h2>
         <Button className="course-chapter" onClick={() => void openCourseStep(entry)}>
           <LazySceneThumbnail scene={entry.chapter.scene} />

@@ -86,11 +86,17 @@ function SceneLibrary({ route, part }: LibraryProps) {
         />
       </RoutePageHeader>
       <nav className="learn-subjects" aria-label={messages.subjects(LIBRARY.length)}>
-        <RouteLink route={route} part={LIBRARY_PART} aria-current={subject === all}>
+        <RouteLink className="button" route={route} part={LIBRARY_PART} aria-current={subject === all}>
           {messages.all}
         </RouteLink>
         {[...subjects].map(([name, { title }]) => (
-          <RouteLink key={name} route={route} part={name} aria-current={subject !== null && name === part}>
+          <RouteLink
+            key={name}
+            className="button"
+            route={route}
+            part={name}
+            aria-current={subject !== null && name === part}
+          >
             {title}
           </RouteLink>
         ))}
@@ -143,13 +149,17 @@ function SubjectScenes({ scenes, myths = [], isForLecturer }: SubjectScenesProps
           />
         ))}
       </ul>
-      <ul className="place-grid place-list">
-        {myths.map(({ statement, scene: id, variant }) => (
-          <li key={statement}>
-            <Button onClick={() => void openSceneByRef({ id, variant })}>{messages.quoted(localize(statement))}</Button>
-          </li>
-        ))}
-      </ul>
+      {myths.length > 0 && (
+        <ul className="pane place-box place-grid place-list">
+          {myths.map(({ statement, scene: id, variant }) => (
+            <li key={statement}>
+              <Button onClick={() => void openSceneByRef({ id, variant })}>
+                {messages.quoted(localize(statement))}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
     </>
   );
 }

@@ -123,14 +123,14 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
   return (
     <>
       {actions.map(({ label, text, run }) => (
-        <Button key={label} className="place-link" aria-label={label} onClick={() => void run()}>
+        <Button key={label} variant="quiet" aria-label={label} onClick={() => void run()}>
           {text}
         </Button>
       ))}
       {children}
       <FeatureSlot at="scenes" name={name} list={list} />
       {isOpen && (
-        <Button className="place-link" onClick={leavePlaylist}>
+        <Button variant="quiet" onClick={leavePlaylist}>
           {playlists.leave}
         </Button>
       )}
@@ -156,7 +156,7 @@ function FixedPlaylistCard({ name, list, picture, topics }: FixedPlaylistCardPro
     editWithUndo(() => list, persistedUserPlaylist.get().length === 0 ? messages.copied : messages.replaced);
 
   return (
-    <li className="place-tile" aria-label={name}>
+    <li className="pane place-tile" aria-label={name}>
       {picture !== undefined && <LazySceneThumbnail scene={picture} />}
       <h2>{name}</h2>
       {topics !== undefined && <p>{topics}</p>}
@@ -164,11 +164,11 @@ function FixedPlaylistCard({ name, list, picture, topics }: FixedPlaylistCardPro
       <div className="place-actions">
         <PresentButton name={name} list={list} />
         <CardMenu name={name}>
-          <Button className="place-link" onClick={() => setShowsPlan(!showsPlan)}>
+          <Button variant="quiet" onClick={() => setShowsPlan(!showsPlan)}>
             {showsPlan ? messages.hidePlan : messages.plan}
           </Button>
           <PlaylistButtons name={name} list={list}>
-            <Button className="place-link" aria-label={messages.editCopyOf(name)} onClick={copy}>
+            <Button variant="quiet" aria-label={messages.editCopyOf(name)} onClick={copy}>
               {messages.editCopy}
             </Button>
           </PlaylistButtons>
@@ -202,13 +202,13 @@ function OwnPlaylistCard({ name, list }: CardProps) {
   const save = (): void => downloadFile('playlist.raftlight.json', formatPlaylistFile(list), 'application/json');
   const isEmpty = list.length === 0;
   const pick = (
-    <RouteLink className="place-link" route="teach" part={LIBRARY_PART}>
+    <RouteLink className={isEmpty ? 'button' : 'quiet'} route="teach" part={LIBRARY_PART}>
       {messages.pick}
     </RouteLink>
   );
 
   return (
-    <li className="place-tile playlist-own" aria-label={name}>
+    <li className="pane place-tile playlist-own" aria-label={name}>
       <h2>{name}</h2>
       {isEmpty ? <p>{messages.empty}</p> : <PlaylistSummary list={list} />}
       {isEmpty && <p className="playlist-note">{messages.elsewhere}</p>}
@@ -217,17 +217,17 @@ function OwnPlaylistCard({ name, list }: CardProps) {
         <CardMenu name={name}>
           {!isEmpty && pick}
           <OpenFileButton
-            className="place-link"
+            className="quiet"
             onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}
           />
           {!isEmpty && (
             <>
               <PlaylistButtons name={name} list={list}>
-                <Button className="place-link" onClick={save}>
+                <Button variant="quiet" onClick={save}>
                   {messages.save}
                 </Button>
               </PlaylistButtons>
-              <Button className="place-link" onClick={() => editWithUndo(() => [], messages.cleared)}>
+              <Button variant="quiet" onClick={() => editWithUndo(() => [], messages.cleared)}>
                 {messages.clear}
               </Button>
             </>
@@ -282,7 +282,8 @@ function EditableRows({ list }: { readonly list: Playlist }) {
           return (
             <li key={formatSceneRef(ref)} {...getRowProps(index)}>
               <Button
-                className="playlist-icon playlist-grip"
+                variant="icon"
+                className="playlist-grip"
                 aria-label={messages.move(title)}
                 title={messages.howToMove}
                 {...getHandleProps(index)}
@@ -298,7 +299,8 @@ function EditableRows({ list }: { readonly list: Playlist }) {
               {buttons.map(({ icon, label, to }) => (
                 <Button
                   key={icon}
-                  className={`playlist-icon playlist-${icon}`}
+                  variant="icon"
+                  className={`playlist-${icon}`}
                   aria-label={label}
                   disabled={list[to] === undefined}
                   onClick={() => move(index, to)}
@@ -306,7 +308,7 @@ function EditableRows({ list }: { readonly list: Playlist }) {
                   <Icon name={icon} size={18} />
                 </Button>
               ))}
-              <Button className="playlist-icon" aria-label={messages.remove(title)} onClick={() => remove(ref, index)}>
+              <Button variant="icon" aria-label={messages.remove(title)} onClick={() => remove(ref, index)}>
                 <Icon name="close" size={16} />
               </Button>
             </li>

@@ -29,7 +29,7 @@ export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef
   const isFull = own.length >= MAX_PLAYLIST_LENGTH;
   return (
     <Button
-      className="place-link"
+      variant="quiet"
       aria-label={isIn ? messages.isIn + common.signs.colon + title : messages.addThis(title)}
       title={isFull ? messages.full(MAX_PLAYLIST_LENGTH) : undefined}
       disabled={isIn || isFull}

@@ -50,7 +50,7 @@ function RecapActions() {
   return (
     <div className="place-actions">
       {next?.part === COURSE_PARTS[1] && (
-        <Button className="place-link" onClick={() => void openCourseStep(next)}>
+        <Button variant="quiet" onClick={() => void openCourseStep(next)}>
           {course.goOn(next.chapterNumber)}
         </Button>
       )}
@@ -84,7 +84,9 @@ function PartScore({ part }: { readonly part: CoursePart }) {
     exercises.length,
   );
   return (
-    <p className="place-tile place-large recap-score">{course.finished[part.playlist] + betweenSentences + score}</p>
+    <p className="pane place-tile place-large recap-score">
+      {course.finished[part.playlist] + betweenSentences + score}
+    </p>
   );
 }
 
@@ -95,7 +97,7 @@ function RecapRules({ moments }: { readonly moments: RecapMoments }) {
   const boxes = [...new Set(rules.map(([id]) => CLAUSES[id].box))];
 
   return (
-    <div className="recap">
+    <div className="pane place-box recap">
       {boxes.map((box) => (
         <section key={box}>
           <h2>{summary.boxes[box]}</h2>

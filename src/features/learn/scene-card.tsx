@@ -30,7 +30,7 @@ export function SceneCard({ scene, similar, isForLecturer, isUnfolded }: Props) 
   if (isForLecturer && slide !== undefined) sources.push(localize(slide));
 
   return (
-    <li className="place-tile">
+    <li className="pane place-tile">
       <Button className="scene-title" onClick={() => void openSceneByRef({ id, variant: null })}>
         <LazySceneThumbnail scene={id} />
         {localize(title)}
@@ -44,7 +44,8 @@ export function SceneCard({ scene, similar, isForLecturer, isUnfolded }: Props) 
           {similar.map((other) => (
             <div key={other.id} className="scene-similar">
               <Button
-                className="scene-title place-link"
+                variant="quiet"
+                className="scene-title"
                 onClick={() => void openSceneByRef({ id: other.id, variant: null })}
               >
                 {localize(other.title)}
@@ -75,7 +76,8 @@ function VariantLinks({ id, variants }: ListedScene) {
   return variants.map(({ id: variant, title }) => (
     <Button
       key={variant}
-      className="scene-variant place-link"
+      variant="quiet"
+      className="scene-variant"
       aria-label={getTitle({ id, variant })}
       onClick={() => void openSceneByRef({ id, variant })}
     >
@@ -99,7 +101,7 @@ function LecturerLinks({ id }: ListedScene) {
       <CardMenu name={title}>
         <FeatureSlot at="scenes" name={title} list={[scene]} />
         {isPublic && (
-          <Button className="place-link" aria-label={embed.qrOf(title)} onClick={showCode}>
+          <Button variant="quiet" aria-label={embed.qrOf(title)} onClick={showCode}>
             {embed.qr}
           </Button>
         )}

@@ -53,7 +53,7 @@ export function SearchResultList({ entries, isForLecturer }: Props) {
 function ArticleCard({ getLabel, excerpt, open }: SearchEntry) {
   const { palette } = useFeatureTexts(getLearnTexts);
   return (
-    <li className="place-tile">
+    <li className="pane place-tile">
       <Button className="scene-title" lang="en" onClick={open}>
         {getLabel('en')}
       </Button>

@@ -25,14 +25,14 @@ export default function TeachPage({ part }: FeatureSlotProps['teach']) {
       <ul className="place-tiles teach-tiles">
         <PlaylistCards />
         <RouteCard title={teach.example} about={teach.aboutExample}>
-          <Button className="place-link" onClick={startScriptFromLogs}>
+          <Button variant="secondary" onClick={startScriptFromLogs}>
             {teach.writeScript}
           </Button>
         </RouteCard>
         <FeatureSlot at="newScene" />
         <FeatureSlot at="forLecturers" />
         <RouteCard title={teach.homework} about={teach.aboutHomework}>
-          <PopoverMenu label={teach.homework} button={{ className: 'place-link', children: teach.chooseHomework }}>
+          <PopoverMenu label={teach.homework} button={{ variant: 'secondary', children: teach.chooseHomework }}>
             {COURSE_PARTS.map(({ playlist }) => (
               <span key={playlist}>
                 {teach.parts[playlist]}

@@ -162,6 +162,7 @@ function ChoiceListEditor(props: {
               onChange={(says) => set(isClaimChoice(choice) ? { ...choice, says } : says)}
             />
             <Button
+              variant="icon"
               aria-label={author.removeChoice(letter)}
               disabled={choices.length <= MIN_CHOICES}
               onClick={() => remove(index)}

@@ -16,7 +16,7 @@ export default function EditPlaylistButton({ list, index }: FeatureSlotProps['ow
   const hasUnsavedEdit = findUnsavedEdit(scene) !== null;
   const getName = hasUnsavedEdit ? labels.editUnsavedScene : labels.editScene;
   return (
-    <Button className="place-link" aria-label={getName(getTitle(scene))} onClick={edit}>
+    <Button variant="quiet" aria-label={getName(getTitle(scene))} onClick={edit}>
       {hasUnsavedEdit ? labels.editUnsaved : labels.edit}
     </Button>
   );

@@ -105,7 +105,7 @@ function NewSceneCard() {
   const labels = useFeatureTexts(getLectureLabels);
   return (
     <RouteCard title={labels.ownScene} about={labels.aboutOwnScene}>
-      <Button className="place-link" onClick={() => withEditor((editing) => editing.startOwnRun())}>
+      <Button variant="secondary" onClick={() => withEditor((editing) => editing.startOwnRun())}>
         {labels.writeScene}
       </Button>
     </RouteCard>

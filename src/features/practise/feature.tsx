@@ -92,7 +92,7 @@ function QuestionSheetsItem() {
   const labels = useFeatureTexts(getPractiseLabels);
   return (
     <RouteCard title={labels.questions} about={labels.aboutSheets}>
-      <RouteLink route="practise" part="questions" className="place-link">
+      <RouteLink route="practise" part="questions" className="button">
         {labels.sheets}
       </RouteLink>
     </RouteCard>

@@ -93,11 +93,11 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
       </div>
       {envelopes.length > 1 && (
         <div className="message-card-pages">
-          <Button aria-label={labels.previous} onClick={() => turnPage(-1)}>
+          <Button variant="icon" aria-label={labels.previous} onClick={() => turnPage(-1)}>
             <Icon name="previous" />
           </Button>
           <span role="status">{labels.position(index + 1, envelopes.length)}</span>
-          <Button aria-label={labels.next} onClick={() => turnPage(1)}>
+          <Button variant="icon" aria-label={labels.next} onClick={() => turnPage(1)}>
             <Icon name="next" />
           </Button>
         </div>
@@ -123,7 +123,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
             {command.label}
           </Button>
         ))}
-        <Button className="message-card-more" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+        <Button variant="quiet" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
           {isExpanded ? labels.fewer : texts.menus.more}
         </Button>
       </div>

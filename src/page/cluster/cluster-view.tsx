@@ -100,7 +100,7 @@ export function ClusterView() {
         )}
       </SvgCanvas>
       {isZoomed && (
-        <Button className="zoom-reset" onClick={reset}>
+        <Button variant="secondary" className="zoom-reset" onClick={reset}>
           {texts.cluster.resetZoom}
         </Button>
       )}

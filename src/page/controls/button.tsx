@@ -10,13 +10,13 @@ const VARIANT_CLASSES = {
   tinted: 'button tinted',
   /** A minor action, which looks like a link. */
   quiet: 'quiet',
+  /** An icon without words, such as a cross that closes something. It needs an `aria-label`. */
+  icon: 'icon-button',
 } as const;
 
-export type ButtonVariant = keyof typeof VARIANT_CLASSES;
-
-interface ButtonProps extends ComponentProps<'button'> {
+export interface ButtonProps extends ComponentProps<'button'> {
   /** Without a variant, the button has no look of its own, as suits a tab, a row of a list or a word in a sentence. */
-  readonly variant?: ButtonVariant | undefined;
+  readonly variant?: keyof typeof VARIANT_CLASSES | undefined;
 }
 
 /** A button, which submits an enclosing form only if its `type` says so. */

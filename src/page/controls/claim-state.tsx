@@ -67,6 +67,7 @@ function StepButtons({ scan, onSeek }: { readonly scan: ClaimScan; readonly onSe
 
   const renderButton = (label: string, sign: string, step: number | undefined) => (
     <Button
+      variant="icon"
       className="claim-way"
       aria-label={label}
       aria-disabled={step === undefined}

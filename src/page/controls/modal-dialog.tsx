@@ -55,7 +55,7 @@ export function ModalDialog(props: {
       <div className="window-body">
         <header>
           <h2 id={heading}>{props.title}</h2>
-          <Button aria-label={dialogs.close} onClick={() => dialog.current?.close()}>
+          <Button variant="icon" aria-label={dialogs.close} onClick={() => dialog.current?.close()}>
             <Icon name="close" size={18} />
           </Button>
         </header>

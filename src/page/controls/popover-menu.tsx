@@ -1,5 +1,6 @@
 import './popover-menu.css';
-import { type ComponentProps, type MouseEvent, type ReactNode, type ToggleEvent, useId, useRef } from 'react';
+import { type MouseEvent, type ReactNode, type ToggleEvent, useId, useRef } from 'react';
+import { Button, type ButtonProps } from './button.tsx';
 
 /** The approximate size of an open menu, in px. */
 const MENU_SIZE = { width: 220, height: 290 };
@@ -7,7 +8,7 @@ const MARGIN = 8;
 
 interface Props {
   readonly label: string;
-  readonly button: ComponentProps<'button'>;
+  readonly button: ButtonProps;
   /** A fixed width in px, for a menu whose items wrap. */
   readonly width?: number;
   readonly children: ReactNode;
@@ -38,7 +39,7 @@ export function PopoverMenu({ label, button, width, children }: Props) {
 
   return (
     <>
-      <button type="button" {...button} ref={opener} popoverTarget={id} />
+      <Button {...button} ref={opener} popoverTarget={id} />
       <fieldset
         id={id}
         className="popover-menu"

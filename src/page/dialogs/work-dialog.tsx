@@ -118,7 +118,7 @@ function VersionRow({ kind, piece, version }: PieceProps & { readonly version: L
   };
 
   return (
-    <div className="work-row">
+    <div className="work-row text-buttons">
       <Button className="work-open" onClick={() => openPiece(kind, piece, text)}>
         <span>{title || work.untitled}</span> {savedAtMs !== undefined && <small>{dates.format(savedAtMs)}</small>}
       </Button>

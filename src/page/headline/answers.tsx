@@ -81,10 +81,12 @@ function AnswerForm(question: DisplayedQuestion) {
       <Choices {...question} guessed={guessed} right={right} />
       {tap !== undefined && stage === 'asked' && <TargetPicker stopIndex={stopIndex} isIndex={'index' in tap} />}
       {tap !== undefined && guessed !== REVEALED_WITHOUT_GUESS && verdict !== 'right' && (
-        <p className={isWrong ? 'answer wrong' : undefined}>{quiz.running(formatGuess(context, json, guessed))}</p>
+        <p className={isWrong ? 'button answer wrong' : undefined}>
+          {quiz.running(formatGuess(context, json, guessed))}
+        </p>
       )}
       {tap !== undefined && right !== null && (
-        <p className="answer right">{quiz.rightIs(formatGuess(context, json, right))}</p>
+        <p className="button answer right">{quiz.rightIs(formatGuess(context, json, right))}</p>
       )}
       {stage === 'asked' && <SkipButton />}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
@@ -164,6 +166,7 @@ function Choices({
       <Button
         // biome-ignore lint/suspicious/noArrayIndexKey: while a question is being written, choices can have the same text
         key={index}
+        variant="secondary"
         className={verdict === null ? 'answer' : `answer ${verdict}`}
         aria-pressed={guessed === index}
         aria-disabled={stage !== 'asked'}

@@ -123,7 +123,7 @@ export const HeadlineSpacer = memo(function HeadlineSpacer({ survey, questionInd
 function renderForm(choices: readonly string[], lastRow: ReactNode): ReactNode {
   return (
     <div className="spacer-form" data-choices={choices.length}>
-      {join(choices.map((choice) => renderWords(choice, 'spacer-answer')))}
+      {join(choices.map((choice) => renderWords(choice, 'button spacer-answer')))}
       {lastRow}
     </div>
   );

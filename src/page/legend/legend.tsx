@@ -100,7 +100,7 @@ export default function Legend() {
           </li>
         ))}
       </ul>
-      <Button aria-label={legend.close} onClick={close}>
+      <Button variant="icon" aria-label={legend.close} onClick={close}>
         <Icon name="close" size={16} />
       </Button>
     </section>

@@ -1,13 +1,5 @@
 import './action-bar.css';
-import {
-  type ComponentProps,
-  type KeyboardEvent,
-  type MouseEvent,
-  type SubmitEvent,
-  useEffect,
-  useRef,
-  useState,
-} from 'react';
+import { type KeyboardEvent, type MouseEvent, type SubmitEvent, useEffect, useRef, useState } from 'react';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { requestPageFrame } from '#scheduler/page-lifetime.ts';
@@ -19,7 +11,7 @@ import {
   getSendCommand,
 } from '../commands/bar-commands.ts';
 import { listLeaders, parseTypedOperation, suggestOperation } from '../commands/client-commands.ts';
-import { Button } from '../controls/button.tsx';
+import { Button, type ButtonProps } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { usePointerRest } from '../input/use-pointer-rest.ts';
 import { isWorkingOnCode, useLayout } from '../layout/use-layout.ts';
@@ -54,6 +46,7 @@ export function ActionBar() {
       className="action-bar"
       aria-label={text.region}
       data-compact={isCompact}
+      data-cut={isCut}
       data-resting={isResting}
       onClickCapture={keepFocusInBar}
     >
@@ -160,36 +153,40 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
         </p>
       )}
       {asksForLeader ? (
-        <MenuButton menu="send" label={text.sendShort('…')} reasonIfNot={command.reasonIfNot} />
+        <MenuButton variant="tinted" menu="send" label={text.sendShort('…')} reasonIfNot={command.reasonIfNot} />
       ) : (
-        <CommandButton command={{ ...command, run: send }} />
+        <CommandButton
+          variant="tinted"
+          command={{ ...command, run: send }}
+          aria-label={command.label}
+          data-short={text.sendShort('').trim()}
+        />
       )}
-      {!isCompact && <MenuButton menu="send" reasonIfNot={command.reasonIfNot} />}
+      {!isCompact && <MenuButton variant="tinted" menu="send" reasonIfNot={command.reasonIfNot} />}
     </form>
   );
 }
 
-interface CommandButtonProps {
+interface CommandButtonProps extends ButtonProps {
   readonly command: UiCommand;
-  readonly className?: string;
 }
 
-function CommandButton({ command: { label, run, reasonIfNot }, className }: CommandButtonProps) {
+function CommandButton({ command: { label, run, reasonIfNot }, ...button }: CommandButtonProps) {
   return (
-    <BarButton className={className} reasonIfNot={reasonIfNot} onClick={run}>
+    <BarButton {...button} reasonIfNot={reasonIfNot} onClick={run}>
       <span>{label}</span>
     </BarButton>
   );
 }
 
-interface MenuButtonProps {
+interface MenuButtonProps extends Pick<ButtonProps, 'variant'> {
   readonly menu: ActionMenuName;
   /** Without a label, the button is the arrow of a split button. */
   readonly label?: string | undefined;
   readonly reasonIfNot?: string | null;
 }
 
-function MenuButton({ menu, label, reasonIfNot = null }: MenuButtonProps) {
+function MenuButton({ menu, label, variant, reasonIfNot = null }: MenuButtonProps) {
   const title = useTexts().actionBar.menus[menu];
   const isOpen = useAppState(({ menu: open }) => open?.target.kind === 'actions' && open.target.menu === menu);
 
@@ -200,6 +197,7 @@ function MenuButton({ menu, label, reasonIfNot = null }: MenuButtonProps) {
 
   return (
     <BarButton
+      variant={variant}
       className={label === undefined ? 'action-arrow' : `action-${menu}`}
       aria-label={label === undefined ? title : undefined}
       aria-haspopup="menu"
@@ -218,10 +216,11 @@ function MenuButton({ menu, label, reasonIfNot = null }: MenuButtonProps) {
  * click does not take the focus, so that Space and the arrow keys keep controlling the run.
  */
 function BarButton({
+  variant = 'secondary',
   reasonIfNot,
   onClick,
   ...button
-}: ComponentProps<typeof Button> & { readonly reasonIfNot: string | null }) {
+}: ButtonProps & { readonly reasonIfNot: string | null }) {
   const { unavailable } = useTexts().actionBar;
   const reason = reasonIfNot === null ? undefined : unavailable(reasonIfNot);
   const explain = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
@@ -232,8 +231,8 @@ function BarButton({
 
   return (
     <Button
-      variant="secondary"
       {...button}
+      variant={variant}
       aria-disabled={reason !== undefined}
       title={reason}
       onMouseDown={(event) => event.preventDefault()}

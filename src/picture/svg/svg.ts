@@ -113,7 +113,7 @@ const COLOURS = {
     line: '#2d343e',
     'line-strong': '#6b7480',
     paper: '#14181d',
-    region: '#191e24',
+    region: '#20262e',
     accent: '#b3b0ff',
     'accent-text': '#d3d1ff',
     lit: '#2f3243',

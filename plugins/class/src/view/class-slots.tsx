@@ -118,7 +118,7 @@ function GroupDecisionList({
   return (
     <fieldset className="answers class-groups" aria-label={messages.servers}>
       {round.map(({ message: { to } }) => (
-        <div key={to} className="answer">
+        <div key={to} className="button answer">
           <strong>{name(to)}</strong>
           {key !== null && messages.answers(sumCounts(heard[deciding?.poll ?? '']?.[to - 1] ?? {}))}
           {key === null &&
@@ -166,7 +166,7 @@ function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] 
   return (
     <fieldset className="answers class-groups" aria-label={messages.servers}>
       {verdicts.map(({ server, answer, raft, votes }) => (
-        <div key={server} className={answer === raft ? 'answer' : 'answer class-against'}>
+        <div key={server} className={answer === raft ? 'button answer' : 'button answer class-against'}>
           <strong>
             {name(server)} {answer ? messages.yes : messages.no}
           </strong>

@@ -39,7 +39,7 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
         const isRight = right !== null && answerIncludesOption(view.kind, right, index);
         const label = view.kind === 'letters' || view.kind === 'numbers' ? formatChoiceLabel(view.kind, index) : '';
         return (
-          <div key={option} className={isRight ? 'answer right' : 'answer'}>
+          <div key={option} className={isRight ? 'button answer right' : 'button answer'}>
             {(isRight || label !== '') && <b>{isRight ? '✓' : label}</b>}
             <div className="class-option">
               {option}

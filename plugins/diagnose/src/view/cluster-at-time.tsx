@@ -86,7 +86,7 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
   };
 
   return (
-    <div ref={box} className="diagnose-servers">
+    <div ref={box} className="pane diagnose-servers">
       {size.width > 0 && (
         <SvgCanvas {...size}>
           {isCut && (

@@ -70,12 +70,12 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
   return (
     <>
       <RoutePageHeader title={messages.title} about={messages.about}>
-        <RouteLink className="place-link" route="learn" part="bugs">
+        <RouteLink className="quiet" route="learn" part="bugs">
           {messages.toSymptoms}
         </RouteLink>
       </RoutePageHeader>
       <div className={now.kind === 'ready' ? undefined : 'place-sides'}>
-        <section>
+        <section className="pane place-box">
           {now.kind !== 'ready' && <h2>{messages.ofCluster}</h2>}
           <div className="diagnose-opening">
             <p className="place-large">{messages.drop}</p>

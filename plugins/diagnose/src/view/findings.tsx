@@ -39,7 +39,7 @@ export function FindingList<T>({ items, initialCount, describe, chosen, onChoose
         ))}
       </ol>
       {items.length > count && (
-        <Button className="place-link" onClick={() => setCount(count + PAGE_SIZE)}>
+        <Button variant="quiet" onClick={() => setCount(count + PAGE_SIZE)}>
           {logsWindow.more(items.length - count)}
         </Button>
       )}

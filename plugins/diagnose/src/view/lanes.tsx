@@ -76,16 +76,16 @@ export function InteractiveLogDiagram({ report, lanes, window, atUs, outage, onT
     : [];
 
   return (
-    <section className="diagnose-lanes" aria-label={logsWindow.lanes}>
+    <section className="pane diagnose-lanes" aria-label={logsWindow.lanes}>
       <div className="diagnose-steps">
         {children}
-        <Button className="place-link" aria-label={spacetime.zoomOut} onClick={() => zoomBy(1 / ZOOM_STEP)}>
+        <Button variant="quiet" aria-label={spacetime.zoomOut} onClick={() => zoomBy(1 / ZOOM_STEP)}>
           −
         </Button>
-        <Button className="place-link" aria-label={spacetime.zoomIn} onClick={() => zoomBy(ZOOM_STEP)}>
+        <Button variant="quiet" aria-label={spacetime.zoomIn} onClick={() => zoomBy(ZOOM_STEP)}>
           +
         </Button>
-        <Button className="place-link" onClick={() => onWindow(getFullTimeWindow(lanes.endUs))}>
+        <Button variant="quiet" onClick={() => onWindow(getFullTimeWindow(lanes.endUs))}>
           {logsWindow.wholeTime}
         </Button>
       </div>

@@ -50,7 +50,7 @@ export function LogFormatEditor(props: {
   const isTimed = all.some(({ pattern }) => pattern.parts.has('time'));
 
   return (
-    <section className="describe" aria-label={messages.open}>
+    <section className="pane place-box describe" aria-label={messages.open}>
       <p>{messages.about}</p>
       <ul className="describe-lines" aria-label={messages.lines}>
         {unmatched.map((line) => (

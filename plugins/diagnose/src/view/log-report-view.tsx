@@ -92,7 +92,7 @@ export function LogReportView({ incident, quoted, children }: Props) {
         </h1>
       </hgroup>
       <ClusterAtTimeDiagram report={report} lanes={lanes} atUs={time.atUs} />
-      <section className="diagnose-report" aria-label={texts.clusterLogs.summary.title}>
+      <section className="pane diagnose-report" aria-label={texts.clusterLogs.summary.title}>
         <p>{rest}</p>
         <div className="place-row">
           <Button

@@ -20,7 +20,7 @@ const LANGUAGES = {
 export function TraceSetupGuide() {
   const { ownRaft: messages } = useFeatureTexts(getDiagnoseTexts);
   return (
-    <section className="first-trace">
+    <section className="pane place-box first-trace">
       <h2>{messages.title}</h2>
       <p role="status">{useRoute()?.part.startsWith('trace-') ? <b>{messages.wanted}</b> : messages.about}</p>
       <TabbedChoice all={LANGUAGES}>
@@ -56,7 +56,7 @@ export function TabbedChoice<T>({
     <>
       <div className="one-of">
         {Object.keys(all).map((name, index) => (
-          <Button key={name} aria-pressed={index === chosen} onClick={() => choose(index)}>
+          <Button variant="secondary" key={name} aria-pressed={index === chosen} onClick={() => choose(index)}>
             {name}
           </Button>
         ))}

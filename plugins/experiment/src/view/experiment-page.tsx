@@ -74,24 +74,28 @@ export default function ExperimentPage() {
   return (
     <section>
       <RoutePageHeader title={current?.title ?? ''} about={current?.about} />
-      {getSelectedFigureName(written) === null && (
-        <QuestionForm written={written} own={own} onChange={setWritten} onChoice={begin} />
-      )}
-      <ValidationErrorList problems={problems} />
-      {now !== null && <ExperimentResults playing={now} written={submitted} own={own} />}
-      <h2>{messages.others}</h2>
-      <ul className="place-grid place-list experiment-questions">
-        {questions.map(({ question, title }) => (
-          <li key={question}>
-            <Button
-              aria-current={question === written.question}
-              onClick={(event) => choose(question, event.currentTarget)}
-            >
-              {question === 'timeout' ? messages.bestTimeout : title}
-            </Button>
-          </li>
-        ))}
-      </ul>
+      <div className="pane place-box">
+        {getSelectedFigureName(written) === null && (
+          <QuestionForm written={written} own={own} onChange={setWritten} onChoice={begin} />
+        )}
+        <ValidationErrorList problems={problems} />
+        {now !== null && <ExperimentResults playing={now} written={submitted} own={own} />}
+      </div>
+      <div className="pane place-box">
+        <h2>{messages.others}</h2>
+        <ul className="place-grid place-list experiment-questions">
+          {questions.map(({ question, title }) => (
+            <li key={question}>
+              <Button
+                aria-current={question === written.question}
+                onClick={(event) => choose(question, event.currentTarget)}
+              >
+                {question === 'timeout' ? messages.bestTimeout : title}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      </div>
     </section>
   );
 }

@@ -88,7 +88,7 @@ async function renderArticlePage(article: Article): Promise<StaticPage> {
     markdown.parser(blocks.slice(first)),
   ].join('');
   // biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the project's own Markdown
-  const body = renderBody('../', <main className="prose article" dangerouslySetInnerHTML={{ __html: html }} />);
+  const body = renderBody('../', <main className="pane prose article" dangerouslySetInnerHTML={{ __html: html }} />);
   const preview = drawPreview(title, drawPanels(runFigure(await loadFigure(previewFigure))).slice(0, 1));
   return { path: part.articlePage, title, description, body, isLive: true, preview };
 }

@@ -31,7 +31,7 @@ export function Control({ control, id }: { readonly control: FigureControl; read
           <span id={id}>{control.label}</span>
           <span className="figure-options">
             {control.options.map(({ label }, index) => (
-              <label key={label}>
+              <label key={label} className="button">
                 <input type="radio" name={id} value={label} defaultChecked={index === 0} /> {label}
               </label>
             ))}
@@ -44,7 +44,13 @@ export function Control({ control, id }: { readonly control: FigureControl; read
           <label htmlFor={id}>{control.label}</label>
           <span className="figure-options">
             {control.examples.map(({ label, value }, index) => (
-              <button key={label} type="button" className="figure-example" value={value} aria-pressed={index === 0}>
+              <button
+                key={label}
+                type="button"
+                className="button figure-example"
+                value={value}
+                aria-pressed={index === 0}
+              >
                 {label}
               </button>
             ))}

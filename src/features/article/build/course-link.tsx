@@ -21,7 +21,7 @@ export function renderCourseLink(part: CoursePart, anchor: string): string {
   if (chapter === undefined) return '';
   return renderToStaticMarkup(
     <p className="course-link">
-      <a href={`../#/scene/${chapter.scene}?list=${part.playlist}`}>
+      <a className="button tinted" href={`../#/scene/${chapter.scene}?list=${part.playlist}`}>
         Continue with chapter {getChapterNumber(chapter)} of the course
       </a>
       Predict a run, and then try it yourself.

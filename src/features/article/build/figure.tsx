@@ -32,7 +32,7 @@ export async function renderFigure(name: string, description: string): Promise<s
           <Control key={control.label} control={control} id={getControlId(name, index)} />
         ))}
         <fieldset className="figure-footer" disabled>
-          {canPlay && <button type="button" className="figure-play" aria-label="Play" />}
+          {canPlay && <button type="button" className="button figure-play" aria-label="Play" />}
           {question !== undefined && <span className="figure-verdict" tabIndex={-1} />}
           {run.timeline.steps > 0 && (
             <a className="figure-link" href={await buildDebuggerLink(run)}>
@@ -78,6 +78,7 @@ function Prediction({ question: { asks, choices }, run, panels }: PredictionProp
         {choices.map(({ says, holds }) => (
           <button
             key={says}
+            className="button"
             type="button"
             value={evaluate(run, holds) === true ? 'You were right.' : 'Not what you predicted!'}
           >
@@ -85,7 +86,7 @@ function Prediction({ question: { asks, choices }, run, panels }: PredictionProp
           </button>
         ))}
       </span>
-      <button type="button" className="figure-skip">
+      <button type="button" className="quiet figure-skip">
         Just show me
       </button>
     </fieldset>

@@ -18,7 +18,7 @@ function renderIndex(): StaticPage {
   const description = 'How to watch a Raft cluster, break it, debug it, teach with it and share it.';
   const body = renderBody(
     '../',
-    <main className="prose manual-index">
+    <main className="pane prose manual-index">
       <h1>{title}</h1>
       <p>
         {description} New here? Start with <a href="tutorial/">the tutorial</a>.
@@ -45,7 +45,7 @@ function renderManualPage(page: ManualPage, position: number): StaticPage {
     APP_ROOT,
     <div className="manual">
       {/* biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the project's own Markdown */}
-      <main className="prose" dangerouslySetInnerHTML={{ __html: content }} />
+      <main className="pane prose" dangerouslySetInnerHTML={{ __html: content }} />
       <PageList current={page} />
     </div>,
   );

@@ -69,11 +69,14 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
   const position = LIBRARY.indexOf(scene);
   const body = renderBody(
     ROOT,
-    <main className="prose scene">
+    <main className="pane prose scene">
       <h1>{title}</h1>
       <p>{goal}</p>
       <p className="scene-start">
-        <a href={`${ROOT}#/scene/${id}`}>Open it live</a> About {minutes} minutes
+        <a className="button primary" href={`${ROOT}#/scene/${id}`}>
+          Open it live
+        </a>{' '}
+        About {minutes} minutes
       </p>
       <figure aria-label={shown?.text.en}>
         <Panels panels={panels} />

@@ -154,7 +154,6 @@ function HitCountField(props: { readonly breakpoint: Breakpoint; readonly onChan
       {labels.fromHit}{' '}
       <input
         type="number"
-        className="text-input"
         min="1"
         max={MAX_HIT_COUNT}
         aria-label={labels.fromHitOf(getLabel(breakpoint))}

@@ -45,7 +45,7 @@ export function QueryList<Item>(props: Props<Item>) {
             {renderPrefix?.(item, index)}
             <code>{getLabel(item)}</code>
             <Button
-              className="query-remove"
+              variant="icon"
               title={remove}
               aria-label={removeThis(getLabel(item))}
               onClick={() => onChange(items.toSpliced(index, 1))}

@@ -33,7 +33,6 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
   return (
     <li className="branch-row">
       <input
-        className="text-input"
         aria-label={labels.name(name)}
         value={name}
         onChange={(event) => renameBranch(id, event.target.value)}

@@ -165,7 +165,7 @@ function TestMenu({ tests, children }: { readonly tests: readonly CodeTestResult
   const passed = tests.filter(({ finding }) => !isAtLeast(finding, 'stuck'));
 
   return (
-    <PopoverMenu label={words.testList} button={{ className: 'quiet', children: words.testList }} width={380}>
+    <PopoverMenu label={words.testList} button={{ variant: 'quiet', children: words.testList }} width={380}>
       <p>{words.passed(passed.length, tests.length)}</p>
       {children}
       {tests.map((test) => (

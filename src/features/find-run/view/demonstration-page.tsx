@@ -42,19 +42,19 @@ export default function DemonstrationPage({ rule, onSearch }: Props) {
         {runs !== null && <RunButtons scenario={runs.scenario} />}
       </RoutePageHeader>
       {runs !== null && (
-        <>
+        <div className="pane place-box">
           <CounterexampleView runs={runs} cause={<FeatureSlot at="cause" rule={rule} scenario={runs.scenario} />} />
           <div className="place-actions">
-            <RouteLink className="place-link" route="learn" part={toSymptomPart(demonstration.symptom)}>
+            <RouteLink className="quiet" route="learn" part={toSymptomPart(demonstration.symptom)}>
               {messages.otherCauses}
             </RouteLink>
             {!preservesLiveness(rule) && (
-              <Button className="place-link" onClick={onSearch}>
+              <Button variant="quiet" onClick={onSearch}>
                 {messages.search}
               </Button>
             )}
           </div>
-        </>
+        </div>
       )}
     </section>
   );

@@ -56,20 +56,20 @@ export default function SearchPage({ part }: FeatureSlotProps['experiment']) {
   const search = request !== undefined && <SearchPanel key={JSON.stringify(request)} {...request} />;
 
   return part === '' ? (
-    <section className="place-box">
+    <section className="pane place-box">
       <ObjectiveList />
       {search}
     </section>
   ) : (
-    <section className="place-sides">
-      <div>
-        {part !== 'search' && <UnknownPageNotice part={part} />}
-        <RoutePageHeader title={messages.alone} />
-        {search || <Examples />}
+    <section>
+      {part !== 'search' && <UnknownPageNotice part={part} />}
+      <RoutePageHeader title={messages.alone} />
+      <div className="place-sides">
+        <div className="pane place-box">{search || <Examples />}</div>
+        <div className="pane place-box">
+          <ObjectiveList />
+        </div>
       </div>
-      <div className="place-box">
-        <ObjectiveList />
-      </div>{' '}
     </section>
   );
 }
@@ -94,7 +94,7 @@ function Examples() {
           <li key={breaking}>
             <Button onClick={() => requestSearch({ aim: { kind: 'anyRule' }, breaking })}>
               {brokenRules[breaking]}
-              <small className="place-link">{messages.buttonShort}</small>
+              <span className="place-verb">{messages.buttonShort}</span>
             </Button>
           </li>
         ))}
@@ -329,7 +329,7 @@ function OtherViolationLinks(props: Pick<SearchSession, 'task' | 'script'> & { r
       {others.map((rule) => (
         <Button
           key={rule}
-          className="place-link"
+          variant="quiet"
           onClick={() => beginSearch({ ...task, ...known, aim: { kind: 'rule', rule } }, getDefaultTimeLimit(task))}
         >
           {invariants[rule].title}

@@ -20,7 +20,7 @@ export function listFoundCauses(entries: readonly SearchEntry[]): (Cause | Desig
 /** Each cause links to a run that shows it, and says how it shows and what to check. */
 export function CauseList({ causes }: { readonly causes: readonly (Cause | DesignChoice)[] }) {
   return (
-    <ul className="learn-causes">
+    <ul className="pane place-box learn-causes">
       {causes.map((cause) =>
         'rule' in cause ? (
           <BrokenRuleItem key={cause.rule} rule={cause.rule} />

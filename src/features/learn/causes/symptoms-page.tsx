@@ -59,9 +59,9 @@ export function SymptomsPage({ part }: { readonly part: string }) {
 function SymptomList() {
   const { kinds } = useFeatureTexts(getLearnTexts).symptoms;
   return (
-    <ul className="learn-symptom-list">
+    <ul className="place-tiles learn-symptom-list">
       {SYMPTOMS.map((symptom) => (
-        <li key={symptom}>
+        <li key={symptom} className="pane place-tile">
           <RouteLink route="learn" part={toSymptomPart(symptom)}>
             <b>{kinds[symptom].title}</b> <span>{kinds[symptom].about}</span>
           </RouteLink>
@@ -84,7 +84,7 @@ function CausesByFeature({ symptom }: { readonly symptom: Symptom }) {
         </section>
       ))}
       <div className="place-actions">
-        <RouteLink className="place-link" route="learn" part={SYMPTOMS_PART}>
+        <RouteLink className="quiet" route="learn" part={SYMPTOMS_PART}>
           {all}
         </RouteLink>
       </div>

@@ -74,7 +74,7 @@ function TaskOverview() {
         {next !== undefined && <NextTask task={next} />}
         <OtherExercises />
       </div>
-      <div className="place-grid task-list">
+      <div className="pane place-box place-grid task-list">
         {TASK_DIFFICULTIES.map((level) => (
           <section key={level}>
             <h2>{tasks.levels[level]}</h2>
@@ -113,7 +113,7 @@ function NextTask({ task }: { readonly task: PractiseTask }) {
   }, [task, texts]);
 
   return (
-    <section className="task-next">
+    <section className="pane place-box task-next">
       <span className="place-picture" aria-hidden="true">
         <SvgCanvas width="100%" height="100%" viewBox={`0 0 ${width} ${height}`}>
           <SvgMarks marks={marks} />
@@ -162,7 +162,7 @@ function OtherExercises() {
   ];
 
   return (
-    <section className="practise-other">
+    <section className="pane place-box practise-other">
       <FeatureSlot at="exercises" />
       {exercises.map(({ title, about, start, open }) => (
         <div key={title}>
@@ -170,7 +170,7 @@ function OtherExercises() {
             <h2>{title}</h2>
             <p>{about}</p>
             {title === messages.questions && (
-              <RouteLink route="practise" part="questions" className="quiet place-link">
+              <RouteLink route="practise" part="questions" className="quiet">
                 {messages.choose}
               </RouteLink>
             )}
@@ -194,12 +194,12 @@ function QuestionOverview() {
   return (
     <>
       <RoutePageHeader title={messages.questions} about={about} />
-      <div className="place-grid practise-questions">
+      <div className="pane place-box place-grid practise-questions">
         <QuizSetupForm />
         {isQuiz && <SceneQuestionList />}
       </div>
       {QUIZ_CHAPTERS.map(({ title, scenes }) => (
-        <section key={title}>
+        <section key={title} className="pane place-box">
           <h2>{localize(title)}</h2>
           <ul className="place-grid place-list">
             {scenes

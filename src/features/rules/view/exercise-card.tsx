@@ -21,7 +21,7 @@ export default function ExerciseCard() {
           {EXERCISES.map((name, index) => (
             <li key={name}>
               <Button
-                className={solved[name] === undefined ? undefined : 'done'}
+                variant={solved[name] === undefined ? 'secondary' : 'tinted'}
                 title={rules.questions[name]}
                 aria-label={solved[name] === undefined ? rules.questions[name] : rules.solved(rules.questions[name])}
                 onClick={() => openExercise(name)}

@@ -144,7 +144,7 @@ function Prediction({ trial }: Pick<Props, 'trial'>) {
       <FeatureSlot at="answers">
         <div className="answers">
           {rules.predictions.map((option, index) => (
-            <div key={option} className="answer">
+            <div key={option} className="button answer">
               <b>{formatChoiceLabel('letters', index)}</b> {option}
             </div>
           ))}
