@@ -102,7 +102,7 @@ test.describe('dialogs', () => {
 test.describe('phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('axe finds nothing serious on a phone, nor where a safety rule is broken', { tag: '@release' }, async ({
+  test('axe finds nothing serious on a phone, nor where a safety rule is violated', { tag: '@release' }, async ({
     page,
   }) => {
     await openFirstVisit(page);
@@ -118,6 +118,6 @@ test.describe('phone', () => {
       page,
       await createMomentLink(defaultScenarioWith([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 200),
     );
-    await expectAccessible(page, 'a broken safety rule');
+    await expectAccessible(page, 'a violated safety rule');
   });
 });

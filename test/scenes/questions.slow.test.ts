@@ -80,7 +80,7 @@ describe('a question in presentation mode', () => {
   });
 
   it('states what the servers do if a rule is broken on purpose', () => {
-    const mentionsBrokenRule = (said: string): boolean => /\bhere\b|breaks the safety rule/i.test(said);
+    const mentionsBrokenRule = (said: string): boolean => /\bhere\b|violates the safety rule/i.test(said);
     expect(namesOf(({ scenario, said }) => scenario.broken !== undefined && !mentionsBrokenRule(said))).toEqual([]);
   });
 

@@ -30,6 +30,9 @@ const ALL_SCENES = [...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS];
 
 export const OTHER_PROTOCOLS_PART = 'other-protocols';
 
+/** Released links name these subjects by other words than their titles. */
+const RELEASED_PARTS: Readonly<Record<string, string>> = { 'broken-rules': 'lab', 'repairing-logs': 'leader-changes' };
+
 interface LibraryProps {
   /** Under Teach, the cards have the lecturer's links. */
   readonly route: 'learn' | 'teach';
@@ -115,7 +118,8 @@ function useSubjects(): ReadonlyMap<string, Subject> {
   const subjects = new Map<string, Subject>();
   for (const chapter of CHAPTERS.filter(({ scenes }) => scenes.some(isRaft))) {
     const [title = '', about = ''] = localize(chapter.title).split(/: |：/);
-    subjects.set(titleToFileName(chapter.title.replace(/:.*/, '')), {
+    const part = titleToFileName(chapter.title.replace(/:.*/, ''));
+    subjects.set(RELEASED_PARTS[part] ?? part, {
       title,
       about,
       scenes: chapter.scenes.filter(isRaft),

@@ -71,7 +71,7 @@ export function appendEntriesReceived(turn: Turn, from: ServerId, request: Appen
  */
 export function followLeader(turn: Turn, request: AppendEntriesRequest | InstallSnapshotRequest): void {
   const { server } = turn;
-  // Two leaders in one term: Election Safety is broken already.
+  // Two leaders in one term: Election Safety is violated already.
   if (server.role === 'leader') return;
 
   if (server.role !== 'follower') {

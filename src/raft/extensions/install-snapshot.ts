@@ -26,7 +26,7 @@ export function installSnapshotReceived(turn: Turn, from: ServerId, request: Ins
   }
 
   followLeader(turn, request);
-  // Two leaders in one term: Election Safety is broken already.
+  // Two leaders in one term: Election Safety is violated already.
   if (turn.server.role === 'leader') return;
   if (isOld(turn, request)) {
     answer(turn, from, request, 0, request.lastIndex);

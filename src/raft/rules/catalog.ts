@@ -64,7 +64,7 @@ const BASIC_RULES = {
   completedWriteRule: ['P9', 'etcd'],
   /**
    * A server that lost its disk has forgotten its term, its vote and its entries. If it comes back under its old name,
-   * safety rules can break.
+   * safety rules can be violated.
    */
   wipedDisk: ['P10', '§3.8'],
   /**

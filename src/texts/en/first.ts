@@ -129,7 +129,7 @@ export const transport = {
     delivered: 'message delivered',
     committed: 'commit',
     clientAnswered: 'reply to a client',
-    violation: 'broken safety rule',
+    violation: 'violated safety rule',
   },
   eventOf: (step: number, steps: number) => `${steps < 10_000 ? 'Event ' : '#'}${step} of ${steps}`,
   previousStop: 'Previous stop',

@@ -41,7 +41,7 @@ const keywords: Readonly<Record<string, string>> = {
   manual: 'documentation docs guide reference',
   buildRaft: 'implement program lab assignment, write Raft yourself',
   work: 'recent saved draft programs scripts, lost text',
-  editCode: 'try your own bug, my own bug, edit change remove delete a line, test my mistake, verdict',
+  editCode: 'try your own bug, my own bug, edit change remove delete a line, test my bug, verdict',
   'place.learn': 'course chapters',
   'place.teach': 'playlist lecture class material',
   'place.practise': 'practise practice quiz tasks',

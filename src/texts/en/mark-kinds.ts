@@ -318,8 +318,8 @@ export const markKinds = {
     sentence: 'The number says how often. Raft counts each voter once.',
   },
   unfoundedSeat: {
-    name: 'Counted by mistake',
-    title: '{server} is counted by mistake ({value})',
+    name: 'Wrongly counted',
+    title: '{server} is wrongly counted ({value})',
     sentence: '{server} is not a voter, did not give this vote, or had not stored the entry.',
   },
   hiddenSeat: {

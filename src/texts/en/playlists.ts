@@ -24,7 +24,7 @@ export const sceneProblems = {
   undecided: 'Stop {stop}: {holding} choices turn out to be correct.',
   unreadable: 'Stop {stop}: {member} cannot be parsed.',
   silent: 'Stop {stop} has no text.',
-  broken: 'Event {step} breaks {invariant}, although no rule is broken on purpose.',
+  broken: 'Event {step} violates {invariant}, although no rule is broken on purpose.',
   noStops: 'There are no stops yet.',
   noTitle: 'The scene has no title.',
 } as const;

@@ -246,7 +246,7 @@ export const whyNot = {
 /** The verdicts on a property, given the run so far. */
 export const verdicts = {
   holds: 'holds so far',
-  broken: 'first broken at event {step}',
+  broken: 'first violated at event {step}',
   seen: 'first seen at event {step}',
   notSeen: 'not seen yet',
   reached: 'holds so far: the condition is true at event {step}',

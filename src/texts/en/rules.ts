@@ -57,7 +57,7 @@ export const brokenRules = {
   skipConsistencyCheck: 'A follower appends entries without checking the entry before them',
   answerOwnLength: 'A follower acknowledges its whole log, not just what it received',
   dropStaleAppends: 'A server does not reply to requests from an old leader',
-  ignoreTermInAnswers: 'A leader mistakes a newer term in a reply for a log mismatch',
+  ignoreTermInAnswers: 'A leader treats a newer term in a reply as a log mismatch',
   countStaleAcks: 'A leader counts acknowledgements from older terms',
   leaderOverwrites: 'A leader replaces its last entry instead of appending a new one',
   entryOfOldTerm: 'A leader tags new entries with an old term',

@@ -96,6 +96,6 @@ export const departures = {
   uncertain,
   values,
   behaviours,
-  endangered: '安全规则“{title}”在这次运行中不一定成立，因为有规则被违反：{labels}。',
+  endangered: '安全规则“{title}”在这次运行中不一定成立，因为有规则被破坏：{labels}。',
   endangeredSomehow: '安全规则“{title}”在这次运行中不成立。',
 } as const;

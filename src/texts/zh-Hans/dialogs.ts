@@ -124,7 +124,7 @@ export const dialogs: Texts['dialogs'] = {
     },
     frozen: '所有定时器停住，直到被触发',
     hold: '每条消息都被扣住，直到放行',
-    broken: '不是 Raft：故意违反的规则',
+    broken: '不是 Raft：故意破坏的规则',
     brokenAbout: '每一条都注明哪个保证因此失效。链接和标题会写明它。',
     brokenGroups: {
       elections: '选举',

@@ -29,5 +29,5 @@ export const edits: Texts['edits'] = {
   fixedByCode: (names) => `现在只由修改过的代码做决定，所以不能更改 ${names}。请修改代码，或先恢复为 Raft。`,
   codeProblem: (kind) => codeProblems[kind] ?? '代码有错误。',
   byHand: '手动改动',
-  forced: '有服务器违反规则做了决定',
+  forced: '有服务器被迫破坏规则',
 };

@@ -1,6 +1,6 @@
 const keywords: Readonly<Record<string, string>> = {
   settings:
-    '添加、增加、移除、服务器、数量、预投票、prevote、checkquorum、开关、延迟、超时、种子、违反的规则、丢包、预设',
+    '添加、增加、移除、服务器、数量、预投票、prevote、checkquorum、开关、延迟、超时、种子、被破坏的规则、丢包、预设',
   typeLogs: '输入、考试、作业、习题、幻灯片、谁能当选',
   branches: '比较、对比、差异、diff',
   whyLead: '为什么没有领导者',

@@ -409,7 +409,7 @@ export const markKinds = {
     title: '任期 {term}',
     sentence: '每个时刻集群中最新的任期。该任期没有领导者时，色带是空心的。时间轴上浅色的部分还没有发生。',
   },
-  violationTime: { name: '违反规则的时刻', sentence: '安全规则在这个时刻被违反。' },
+  violationTime: { name: '违反安全规则的时刻', sentence: '安全规则在这个时刻被违反。' },
   fork: {
     name: '假设的起点',
     title: '{value}',

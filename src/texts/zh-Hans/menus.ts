@@ -170,7 +170,7 @@ export const menus: Texts['menus'] = {
   headings: { run: '当前运行', app: '本应用' },
   descriptions: {
     improvise: '集群设置、快照、增减服务器',
-    settings: '超时、扩展、违反的规则',
+    settings: '超时、扩展、被破坏的规则',
     editCode: '试试自己的错误，并得到判定',
     author: '为这次运行添加讲解和问题',
     experiment: '通过数千次运行找到合适的选举超时',

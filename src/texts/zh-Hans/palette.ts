@@ -13,7 +13,7 @@ export const palette: Texts['palette'] = {
     action: '操作',
     scene: '场景',
     event: '事件',
-    broken: '违反的规则',
+    broken: '被破坏的规则',
     article: '文章（英文）',
     manual: '手册（英文）',
     cause: '可能的原因',

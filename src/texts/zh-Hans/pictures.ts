@@ -84,4 +84,4 @@ export const notes: Texts['notes'] = {
   outcomes: { ok: '完成', empty: '没有值', failed: '失败', unknown: '结果未知' },
 };
 
-export const secretBrokenRule = '有一条规则被违反，由您来找';
+export const secretBrokenRule = '有一条规则被破坏，由您来找';

@@ -24,7 +24,7 @@ export const sceneProblems = {
   undecided: '第 {stop} 站：揭晓时有 {holding} 个选项同时正确。',
   unreadable: '第 {stop} 站：无法读取 {member}。',
   silent: '第 {stop} 站没有文字。',
-  broken: '事件 {step} 违反了 {invariant}，而没有规则被有意违反。',
+  broken: '事件 {step} 违反了 {invariant}，而没有规则被故意破坏。',
   noStops: '还没有任何一站。',
   noTitle: '场景没有标题。',
 } as const;

@@ -104,7 +104,7 @@ const conditions = {
   timerStopped: '{server} 的选举定时器没有运行。',
   nextElection: '这次选举已经输了。{server} 的选举定时器[[在 {dueAtUs} ]]到期时，它可以再次参选。',
   asksAgain: '{server} 的选举定时器[[在 {dueAtUs} ]]到期时，它可以在新的选举中再次请求。',
-  lastElection: '由于一条被违反的规则，{server} 不会再发起选举。',
+  lastElection: '由于一条被破坏的规则，{server} 不会再发起选举。',
   noNextElection: '这次选举已经输了，而 {server} 的选举定时器没有运行。',
   votesNeeded: '{server} 需要 {all} 个投票者中 {needed} 个的{votes}。',
   bothVotesNeeded:
@@ -207,7 +207,7 @@ export const whyNotTexts = {
   happened,
   conditions,
   onceLeader: '等 {server} 当选之后：{sentence}',
-  overruledBy: { custom: '自定义规则', told: '强制的决定', broken: '被违反的规则' },
+  overruledBy: { custom: '自定义规则', told: '强制的决定', broken: '被破坏的规则' },
   votes: { votes: '选票', preVotes: '预投票' },
   vote: { votes: '选票', preVotes: '预投票' },
 } as const;

@@ -55,7 +55,7 @@ export const quiz: Texts['quiz'] = {
   rightIs: (answer) => `运行给出的答案：${answer}`,
   undecided: '在这次运行中，那个时刻没有到来，或者不止一个答案成立。',
   again: '再问一次',
-  mistake: (label) => `若这样违反规则，就会如此：${label}。`,
+  mistake: (label) => `若这样破坏规则，就会如此：${label}。`,
   window: '本场景的问题',
   none: '这个场景不提问。',
   open: '尚未回答',

@@ -82,11 +82,11 @@ interface SearchArguments {
 
 export const searchCliCommand: Subcommand = {
   name: 'search',
-  help: `raftlight search FILE                  looks for a run that breaks a safety rule, and shortens it
+  help: `raftlight search FILE                  looks for a run that violates a safety rule, and shortens it
     --break NAME     breaks this rule of Raft on purpose
     --code FILE      judges this edited copy of Raft's code; without a scenario, as basic Raft
-    --rule NAME      looks for a run that breaks this safety rule, and stops there
-    --property TEXT  looks for a run that breaks "always ...", or shows "sometimes ..."
+    --rule NAME      looks for a run that violates this safety rule, and stops there
+    --property TEXT  looks for a run that violates "always ...", or shows "sometimes ..."
     --at 2s          starts from this time in the scenario (default: the beginning)
     --at end         continues a script from its last line
     --seconds N      ends the search after N seconds (default: 30); tests of code always finish
@@ -226,7 +226,7 @@ function parseProperty(source: string, scenario: Scenario, io: CliIo): SearchGoa
   const problem =
     'problem' in parsed
       ? describeQueryError(parsed.problem, en)
-      : 'no finite run can break "eventually"; use always or sometimes';
+      : 'no finite run can violate "eventually"; use always or sometimes';
   printDiagnostics([`--property: ${problem}`], io);
   return null;
 }

@@ -90,7 +90,7 @@ export function* writeCounterexample(found: FoundViolation): Work<ScriptedCounte
 }
 
 /**
- * A lost entry is the plainest harm, and then comes the first broken guarantee. If the run breaks one, the warning signs
+ * A lost entry is the plainest harm, and then comes the first violated guarantee. If the run breaks one, the warning signs
  * before it, such as an early commit, are no substitute.
  */
 function rankHarms(violations: readonly Violation[]): InvariantName[] {

@@ -88,7 +88,7 @@ function hasSameServers(world: World, other: World): boolean {
   return listRaftStates(world).every((server, index) => server === others[index]);
 }
 
-/** Ends a script at the line that first breaks a guarantee, unless only checks follow that still hold. */
+/** Ends a script at the line that first violates a guarantee, unless only checks follow that still hold. */
 function* cutAfterViolation(whole: CompiledScript): Work<RuleVerdict | null> {
   const { spec, violations } = yield* replayScript(whole);
   const harms = violations.filter(isGuaranteeViolation);

@@ -36,7 +36,7 @@ export interface SearchTask {
   readonly breaking: BrokenRuleName | null;
   /** A cluster in which this broken rule already caused another violation, and is therefore likely to cause more. */
   readonly known?: Scenario;
-  /** Whether the first broken guarantee is enough, even if no client can see it. */
+  /** Whether the first violated guarantee is enough, even if no client can see it. */
   readonly endsAtHarm?: boolean;
   /** The seed of the random runs. */
   readonly seed: number;

@@ -171,7 +171,7 @@ export const protocolTexts = {
   isChosen: '{value} is chosen',
   noneChosen: 'No value is chosen yet.',
   oneChosen: '{value} is chosen: a majority has accepted it.',
-  twoChosen: 'Two values are chosen: {values}. This breaks Paxos’s safety rule.',
+  twoChosen: 'Two values are chosen: {values}. This violates Paxos’s safety rule.',
   execute: 'Execute “{command}”',
   pay: 'Pay {to}',
   eventTo: 'Send a message to {to}',

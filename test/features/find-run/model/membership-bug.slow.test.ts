@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { createRandomHarmSearch } from './harm.ts';
 
-test('the bug of 2015: changes of two leaders break a safety rule, although no rule is broken on purpose', () => {
+test('the bug of 2015: changes of two leaders violate a safety rule, although no rule is broken on purpose', () => {
   const cluster = {
     ...emptyClusterScenario(5),
     configuration: ['S1', 'S2', 'S3', 'S4'],

@@ -114,7 +114,7 @@ export const theClass = {
   split: (yes: number, no: number) => `${yes} yes, ${no} no`,
   byRaft: 'left to Raft',
   outcome: (finding: string) => `The result: ${finding}`,
-  breaks: (rule: string) => `This breaks the safety rule “${rule}”.`,
+  breaks: (rule: string) => `This violates the safety rule “${rule}”.`,
   votedTwice: (servers: string, first: string, second: string, term: number) =>
     `${servers} voted twice in term ${term}: for ${first} and for ${second}.`,
   culprit: {

@@ -60,7 +60,7 @@ export const theClass: typeof english = {
   servers: '全班就是集群',
   plays: '由全班扮演这次运行中的服务器',
   playsAbout: '每部手机属于一台服务器。投票、条目和提交都由该组的多数决定。',
-  onlyRaft: '全班只能扮演没有违反规则的 Raft 运行。',
+  onlyRaft: '全班只能扮演没有破坏规则的 Raft 运行。',
   openScene: '打开为此准备的场景',
   youAre: (server) => `您是 ${server}`,
   inTerm: (role, term) => `${role}，任期 ${term}`,

@@ -4,6 +4,6 @@ export const labels: typeof english = {
   title: '动手实现 Raft',
   about: '在运行中的集群旁边，分十步亲手写出 Raft。',
   programTitle: (step) => `动手实现 Raft，第 ${step} 步`,
-  start: '打开实验',
+  start: '打开编程实验',
   homework: '动手实现 Raft：学生编写代码，提交链接',
 };

@@ -11,10 +11,10 @@ function rulesNamed(titles: readonly string[]): string {
 
 /** Texts for the search for a counterexample run. */
 export const findRun = {
-  button: 'Find a run that breaks this',
+  button: 'Find a run that violates this',
   /** Short form of the label above, and a prefix of it. */
   buttonShort: 'Find a run',
-  buttonFor: (what: string) => `Find a run that breaks this: ${what}`,
+  buttonFor: (what: string) => `Find a run that violates this: ${what}`,
   /** Button label beside a rule that is broken on purpose. */
   buttonHarm: 'Show what goes wrong',
   buttonHarmFor: (what: string) => `Show what goes wrong: ${what}`,
@@ -23,29 +23,29 @@ export const findRun = {
 
   /** The page that shows the stored run of a broken rule. */
   demonstration: {
-    mistake: (what: string) => `The mistake: ${what}.`,
+    mistake: (what: string) => `Broken rule: ${what}.`,
     otherCauses: 'Other causes of this symptom',
     search: 'Search for another run',
   },
 
   heading: 'Find a run in which…',
   alone: labels.page,
-  examples: 'Try an example: what goes wrong with this mistake?',
+  examples: 'Try an example: what goes wrong with this broken rule?',
   aims: {
     twoLeaders: 'There are two leaders at the same time',
     lostEntry: 'A committed entry is lost',
-    anyRule: 'Any safety rule is broken',
+    anyRule: 'Any safety rule is violated',
     state: 'This state is reached in fewer events',
     event: 'This event is reached in fewer steps',
     own: 'A custom property fails…',
   },
-  breakRule: 'The servers make this mistake',
-  chooseRule: 'Choose a mistake',
+  breakRule: 'The servers break this rule',
+  chooseRule: 'Choose a broken rule',
   titles: {
     anyRule: labels.anyRule,
-    broken: 'What goes wrong with this mistake?',
-    rule: 'Can this safety rule be broken?',
-    always: 'Can this property be broken?',
+    broken: 'What goes wrong with this broken rule?',
+    rule: 'Can this safety rule be violated?',
+    always: 'Can this property be violated?',
     sometimes: 'Can this happen?',
     event: labels.event,
     state: labels.state,
@@ -82,19 +82,19 @@ export const findRun = {
   /** A counterexample as a script, and the search from the end of a script. */
   script: {
     found: (steps: number, title: string) =>
-      `Found a script of ${fillTemplate('{steps} {steps:step|steps}', { steps })}. The last step breaks ${rulesNamed([title])}.`,
+      `Found a script of ${fillTemplate('{steps} {steps:step|steps}', { steps })}. The last step violates ${rulesNamed([title])}.`,
     continued: (steps: number, title: string) =>
-      `Found ${fillTemplate('{steps} more {steps:step|steps}', { steps })}. The last step breaks ${rulesNamed([title])}.`,
+      `Found ${fillTemplate('{steps} more {steps:step|steps}', { steps })}. The last step violates ${rulesNamed([title])}.`,
     searching: 'Searching on from the last line…',
     writing: 'Found a run. Writing it as a script…',
-    offer: 'If the script continues like this, a safety rule breaks:',
+    offer: 'If the script continues like this, a safety rule is violated:',
     add: 'Add these lines',
     added: 'The lines that were found have been added.',
     undo: 'Undo',
     close: 'Close',
     unwritable: 'It depends on something that a script cannot say.',
     stops: (line: number) => `The script stops at line ${line}. Change or delete that line first.`,
-    isBroken: (line: number) => `There is nothing to search for: line ${line} already breaks a safety rule.`,
+    isBroken: (line: number) => `There is nothing to search for: line ${line} already violates a safety rule.`,
   },
   last: {
     twoLeaders: 'At the end, two servers both think that they are the leader.',
@@ -104,7 +104,7 @@ export const findRun = {
       'After its last event, {servers} {count:is|are} left behind for good: all servers are running and can reach each other, and the others commit commands, but {servers} {count:gets|get} none of them.',
     lostValue:
       'Its last event overwrites a committed entry, and a client can tell: {client} read {value} for {key} from this entry. When {client} asks again, it gets {instead}.',
-    rules: (titles: readonly string[]) => `Its last event breaks ${rulesNamed(titles)}.`,
+    rules: (titles: readonly string[]) => `Its last event violates ${rulesNamed(titles)}.`,
     always: (source: string) => `After its last event, this does not hold: ${source}`,
     sometimes: (source: string) => `After its last event, this has happened: ${source}`,
   },
@@ -117,13 +117,13 @@ export const findRun = {
   /** Introduces a list of settings. */
   settings: 'It needs a cluster with these settings:',
   voters: (names: readonly string[]) => `Only ${names.join(', ')} can vote at the start`,
-  others: 'Or look for a run that breaks',
+  others: 'Or look for a run that violates',
 
   none: {
     standstill: 'No run was found in which the cluster stalls or a server is left behind.',
-    anyRule: 'No run was found that breaks a safety rule.',
-    rule: 'No run was found that breaks this safety rule.',
-    always: 'No run was found that breaks this property.',
+    anyRule: 'No run was found that violates a safety rule.',
+    rule: 'No run was found that violates this safety rule.',
+    always: 'No run was found that violates this property.',
     sometimes: 'No run was found in which this happens.',
     event: 'Nothing can be left out of this run.',
     state: 'Nothing can be left out of this run.',
@@ -131,7 +131,7 @@ export const findRun = {
   /** Shown if no stall was found, to explain what breaking the rule costs anyway. */
   costs: (cost: string) => `Without this rule, ${cost}.`,
   already: {
-    always: 'There is nothing to search for: the property is already broken at this moment.',
+    always: 'There is nothing to search for: the property is already violated at this moment.',
     sometimes: 'There is nothing to search for: this is already true at this moment.',
   },
   recovers:
@@ -171,7 +171,7 @@ export const findRun = {
       'After the next event, {servers} {count:is|are} left behind for good, although the others keep committing commands.',
     lostValue:
       'The next event overwrites the committed entry from which {client} read {value} for {key}. When {client} asks again, it gets {instead}.',
-    rules: (titles: readonly string[]) => `The next event breaks ${rulesNamed(titles)}.`,
+    rules: (titles: readonly string[]) => `The next event violates ${rulesNamed(titles)}.`,
     always: (source: string) => `After the next event, this does not hold: ${source}`,
     sometimes: (source: string) => `After the next event, this has happened: ${source}`,
   },
@@ -179,7 +179,7 @@ export const findRun = {
   /** Labels of the button that plays 20 more election timeouts. */
   showLasting: { standstill: 'Show the stall', leftOut: 'Show what follows' },
   /** The name of the branch that holds the run found. */
-  branch: (what: string) => `breaks ${what}`,
+  branch: (what: string) => `violates ${what}`,
   branchNeeded: 'only what is needed',
   branchShows: (what: string) => `shows ${what}`,
 };

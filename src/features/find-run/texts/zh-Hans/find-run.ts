@@ -16,14 +16,14 @@ export const findRun: typeof english = {
   buttonShowFor: (what) => `找出它发生的运行：${what}`,
 
   demonstration: {
-    mistake: (what) => `错误：${what}。`,
+    mistake: (what) => `被破坏的规则：${what}。`,
     otherCauses: '这种症状的其他原因',
     search: '搜索另一次运行',
   },
 
   heading: '寻找这样的运行…',
   alone: labels.page,
-  examples: '试一个例子：这个错误会导致什么问题？',
+  examples: '试一个例子：破坏这条规则会导致什么问题？',
   aims: {
     twoLeaders: '两台服务器同时领导',
     lostEntry: '已提交的条目丢失',
@@ -32,11 +32,11 @@ export const findRun: typeof english = {
     event: '用更少的事件到达当前事件',
     own: '您自己的性质不成立…',
   },
-  breakRule: '服务器犯这个错误',
-  chooseRule: '选择一个错误',
+  breakRule: '服务器破坏这条规则',
+  chooseRule: '选择要破坏的规则',
   titles: {
     anyRule: labels.anyRule,
-    broken: '犯这个错误会有什么后果？',
+    broken: '破坏这条规则会有什么后果？',
     rule: '这条安全规则会被违反吗？',
     always: '这个性质会被违反吗？',
     sometimes: '这会发生吗？',

@@ -2,7 +2,7 @@ import type { labels as english } from '../en/labels.ts';
 
 export const labels: typeof english = {
   page: '搜索一次运行',
-  aboutPage: '违反一条规则，寻找出错的运行',
+  aboutPage: '破坏一条规则，寻找出错的运行',
   breakScript: '试着攻破它',
   anyRule: '从这里开始会出错吗？',
   event: '只保留这个事件所需的',

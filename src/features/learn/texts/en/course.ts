@@ -11,12 +11,12 @@ export const course = {
   results: { open: 'to do', missed: 'answered incorrectly', done: 'done' },
   score: (right: number, questions: number, solved: number, exercises: number) =>
     `You answered ${right} of ${questions} questions correctly, and solved ${solved} of ${exercises} exercises.`,
-  parts: { course: 'Part one: elections and the log', 'course-2': 'Part two: snapshots, members and clients' },
+  parts: { course: 'Part one: elections and the log', 'course-2': 'Part two: snapshots, membership and clients' },
   finished: { course: 'You have finished part one.', 'course-2': 'You have finished part two.' },
   more: 'Beyond the course',
   chapters: {
     order: {
-      title: 'One server, one value',
+      title: 'Same log',
       about: 'Same order, same state.',
       task: 'Commit a command on all five',
     },
@@ -31,7 +31,7 @@ export const course = {
       task: 'Get two leaders at once',
       rule: 'When a candidate has won',
     },
-    log: { title: 'The log', about: 'When a command is safe to run.', task: 'Commit with two servers crashed' },
+    log: { title: 'Replication', about: 'When a command is safe to run.', task: 'Commit with two servers crashed' },
     twoLeaders: {
       title: 'Two leaders',
       about: 'What a partition can and cannot do.',
@@ -58,7 +58,7 @@ export const course = {
     },
     snapshots: { title: 'Snapshots', about: 'A log cannot grow forever.', task: 'Make S3 install a snapshot' },
     members: {
-      title: 'Changing the members',
+      title: 'Membership',
       about: 'Majorities must still overlap.',
       task: 'Replace a crashed server',
     },

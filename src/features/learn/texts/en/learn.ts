@@ -30,7 +30,7 @@ export const learn = {
 export const teach = {
   title: 'Teach Raft',
   about: 'Ready-made lectures with speaker notes and questions for the class.',
-  example: 'Your own example',
+  example: 'Your own script',
   aboutExample: 'Type logs and steps, such as “S1 crashes”, and Raftlight plays them.',
   writeScript: 'Write a script',
   chooseHomework: 'Choose…',

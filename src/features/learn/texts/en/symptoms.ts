@@ -14,7 +14,7 @@ export const symptoms = {
   possibleCauses: 'Possible causes in your own Raft',
   all: 'All symptoms',
   check: 'In your code:',
-  limits: 'These are mistakes in the protocol. Data races, deadlocks and off-by-one errors can have the same symptoms.',
+  limits: 'These are bugs in the protocol. Data races, deadlocks and off-by-one errors can have the same symptoms.',
   runsWith: (extension: string) => `The demonstration runs with ${extension}, an extension of basic Raft.`,
   /** For the mistakes in basic Raft whose demonstration switches on an extension. */
   extensions: {

@@ -17,7 +17,7 @@ export const course: typeof english = {
   more: '课程之外',
   chapters: {
     order: {
-      title: '一台服务器，一个值',
+      title: '同样的日志',
       about: '按同一次序执行命令，副本就会一致。',
       task: '在全部五台上提交一条命令',
     },
@@ -28,7 +28,7 @@ export const course: typeof english = {
       task: '同时造出两个领导者',
       rule: '候选人何时获胜',
     },
-    log: { title: '日志', about: '命令何时可以安全地执行。', task: '在两台服务器崩溃时提交' },
+    log: { title: '复制', about: '命令何时可以安全地执行。', task: '在两台服务器崩溃时提交' },
     twoLeaders: {
       title: '两个领导者',
       about: '分区能做什么，不能做什么。',
@@ -49,7 +49,7 @@ export const course: typeof english = {
     },
     trap: { title: '最后的陷阱', about: '多数派并不总是足够。', task: '替换多数派上的条目', rule: '何时提交' },
     snapshots: { title: '快照', about: '日志不能无限增长。', task: '让 S3 安装快照' },
-    members: { title: '变更成员', about: '多数派仍然必须相交。', task: '替换一台崩溃的服务器' },
+    members: { title: '成员变更', about: '多数派仍然必须相交。', task: '替换一台崩溃的服务器' },
     clients: { title: '客户端', about: '只执行一次，不读到旧值。', task: '让一条命令执行两次' },
   },
 };

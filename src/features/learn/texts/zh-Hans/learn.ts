@@ -29,7 +29,7 @@ export const learn: typeof english = {
 export const teach: typeof englishTeach = {
   title: '讲授 Raft',
   about: '现成的讲座，附有讲者备注和课堂问题。',
-  example: '您自己的例子',
+  example: '您自己的脚本',
   aboutExample: '输入日志和步骤，例如“S1 crashes”，Raftlight 会把它们演示出来。',
   writeScript: '编写脚本',
   chooseHomework: '选择…',

@@ -41,7 +41,7 @@ export const author: typeof english = {
   replyToIt: '对它要说的话',
   addReply: '回应一个错误答案',
   removeReply: '删除这条回应',
-  secret: '不说明哪些规则被违反，让人自己找出来',
+  secret: '不说明哪些规则被破坏，让人自己找出来',
   addChoice: '加一个选项',
   removeChoice: (letter) => `删除选项 ${letter}`,
   revealHere: '在此刻揭晓',

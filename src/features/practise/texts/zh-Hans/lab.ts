@@ -4,7 +4,7 @@ import { labels } from './labels.ts';
 /** 实验：Raft 的一条规则被违反，找到之前本页不说是哪一条。 */
 export const lab: typeof english = {
   title: labels.lab,
-  about: '所有服务器都违反了 Raft 的同一条规则。让它出错，找到原因，并说出它。',
+  about: '所有服务器都破坏了 Raft 的同一条规则。让它出错，找到原因，并说出它。',
   tryAnything: '请发送命令、让服务器崩溃、切断链路，并观察服务器的行为。',
   toTry: {
     forgetVoteOnRestart: '请重启 S5，看看它还记得什么。',
@@ -28,10 +28,10 @@ export const lab: typeof english = {
   giveUp: '告诉我',
   ends: {
     found: '对，您从症状追到了原因。',
-    guessed: '对，被违反的就是这条规则。',
-    gaveUp: '被违反的是这条规则。',
+    guessed: '对，被破坏的就是这条规则。',
+    gaveUp: '被破坏的是这条规则。',
   },
-  here: (rule, broken) => `${broken}。这违反了规则“${rule}”。`,
+  here: (rule, broken) => `${broken}。这破坏了规则“${rule}”。`,
   raft: (instead) => `Raft 的做法：${instead}`,
   instead: {
     voteTwice: '服务器在每个任期最多投票给一位候选人。',

@@ -334,7 +334,7 @@ export const listing = {
     pipelining: 'pipelining',
     snapshots: 'snapshots',
   },
-  brokenRule: (mistake: string) => `Broken rule: ${mistake}.`,
+  brokenRule: (label: string) => `Broken rule: ${label}.`,
   customRule: 'A custom rule decides here in place of Raft’s.',
   otherRules: 'Rules of extensions',
 
@@ -418,9 +418,9 @@ export const listing = {
     openBasicRaft: 'Open basic Raft',
   },
 
-  diff: 'The mistake in the code',
-  diffMarks: { removed: 'Raft (correct)', wrong: 'The bug', missing: 'Raft (the bug omits this)' },
-  debug: 'Step through the mistake',
+  diff: 'The broken rule in the code',
+  diffMarks: { removed: 'Raft (correct)', wrong: 'Broken rule', missing: 'Raft (the broken rule omits this)' },
+  debug: 'Step through the broken rule',
 };
 
 export const messages = { listing };

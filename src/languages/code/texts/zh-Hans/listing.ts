@@ -300,7 +300,7 @@ const listing: typeof english = {
     pipelining: '流水线',
     snapshots: '快照',
   },
-  brokenRule: (mistake) => `被违反的规则：${mistake}。`,
+  brokenRule: (label) => `被破坏的规则：${label}。`,
   customRule: '这里由自定义规则代替 Raft 的规则做决定。',
   otherRules: '扩展的规则',
 
@@ -310,7 +310,7 @@ const listing: typeof english = {
     transfer: '没有路径：代码中没有领导权转移。',
     ignored: '没有路径：修改后的代码没有此事件的处理函数，所以服务器忽略它。',
     noHandler: '没有路径：此事件属于代码中没有写出的扩展。',
-    unwrittenBug: '没有路径：此事件遇到了一条被违反的规则，而代码没有写出它。',
+    unwrittenBug: '没有路径：此事件遇到了一条被破坏的规则，而代码没有写出它。',
     differs: '没有路径：服务器在这里做了代码没有描述的事。',
   },
   concealed: {
@@ -343,7 +343,7 @@ const listing: typeof english = {
   },
   namedGaps: {
     switch: (name) => name,
-    brokenRule: (name) => `被违反的规则 ${name}`,
+    brokenRule: (name) => `被破坏的规则 ${name}`,
     customRule: (name) => `自定义规则“${name}”`,
   },
 
@@ -394,9 +394,9 @@ const listing: typeof english = {
     openBasicRaft: '打开基础 Raft',
   },
 
-  diff: '代码中的错误',
-  diffMarks: { removed: 'Raft（正确）', wrong: '错误写法', missing: 'Raft（错误写法缺少此处）' },
-  debug: '单步查看这个错误',
+  diff: '代码中被破坏的规则',
+  diffMarks: { removed: 'Raft（正确）', wrong: '被破坏的规则', missing: 'Raft（被破坏的规则缺少此处）' },
+  debug: '单步查看被破坏的规则',
 };
 
 export const messages = { listing };

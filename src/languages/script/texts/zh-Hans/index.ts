@@ -5,7 +5,7 @@ import type { messages as english } from '../en/index.ts';
 const scriptTexts = {
   unwritable: {
     editedCode: '这次运行不能写成脚本：脚本不包含修改后的代码。请把它保存为场景文件。',
-    otherKind: '这次运行不能写成脚本：它是另一种协议、一段记录，或带有秘密的实验。',
+    otherKind: '这次运行不能写成脚本：它是另一种协议、一段记录，或隐藏了规则的练习。',
     tooLong: '这次运行太长，不能写成脚本。更早的时刻也许可以。',
     sessions: '这次运行不能写成脚本：它的客户端使用会话，而脚本没有会话。',
     command: '这次运行不能写成脚本：它含有写和读以外的命令。',
@@ -163,7 +163,7 @@ const scriptTexts = {
     learnersDoNotCount: '{others} 是学习者，不计入多数派。',
     forced: '这不是 Raft。按照 Raft，这一步会失败：',
     forcedRefusal: '这不是 Raft。按照 Raft，{server} 会投票给 {others}。',
-    nothingForced: '这一步不需要违反任何规则。',
+    nothingForced: '这一步不需要破坏任何规则。',
     commitsLater: '{server} 还提交了直到 {value} 的条目。',
     deposed: '{server} 得知更新的任期并退位。',
     losesQuorum: '{server} 在一个选举超时内没有收到多数派的消息，于是退位。',

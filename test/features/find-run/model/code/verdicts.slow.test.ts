@@ -95,7 +95,7 @@ it.each(
   expect([undefined, 'slower']).toContain(judge(code).finding?.kind);
 });
 
-it('finds every diff unsafe whose demonstration breaks a guarantee', () => {
+it('finds every diff unsafe whose demonstration violates a guarantee', () => {
   const verdicts = new Map<string, string | undefined>();
 
   for (const { rule, script, scenario } of DEMONSTRATIONS) {
