@@ -53,7 +53,10 @@ function listConflicts(scenario: Scenario): ScenarioProblem[] {
   const gaps = nameGaps(spec);
   if (gaps.length > 0) refuse('code', gaps.join(', '));
   else if ((scenario.broken ?? []).length > 0)
-    problems.push({ path: 'broken', message: 'edited code decides alone; write the broken rule into the code instead' });
+    problems.push({
+      path: 'broken',
+      message: 'edited code decides alone; write the broken rule into the code instead',
+    });
 
   for (const [index, json] of (scenario.actions ?? []).entries()) {
     const [gap] = scheduledActionsFromJson(json).flatMap(({ action }) => nameActionGap(action, spec.code) ?? []);

@@ -32,6 +32,14 @@ it('opens the first result for a Chinese question on the English page, with Ente
   await expect.poll(() => app().source).toMatchObject({ id: 'how-many-may-die' });
 });
 
+it.each([
+  ['lab', 'Broken rules'],
+  ['leader-changes', 'Repairing logs'],
+])('opens the released address %s at the subject “%s”', async (part, title) => {
+  await renderRoute('learn', part);
+  expect(screen.getByRole('link', { name: title })).toHaveAttribute('aria-current', 'true');
+});
+
 it('opens the cause of a lab’s error message from the palette', async () => {
   await renderDialog({ kind: 'palette' }, palette.title);
   await paste(screen.getByRole('combobox'), 'config.go:326: expected one leader, got none');

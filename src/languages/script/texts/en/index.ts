@@ -2,7 +2,8 @@
 const scriptTexts = {
   /** Why a run cannot be written as a script. */
   unwritable: {
-    otherKind: 'This run cannot be written as a script: it is another protocol, a recording, or an exercise with a hidden rule.',
+    otherKind:
+      'This run cannot be written as a script: it is another protocol, a recording, or an exercise with a hidden rule.',
     editedCode: 'This run cannot be written as a script: a script does not hold edited code. Save it as a scenario.',
     tooLong: 'This run is too long to be written as a script. An earlier moment may work.',
     sessions: 'This run cannot be written as a script: its clients use sessions, and scripts have none.',
