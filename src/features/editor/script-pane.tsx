@@ -5,6 +5,7 @@ import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import '#page/styles/side-pane.css';
+import '#page/styles/editor.css';
 import './script.css';
 import { useEffect, useLayoutEffect, useMemo, useReducer, useState } from 'react';
 import { runToCompletion } from '#base/work.ts';

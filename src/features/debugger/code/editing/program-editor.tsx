@@ -1,3 +1,4 @@
+import '#page/styles/editor.css';
 import './program-editor.css';
 import { EditorView } from '@codemirror/view';
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
