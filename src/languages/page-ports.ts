@@ -1,4 +1,5 @@
-import { lineBreakpointsPort, scriptReaderPort, scriptRuntimePort } from '#page/store/ports.ts';
+import { scriptReaderPort } from '#page/script/reader-port.ts';
+import { lineBreakpointsPort, scriptRuntimePort } from '#page/store/ports.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { deviationNotesPort } from '#story/deviations.ts';
 import { loadTexts, withTranslations } from '#texts/index.ts';

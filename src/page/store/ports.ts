@@ -5,9 +5,8 @@ import type { Scenario } from '#scenario/types.ts';
 import { getTexts, type Language } from '#texts/index.ts';
 import type { StepDecision } from '#timeline/decisions.ts';
 import type { LineTarget } from '#timeline/line-target.ts';
-import type { UiCommand } from './command.ts';
-import type { Navigation } from './navigation.ts';
-import type { AppState, BreakpointTrigger, ScenarioOrigin } from './types.ts';
+import type { UiCommand } from './command-types.ts';
+import type { AppState, BreakpointTrigger } from './types.ts';
 
 /** What the page needs from the languages. Each port is a chunk of its own, and extensions.ts provides them. */
 
@@ -16,18 +15,6 @@ interface LineBreakpoints {
 }
 
 export const lineBreakpointsPort = createPort<LineBreakpoints>('line breakpoints');
-
-export type OpenScriptResult =
-  | { readonly kind: 'fine' | 'superseded' }
-  | { readonly kind: 'problem'; readonly message: string };
-
-/** Opens the script of a link or a file, which need not wait for the runtime. */
-interface ScriptReader {
-  readonly openScript: (text: string, source: ScenarioOrigin, navigation: Navigation) => Promise<OpenScriptResult>;
-  readonly reportCorrectedScript: (text: string, hasVersion: boolean) => void;
-}
-
-export const scriptReaderPort = createPort<ScriptReader>('script reader');
 
 /** What the script editor opens with: the current run, only its logs, an example, or a stored text. */
 export type EditorRequest =

@@ -1,6 +1,6 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
 import CodePane from '#features/debugger/code/code-pane.tsx';
@@ -17,6 +17,7 @@ import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { restoreDebugQueries } from '#page/sharing/restore-debug-queries.ts';
 import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
 import { createCommandContext } from '#page/store/command.ts';
+import { lineBreakpointsPort } from '#page/store/ports.ts';
 import { followServers, jumpToStep } from '#page/store/view/view-actions.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -35,6 +36,8 @@ import {
   timeline,
   world,
 } from '../../page/page.tsx';
+
+beforeEach(async () => void (await lineBreakpointsPort.load()));
 
 const { listing } = en;
 const find = (selector: string) => document.querySelector<HTMLElement>(selector);

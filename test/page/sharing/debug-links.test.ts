@@ -8,6 +8,7 @@ import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts
 import { toLinkDebug } from '#page/sharing/link-debug.ts';
 import { restoreDebugQueries } from '#page/sharing/restore-debug-queries.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
+import { lineBreakpointsPort } from '#page/store/ports.ts';
 import { followServers } from '#page/store/view/view-actions.ts';
 import { appendLinkDebug, withoutLinkOriginal } from '#scenario/links/link.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
@@ -16,6 +17,8 @@ import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '../../english.ts';
 import { app, timeline } from '../page.tsx';
 import { Tab } from '../tab.ts';
+
+beforeEach(async () => void (await lineBreakpointsPort.load()));
 
 const RUN = '#/run?servers=3&do=set-k-7@400ms&at=500ms';
 const DEBUG: LinkDebug = {

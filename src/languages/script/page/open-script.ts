@@ -1,5 +1,5 @@
+import type { OpenScriptResult } from '#page/script/reader-port.ts';
 import type { Navigation } from '#page/store/navigation.ts';
-import type { OpenScriptResult } from '#page/store/ports.ts';
 import { chooseScriptLine, showScriptDraft } from '#page/store/script/script.ts';
 import { appStore, isEmbedded } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
