@@ -9,7 +9,13 @@ import {
   useFeatureTexts,
 } from '#page/api/state.ts';
 import { Button, lazyComponent, RouteCard } from '#page/api/ui.ts';
-import { beginClass, classFeatureHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
+import {
+  beginClass,
+  classFeatureHooks,
+  classroomStore,
+  syncClassWithOtherWindow,
+  useClassroomStore,
+} from './state/class-store.ts';
 import { getClassLabels } from './texts/labels.ts';
 
 declare module '#page/store/view/view-types.ts' {
@@ -33,6 +39,8 @@ export const classFeature: Feature = {
     cards: lazyComponent(() => import('./view/cards.tsx'), 'dialog'),
   },
   slots: { head: Head, answers: Answers, speakerNotes: Notes, forLecturers: ClassItem },
+  // A class's answers have their counts beside them.
+  getLayoutNeeds: () => (classroomStore.getState().salt === null ? null : { card: 'wideAnswers' }),
   commands: ({ kind }, { store }) =>
     kind === 'cluster'
       ? [

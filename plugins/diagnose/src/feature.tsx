@@ -24,6 +24,7 @@ export const diagnoseFeature: Feature = {
     title: lazyTraceComponent('ClusterChoice'),
     share: lazyTraceComponent('ShareNote'),
   },
+  getLayoutNeeds: ({ source }) => (source.kind === 'trace' ? { card: 'wide' } : null),
   headline: (state) => traceComponents.peek()?.getTraceHeadline(state) ?? null,
   commands: ({ kind }, { texts }) =>
     kind === 'cluster'

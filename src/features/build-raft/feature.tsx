@@ -37,6 +37,7 @@ function openProgram(text: string, id: string | undefined): void {
 /** Build Raft: the user writes Raft in ten steps, with the debugger's editor and the verdicts of find-run. */
 export const buildRaftFeature: Feature = {
   slots: { abovePicture: CardSlot, card: StackedCardSlot, afterCourse: Invitation, homework: HomeworkButton },
+  getLayoutNeeds: (state) => (getCodeExercise(state) === undefined ? null : { card: 'abovePicture' }),
   commands: ({ kind }, { store }) => {
     const { title, about } = getBuildLabels(store.language);
     return kind === 'cluster' ? [createCommand('buildRaft', title, openLab, { description: about })] : [];

@@ -4,7 +4,7 @@ import type { Feature } from '#page/store/feature.ts';
 
 function ScriptPlaceholder() {
   return (
-    <div className="script-placeholder">
+    <div className="pane side-pane script-pane">
       <LoadingPlaceholder />
     </div>
   );

@@ -1,10 +1,10 @@
 import { writeStartingLogs } from '#languages/script/model/writing/from-run.ts';
 import { hidesAnswers } from '#languages/script/page/log-answer-state.ts';
 import { FIRST_SLICE_MS, getDraft, prepareDraft, tryGetDraft } from '#languages/script/page/script-drafts.ts';
+import { PaneHeader } from '#page/controls/pane-header.tsx';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
-import '#page/styles/side-pane.css';
 import '#page/styles/editor.css';
 import './script.css';
 import { useEffect, useLayoutEffect, useMemo, useReducer, useState } from 'react';
@@ -22,7 +22,6 @@ import { closeScriptEditor, getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
-import { Icon } from '#picture/svg/icons.tsx';
 import { whileBusy } from '#scheduler/busy.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { listLineExamples } from './model/completion.ts';
@@ -60,12 +59,16 @@ export default function ScriptPane({ text }: { readonly text: string }) {
     return () => controller.abort();
   }, [text, isCompiled]);
 
-  return isCompiled ? <CompiledPane text={text} /> : <section className="side-pane script-pane" aria-busy="true" />;
+  return isCompiled ? (
+    <CompiledPane text={text} />
+  ) : (
+    <section className="pane side-pane script-pane" aria-busy="true" />
+  );
 }
 
 /** The script editor, beside the run. */
 function CompiledPane({ text }: { readonly text: string }) {
-  const { actionBar, shell, scriptEditor: labels } = useFeatureTexts(getEditorTexts);
+  const { actionBar, scriptEditor: labels } = useFeatureTexts(getEditorTexts);
   const isPresenting = useAppState(isPresentationMode);
   const currentLine = useAppState(getScriptLine);
   const lastRevealed = useAppState(getLastRevealedLine);
@@ -94,9 +97,8 @@ function CompiledPane({ text }: { readonly text: string }) {
   const names = script?.names ?? [];
 
   return (
-    <section className="side-pane script-pane" aria-label={actionBar.script} tabIndex={-1}>
-      <header>
-        <h2>{actionBar.script}</h2>
+    <section className="pane side-pane script-pane" aria-label={actionBar.script} tabIndex={-1}>
+      <PaneHeader title={actionBar.script} onClose={closeScriptEditor}>
         {SHEETS.map((name) => (
           <Button
             key={name}
@@ -112,10 +114,7 @@ function CompiledPane({ text }: { readonly text: string }) {
             {labels.present}
           </Button>
         )}
-        <Button className="region-close" aria-label={shell.closePane(actionBar.script)} onClick={closeScriptEditor}>
-          <Icon name="close" size={14} />
-        </Button>
-      </header>
+      </PaneHeader>
       {sheet === 'examples' && <Examples onChosen={() => setSheet(null)} />}
       {sheet === 'help' && <LineHelp names={getMoment(text, 0).writtenNames} />}
       <ScriptEditor text={text} notes={notes} names={names} currentLine={currentLine} onTyping={setTypedLine} />

@@ -51,6 +51,7 @@ export const lectureFeature: Feature = {
     scriptEnd: AddScriptButton,
     counterexample: AddCounterexampleButton,
   },
+  getLayoutNeeds: (state) => (isEditorShown(state) ? { side: 'editor' } : null),
   dialogs: { unsavedScenes: lazyComponent(() => import('./unsaved-scenes-dialog.tsx'), 'dialog') },
   askBeforePresenting: (present) => {
     const scenes = listUnsavedScenes(appStore.getState());
@@ -75,10 +76,12 @@ export const lectureFeature: Feature = {
 
 const useIsEditorOpen = (): boolean => useAppState((state) => state.sceneEditor !== undefined);
 
+function isEditorShown(state: AppState): boolean {
+  return state.sceneEditor !== undefined && !isPresentationMode(state) && getCurrentRun(state).base !== 'recording';
+}
+
 function SceneEditorSlot() {
-  const isOpen = useIsEditorOpen();
-  const canEdit = useAppState((state) => !isPresentationMode(state) && getCurrentRun(state).base !== 'recording');
-  return isOpen && canEdit && <SceneEditorPane />;
+  return useAppState(isEditorShown) && <SceneEditorPane />;
 }
 
 /** Students meet scenes, tasks, the first visit and other people's playlists. There the command is only in the menu. */

@@ -1,10 +1,10 @@
 import '#page/styles/controls.css';
-import '#page/styles/side-pane.css';
 import './author.css';
 import { useState, useSyncExternalStore } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { CheckboxField } from '#page/controls/fields.tsx';
 import { ValidationErrorList } from '#page/controls/modal-dialog.tsx';
+import { PaneHeader } from '#page/controls/pane-header.tsx';
 import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { downloadScenario } from '#page/sharing/save-file.ts';
@@ -21,7 +21,7 @@ import { getLectureTexts } from './texts/index.ts';
 
 /** The scene editor, beside the picture. Stops are added at the current position of the run. */
 export default function SceneEditorPane() {
-  const { author, dialogs } = useFeatureTexts(getLectureTexts);
+  const { author } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const scenario = useAppState((state) => state.scenario);
   const title = useAppState(getScenarioTitle) ?? '';
@@ -29,13 +29,8 @@ export default function SceneEditorPane() {
   const stops = getStops(scenario);
 
   return (
-    <aside className="side-pane author" aria-label={author.title}>
-      <header>
-        <p>{author.title}</p>
-        <Button variant="quiet" onClick={closeSceneEditor}>
-          {dialogs.close}
-        </Button>
-      </header>
+    <aside className="pane side-pane author" aria-label={author.title}>
+      <PaneHeader title={author.title} onClose={closeSceneEditor} />
       <input
         className="author-title"
         aria-label={author.sceneTitle}

@@ -50,6 +50,7 @@ export const practiseFeature: Feature = {
     nextQuestion: NextQuestionSlot,
     forLecturers: QuestionSheetsItem,
   },
+  getLayoutNeeds: (state) => (getCurrentRun(state).kind === 'task' ? { card: 'task' } : null),
   commands,
   refuseAction: (action, { store, why }) => {
     const attempt = taskAttempt.peek();

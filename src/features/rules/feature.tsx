@@ -52,6 +52,10 @@ export const rulesFeature: Feature = {
     exercises: lazyComponent(() => import('./view/exercise-card.tsx')),
     decision: ChangeRuleButton,
   },
+  getLayoutNeeds: (state) => {
+    const layout = getRuleEditor(state)?.layout;
+    return layout === undefined ? null : { side: layout === 'full' ? 'cover' : 'editor' };
+  },
   commands: ({ kind }, { store, why }) => {
     const labels = getRuleLabels(store.language);
     if (kind !== 'cluster') return [];

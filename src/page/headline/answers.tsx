@@ -76,6 +76,7 @@ function AnswerForm(question: DisplayedQuestion) {
       }}
       className="answers"
       data-choices={countShownChoices(question, right, isWrong)}
+      data-reply={stage === 'resolved' || undefined}
       aria-label={context.texts.presentation.answers}
     >
       <Choices {...question} guessed={guessed} right={right} />
@@ -230,7 +231,7 @@ function TargetPicker({ stopIndex, isIndex }: { readonly stopIndex: number; read
   const guessed = isIndex ? chosen[0] : chosen;
   return (
     <>
-      <p>{isIndex ? quiz.tapIndex : quiz.tapServers}</p>
+      <p className="answers-prompt">{isIndex ? quiz.tapIndex : quiz.tapServers}</p>
       <div className="live-buttons answers-taps">
         {all.map((target) => (
           <Button

@@ -34,7 +34,7 @@ const ReceivedChanges = lazyComponent(() => import('./received-changes.tsx'));
 
 const cacheContent = createWeakCache<AppStore, HeadlineContent>();
 
-function useHeadlineContent(): HeadlineContent {
+export function useHeadlineContent(): HeadlineContent {
   const context = useTextContext();
   const paced = useDisplayedStep();
   // Features can modify the headline once they have loaded.

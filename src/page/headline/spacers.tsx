@@ -120,9 +120,9 @@ export const HeadlineSpacer = memo(function HeadlineSpacer({ survey, questionInd
   return <div className="spacer head-spacer">{join(headlines)}</div>;
 });
 
-function renderForm(choices: readonly string[], lastRow: ReactNode): ReactNode {
+function renderForm(choices: readonly string[], lastRow: ReactNode, isReply = false): ReactNode {
   return (
-    <div className="spacer-form" data-choices={choices.length}>
+    <div className="spacer-form" data-choices={choices.length} data-reply={isReply || undefined}>
       {join(choices.map((choice) => renderWords(choice, 'button spacer-answer')))}
       {lastRow}
     </div>
@@ -151,7 +151,7 @@ function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, cont
       [],
       join([renderWords(isIndex ? quiz.tapIndex : quiz.tapServers, 'spacer-hint'), buttons, skip]),
     );
-    return [picker, ...['', ...replies].map((reply) => renderForm(['', ''], renderReply([reply])))];
+    return [picker, ...['', ...replies].map((reply) => renderForm(['', ''], renderReply([reply]), true))];
   }
 
   const choices = stop.choices?.map((choice) => context.localize(getChoiceText(choice)));
@@ -159,7 +159,7 @@ function renderForms(stop: RunStop, { entries, fullestWorld }: SceneSurvey, cont
 
   const longest = choices.toSorted((a, b) => b.length - a.length).slice(0, 2);
   const answered = choices.map((_, guess) =>
-    renderForm(longest, renderReply(listWrongGuessFeedback(context, stop, guess))),
+    renderForm(longest, renderReply(listWrongGuessFeedback(context, stop, guess)), true),
   );
   return [renderForm(choices, skip), ...answered];
 }

@@ -1,3 +1,4 @@
+import type { LayoutNeeds } from '../store/feature.ts';
 import type { PaneChoice, PaneId } from '../store/view/pane-choice.ts';
 import { LIST_PANES, PLAIN_PICTURE } from '../store/view/pane-choice.ts';
 import type { ViewState } from '../store/view/view.ts';
@@ -37,6 +38,9 @@ export interface SceneFacts {
   readonly hasOwnHeadline: boolean;
   /** Null if the run has no stops. */
   readonly needs: StageNeeds | null;
+  /** Whether a script is answered by a table of verdicts on its logs. */
+  readonly showsVerdicts?: boolean;
+  readonly features?: LayoutNeeds;
 }
 
 type LayoutView = Pick<
@@ -68,11 +72,18 @@ export interface Layout {
   /** What surrounds the picture, or takes its place. */
   readonly shell: 'app' | 'embed' | 'presentation' | 'speaker' | 'place' | 'opening';
   readonly screen: ScreenSize;
+  /** The pane beside the whole run, or the one that covers it. */
+  readonly side: 'script' | LayoutNeeds['side'] | null;
+  readonly card: LayoutNeeds['card'] | null;
+  /** Where notices stand: in the pane that they concern, over a phone's headline, or in a row of the page. */
+  readonly notices: 'picture' | 'script' | 'headline' | 'page';
+  /** Whether a small screen shows only logs beside a script, so that the editor gets the room that they leave. */
+  readonly isScriptDominant: boolean;
   /** What stands to the left of the picture. Null if the words are above and below it. */
   readonly column: 'reading' | 'debugger' | 'code' | null;
   /** Whether the reading column stays through the whole scene, so that a question moves nothing. */
   readonly isOneFrame: boolean;
-  /** The tabs of the debugger's column, or null without that column. */
+  /** The tabs of the debugger's column, or null without that column. With the tab `cluster`, it holds the picture too. */
   readonly tabs: PaneSlot | null;
   /** Whether two runs side by side take the place of the picture. */
   readonly isComparison: boolean;
@@ -83,8 +94,8 @@ export interface Layout {
   readonly stage: Stage | null;
   /** The slot below which a question's faults and members are put into words, because the ring may be out of sight. */
   readonly premiseNote: 'main' | 'beside' | null;
-  /** Whether the ring stays when a script's table of verdicts replaces the server table. */
-  readonly hasRingWithVerdicts: boolean;
+  /** A script's table of verdicts replaces the whole picture, or only the server table. */
+  readonly verdicts: 'alone' | 'besideRing' | null;
   /** In the debugger, the story's current row takes the headline's place. */
   readonly hasHeadline: boolean;
   /** Whether panes show what a debugging user needs. Also true on a phone, where the debugger's panes are tabs. */
@@ -102,6 +113,7 @@ export interface Layout {
   readonly hasLegendButton: boolean;
   /** Elsewhere, the main menu and a key open the menu for improvising. */
   readonly hasImproviseButton: boolean;
+  readonly hasSettingsButton: boolean;
   readonly hasDebuggerButton: boolean;
   readonly hasScriptButton: boolean;
   readonly hasLowTimeline: boolean;
@@ -186,10 +198,17 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const stage = needs && arrangeStage(needs, activePanes, screen, scene.showsQuestion);
   const readingColumn = hasReadingColumn(inputs) && beside.length <= 1 ? 'reading' : null;
   const column = toolColumn ?? readingColumn;
+  const verdicts = placeVerdicts(beside.length, stage, inputs);
+  const side = findSidePane(inputs);
+  const showsOnlyLogs = verdicts !== null || (main.join() === 'logs' && beside.length === 0);
 
   return {
     shell: chooseShell(inputs),
     screen,
+    side,
+    card: scene.features?.card ?? null,
+    notices: placeNotices(side, hasHeadline, inputs),
+    isScriptDominant: side === 'script' && isSmall && showsOnlyLogs,
     column,
     isOneFrame: column === 'reading' && keepsOneFrame(inputs),
     tabs: hasDebugger ? arrangeDebuggerTabs(inputs) : null,
@@ -198,16 +217,31 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     beside: besideSlots,
     stage,
     premiseNote: placePremiseNote(mainSlot, inputs),
-    hasRingWithVerdicts: beside.length === 1 && keepsRingWithVerdicts(stage, inputs),
+    verdicts,
     hasHeadline,
     isDebugging: choice.isDebuggerOpen,
     isEnlarged: isPresenting,
     hasPaneControls: !isPresenting,
     ...describeFoot(inputs),
     foldsActions: !hasDebugger && shouldFoldActions(inputs),
-    hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
+    hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide' && scene.needs === null),
     table: describeTable(toolColumn !== null || open.includes('logs'), inputs),
   };
+}
+
+function findSidePane({ view, scene, isPresenting }: Inputs): Layout['side'] {
+  const showsScript = scene.isScriptOpen && (!isPresenting || view.overlay.showsEditor === true);
+  return scene.features?.side ?? (showsScript ? 'script' : null);
+}
+
+/** A phone has no row to spare, but its headline reserves more height than it mostly needs. */
+function placeNotices(side: Layout['side'], hasHeadline: boolean, inputs: Inputs): Layout['notices'] {
+  const { scene, screen, isSmall } = inputs;
+  if (chooseShell(inputs) !== 'app' || side === 'cover') return 'page';
+  if (!isSmall) return side === 'script' ? 'script' : 'picture';
+
+  const isHeadlineFirst = hasHeadline && side === null && !scene.isFirstVisit && !scene.isComparing;
+  return screen === 'phone' && isHeadlineFirst ? 'headline' : 'page';
 }
 
 function findCodeColumn({ view: { overlay }, scene, isPresenting }: Inputs): 'code' | null {
@@ -264,9 +298,12 @@ function placePremiseNote(main: PaneSlot, { scene, screen }: Inputs): Layout['pr
 }
 
 /** A phone spends its height on the ring only for cuts, which no table shows. */
-function keepsRingWithVerdicts(stage: Stage | null, { scene, screen }: Inputs): boolean {
-  if (stage === null) return false;
-  return screen === 'phone' ? scene.premises?.hasCuts === true : !stage.hasLongLogs;
+function placeVerdicts(besideCount: number, stage: Stage | null, { scene, screen }: Inputs): Layout['verdicts'] {
+  if (scene.showsVerdicts !== true || scene.isComparing) return null;
+  if (stage === null || besideCount !== 1) return 'alone';
+
+  const keepsRing = screen === 'phone' ? scene.premises?.hasCuts === true : !stage.hasLongLogs;
+  return keepsRing ? 'besideRing' : 'alone';
 }
 
 type Foot = Pick<
@@ -275,6 +312,7 @@ type Foot = Pick<
   | 'hasSafetyStatus'
   | 'hasLegendButton'
   | 'hasImproviseButton'
+  | 'hasSettingsButton'
   | 'hasDebuggerButton'
   | 'hasScriptButton'
 >;
@@ -286,6 +324,7 @@ function describeFoot(inputs: Inputs): Foot {
     hasCompactActionBar: !hasSpace || scene.isScriptOpen,
     hasSafetyStatus: hasSpace && (!scene.isScriptOpen || choice.isDebuggerOpen),
     hasLegendButton: hasSpace,
+    hasSettingsButton: hasSpace && !isFrame,
     hasImproviseButton: !scene.isSmallProtocol && !scene.isScriptOpen && !isFrame && !isSmall,
     hasDebuggerButton: hasSpace && !(isFrame && view.view.panels !== undefined),
     hasScriptButton: hasSpace && !isFrame && !scene.isSmallProtocol,
@@ -310,15 +349,20 @@ function arrangeDebuggerPicture(open: readonly PaneId[], { scene }: Inputs): rea
 }
 
 /** The details are a tab while there is a selection or a question. Otherwise they mean the current event, in Code. */
-function arrangeDebuggerTabs({ view, scene, choice }: Inputs): PaneSlot {
+function arrangeDebuggerTabs({ view, scene, choice, fitsThreePanes }: Inputs): PaneSlot {
   const hasSubject = view.whyNot !== null || (view.selection !== null && view.selection.kind !== 'event');
   const panes: PaneId[] = choice.isDebuggerOpen
     ? ['story', 'code', 'spaceTime', 'list-whatIfs']
     : ['story', 'spaceTime'];
   if (choice.isDebuggerOpen && hasSubject) panes.push('details');
 
+  // Beside a script, the picture shares their pane unless there is room for a third.
+  const holdsPicture = scene.isScriptOpen && !fitsThreePanes;
+  if (holdsPicture) panes.unshift('cluster');
+  const first = holdsPicture && !choice.isDebuggerOpen ? 'cluster' : 'story';
+
   const leftOpen = choice.sidePanes.filter((pane) => pane === 'details' || pane === 'code');
-  const [active = 'story'] = [...view.tabs, scene.primaryPane, ...leftOpen]
+  const [active = first] = [...view.tabs, scene.primaryPane === 'cluster' ? '' : scene.primaryPane, ...leftOpen]
     .map((name) => (name === 'details' && !hasSubject ? 'code' : name))
     .flatMap((name) => panes.filter((pane) => pane === name));
   return { panes, active, isClosable: false };

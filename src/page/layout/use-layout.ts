@@ -13,8 +13,9 @@ import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
 import { getBesideBranch } from '../store/branches/comparison.ts';
 import { hasStops, isStandaloneRun } from '../store/current-run.ts';
-import { getFeatures } from '../store/feature.ts';
+import { getFeatures, type LayoutNeeds } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { scriptRuntimePort } from '../store/ports.ts';
 import { isScriptPresented } from '../store/script/script.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
@@ -72,6 +73,11 @@ function getPremises(state: AppState, survey: SceneSurvey): SceneFacts['premises
   });
 }
 
+function gatherLayoutNeeds(state: AppState): LayoutNeeds {
+  const needs = getFeatures().map(({ getLayoutNeeds }) => getLayoutNeeds?.(state));
+  return Object.assign({}, ...needs) as LayoutNeeds;
+}
+
 function getSceneFacts(state: AppState): SceneFacts {
   const protocolPanes = getProtocolPanes(state);
   const survey = getSceneSurvey(state);
@@ -95,6 +101,8 @@ function getSceneFacts(state: AppState): SceneFacts {
     isFirstVisit: state.firstVisit,
     isScriptOpen: state.scriptDraft !== null,
     isAwaitingAnswer: isAwaitingAnswer(state),
+    showsVerdicts: scriptRuntimePort.peek()?.showsLogAnswer(state) === true,
+    features: gatherLayoutNeeds(state),
     isComparing: getBesideBranch(state) !== null,
     hasOwnHeadline:
       hasStops(state) || getFeatures().some(({ headline }) => (headline?.(state, { main: '' }) ?? null) !== null),
@@ -140,6 +148,12 @@ export function measureViewport(): void {
   const isSpacious = matches(
     '(min-width: 1200px) and (min-height: 780px), (min-width: 1500px) and (min-height: 720px)',
   );
-  const viewport = { screen: measureScreen(), isTall, isVeryTall, isSpacious };
+  const viewport = {
+    screen: measureScreen(),
+    isTall,
+    isVeryTall,
+    isSpacious,
+    fitsThreePanes: matches('(min-width: 1400px)'),
+  };
   if (!shallow(viewport, appStore.getState().viewport)) resizeViewport(viewport);
 }

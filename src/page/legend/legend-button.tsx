@@ -9,7 +9,7 @@ import './legend-button.css';
 export function LegendButton() {
   const isOpen = useAppState((state) => state.isLegendOpen);
   return (
-    <Button className="legend-button" aria-expanded={isOpen} onClick={() => setLegendOpen(!isOpen)}>
+    <Button variant="quiet" className="legend-button" aria-expanded={isOpen} onClick={() => setLegendOpen(!isOpen)}>
       {useTexts().marks.legend}
     </Button>
   );

@@ -46,6 +46,7 @@ export function ActionBar() {
       className="action-bar"
       aria-label={text.region}
       data-compact={isCompact}
+      data-folded={isFolded || undefined}
       data-cut={isCut}
       data-resting={isResting}
       onClickCapture={keepFocusInBar}

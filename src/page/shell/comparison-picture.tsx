@@ -1,9 +1,9 @@
 import type { Layout } from '../layout/layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane } from '../loading/feature-slot.tsx';
-import { ActionBar } from '../menus/action-bar.tsx';
 import { useAppState } from '../store/hooks.ts';
-import { createFixedSlot, DebuggerButton, PaneRegion } from './panels.tsx';
+import { Footer } from './footer.tsx';
+import { createFixedSlot, PaneRegion } from './panels.tsx';
 
 /** Takes the place of the live picture while two what-ifs are compared outside the debugger. */
 export default function ComparisonPicture({ layout }: { readonly layout: Layout }) {
@@ -11,7 +11,7 @@ export default function ComparisonPicture({ layout }: { readonly layout: Layout 
   const hasQuestion = useAppState((state) => state.whyNot !== null);
 
   return (
-    <div className={`live live-${screen} live-comparison`}>
+    <div className={`pane live live-${screen} live-comparison`}>
       <ErrorBoundary>
         <FeaturePane id="comparison" />
       </ErrorBoundary>
@@ -20,14 +20,7 @@ export default function ComparisonPicture({ layout }: { readonly layout: Layout 
           <PaneRegion slot={createFixedSlot('details')} />
         </div>
       )}
-      {screen !== 'projector' && (
-        <div className="live-foot">
-          <ErrorBoundary>
-            <ActionBar />
-          </ErrorBoundary>
-          {layout.hasDebuggerButton && <DebuggerButton />}
-        </div>
-      )}
+      {screen !== 'projector' && <Footer layout={layout} />}
     </div>
   );
 }

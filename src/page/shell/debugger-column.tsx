@@ -1,11 +1,12 @@
 import './debugger-column.css';
-import { Activity, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { Activity, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
 import { getQueryScopeAt } from '#timeline/query-scan.ts';
 import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { Layout, PaneSlot } from '../layout/layout.ts';
+import { PaneToolsContext } from '../layout/pane-tools.ts';
 import { closePane, selectDebuggerTab, showListInStrip } from '../layout/panes.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane } from '../loading/feature-slot.tsx';
@@ -22,27 +23,38 @@ const TABS_WITH_SUMMARY: readonly PaneId[] = ['spaceTime', 'details'];
 interface Props {
   readonly layout: Layout;
   readonly tabs: PaneSlot;
+  /** The content of the tab `cluster`. */
+  readonly picture: ReactNode;
   /** The headline, the answers and the cards of features. */
   readonly children: ReactNode;
 }
 
 /** The left side of the debugger's frame. Beside a script, it has only its tabs until the debugger is opened. */
-export default function DebuggerColumn({ layout, tabs, children }: Props) {
-  const { isDebugging, isComparison, hasHeadline } = layout;
+export default function DebuggerColumn({ layout, tabs, picture, children }: Props) {
+  const { isDebugging, isComparison } = layout;
   const { panes, active } = tabs;
   const { shell } = useTexts();
   const titles = usePaneTitles();
   const comparison = isComparison ? <FeaturePane id="comparison" /> : undefined;
+  const { lists, open } = useStripLists();
   useReturnFromDetails(tabs);
+
+  const hasHeadline = layout.hasHeadline && !isComparison;
+  const words = !isComparison && <div className="workbench-words">{children}</div>;
+  const openList = isDebugging ? open : undefined;
 
   // The story's rows tell the run. A single event needs words of its own only once the user asks for it.
   const isAtEvent = useAppState(isEventRequested);
-  const hasSummary = TABS_WITH_SUMMARY.includes(active) || (active === 'story' && isAtEvent);
+  const [toolbar, setToolbar] = useState<HTMLElement | null>(null);
+  const storyTools = useMemo(
+    () => ({ toolbar, summary: isDebugging && isAtEvent && <FixedPart id="summary" /> }),
+    [toolbar, isDebugging, isAtEvent],
+  );
 
   return (
-    <div className="workbench">
-      <div className="workbench-grid" data-headline={(hasHeadline && !isComparison) || undefined}>
-        {!isComparison && <div className="workbench-words">{children}</div>}
+    <div className="pane workbench">
+      <div className="workbench-grid" data-headline={hasHeadline || undefined} data-list={openList}>
+        {hasHeadline && words}
         <TabList
           label={shell.views}
           tabs={panes.map((id) => ({ id, title: titles[id] }))}
@@ -54,12 +66,20 @@ export default function DebuggerColumn({ layout, tabs, children }: Props) {
         <div className="workbench-panel" id={PANEL_ID} role="tabpanel">
           {/* The story keeps its search and its open rows while another tab is in front. */}
           <Activity mode={active === 'story' ? 'visible' : 'hidden'}>
-            <PaneRegion slot={createFixedSlot('story')} isMain content={comparison} />
+            <PaneToolsContext value={storyTools}>
+              <PaneRegion slot={createFixedSlot('story')} isMain content={comparison} />
+            </PaneToolsContext>
           </Activity>
-          {active !== 'story' && <PaneRegion slot={createFixedSlot(active)} isMain />}
+          {active === 'cluster' && picture}
+          {active !== 'story' && active !== 'cluster' && <PaneRegion slot={createFixedSlot(active)} isMain />}
         </div>
-        {isDebugging && hasSummary && <FixedPart id="summary" />}
-        {isDebugging && <ListStrip />}
+        {isDebugging && TABS_WITH_SUMMARY.includes(active) && <FixedPart id="summary" />}
+        <div className="workbench-strip">
+          {!hasHeadline && words}
+          <div ref={setToolbar} className="workbench-tools" hidden={active !== 'story'} />
+          {isDebugging && <ListButtons lists={lists} open={open} />}
+        </div>
+        {openList !== undefined && <PaneRegion slot={createFixedSlot(openList)} isMain />}
       </div>
     </div>
   );
@@ -87,23 +107,31 @@ function useReturnFromDetails({ panes, active }: PaneSlot): void {
   }, [active, hasSubject]);
 }
 
+interface StripLists {
+  readonly lists: readonly (typeof STRIP_PANES)[number][];
+  readonly open: PaneId | undefined;
+}
+
 /** Breakpoints and watches. One of them at a time opens upwards. */
-function ListStrip() {
+function useStripLists(): StripLists {
+  // The small protocols have no values to watch.
+  const isRaft = useAppState((state) => state.scenario.lesson === undefined);
+  const lists = STRIP_PANES.filter((list) => isRaft || list !== 'list-watches');
+  const [open] = useAppState((state) => state.tabs).flatMap((name) => lists.filter((list) => list === name));
+  return { lists, open };
+}
+
+function ListButtons({ lists, open }: StripLists) {
   const titles = usePaneTitles();
   const counts = {
     'list-breakpoints': useAppState((state) => state.breakpoints.length),
     'list-watches': useAppState((state) => state.watches.length + state.claims.length),
   };
 
-  // The small protocols have no values to watch.
-  const isRaft = useAppState((state) => state.scenario.lesson === undefined);
-  const lists = STRIP_PANES.filter((list) => isRaft || list !== 'list-watches');
-  const [open] = useAppState((state) => state.tabs).flatMap((name) => lists.filter((list) => list === name));
-
   return (
     <>
-      <div className="workbench-strip">
-        {isRaft && counts['list-watches'] > 0 && open !== 'list-watches' && <WatchValues />}
+      {lists.includes('list-watches') && counts['list-watches'] > 0 && open !== 'list-watches' && <WatchValues />}
+      <div className="workbench-lists">
         {lists.map((list) => (
           <Button
             key={list}
@@ -117,7 +145,6 @@ function ListStrip() {
           </Button>
         ))}
       </div>
-      {open !== undefined && <PaneRegion slot={createFixedSlot(open)} isMain />}
     </>
   );
 }

@@ -1,33 +1,33 @@
 import './live-picture.css';
 import './stage.css';
+import './variants.css';
 import { type CSSProperties, Fragment, type ReactNode, type TouchEvent, useRef } from 'react';
 import { navigateByArrowKey } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { GuessFeedback, QuestionAnswers } from '../headline/answers.tsx';
 import { AskedQuestion } from '../headline/asked-question.tsx';
-import { Headline, HeadlineAnnouncer } from '../headline/headline.tsx';
+import { Headline, HeadlineAnnouncer, useHeadlineContent } from '../headline/headline.tsx';
 import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
 import { AnswersSpacer, HeadlineSpacer } from '../headline/spacers.tsx';
 import type { Layout } from '../layout/layout.ts';
 import { useLayout } from '../layout/use-layout.ts';
-import { LegendButton } from '../legend/legend-button.tsx';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
-import { ActionBar } from '../menus/action-bar.tsx';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
 import { hasStops } from '../store/current-run.ts';
-import { isPaneProvided, useFeatures } from '../store/feature.ts';
+import { useFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
-import { scriptRuntimePort } from '../store/ports.ts';
 import { useTexts } from '../store/texts.ts';
 import { unfoldTable } from '../store/view/view-actions.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
+import { Footer } from './footer.tsx';
+import { useFrameAttributes } from './frame-attributes.ts';
 import { FrameMotion } from './frame-motion.ts';
 import { countTableRows, FramedPicture } from './framed-picture.tsx';
-import { DebuggerButton, PaneRegion, PaneTabs, ScriptButton } from './panels.tsx';
+import { PaneRegion, PaneTabs } from './panels.tsx';
 
 /**
  * The main view: the headline, the cluster, and the panels and answers beside it. Desktop, presentation, phone and
@@ -63,41 +63,22 @@ function RunWithCode({ layout }: { readonly layout: Layout }) {
 
 /** One run in one of the two frames. The footer and the announcer stay mounted when the frame changes. */
 function Run({ layout }: { readonly layout: Layout }) {
-  const { screen, column, stage, main, beside, isOneFrame } = layout;
+  const { screen, column, stage, main, beside, verdicts, isOneFrame } = layout;
   const root = useRef<HTMLDivElement>(null);
-  const rows = useAppState((state) => countTableRows(getWorldAtCursor(state)));
-  const isSmallProtocol = useAppState((state) => state.scenario.lesson !== undefined);
   const survey = useAppState(getSceneSurvey);
   const questionIndex = useAppState((state) => getDisplayedQuestion(state)?.stopIndex);
   const isWhatIf = !useAppState(hasStops);
 
   // The table of verdicts takes the place of the debugger's tabs too.
-  const showsLogAnswer = useShowsLogAnswer(layout);
-  const isFramed = column === 'reading' || (column === 'debugger' && !showsLogAnswer);
+  const isFramed = column === 'reading' || (column === 'debugger' && verdicts === null);
   // On a phone in landscape, all text is beside the picture and cannot move it.
   const hasSpacers = !isFramed && survey !== null && stage !== null && screen !== 'sideways';
 
   const words = isWhatIf ? 'whatIf' : (questionIndex ?? 'stop');
-  const panes = [main.active, beside[0]?.active, showsLogAnswer].join();
-
-  const framed = {
-    className: `live live-${screen} frame`,
-    'data-column': column,
-    'data-one-frame': isOneFrame || undefined,
-    'data-debugging': layout.isDebugging,
-  };
-  const stacked = {
-    className: `live live-${screen}`,
-    'data-slots': beside.length,
-    'data-subject': stage?.subject,
-    'data-answers': stage?.answers,
-    'data-long-logs': stage?.hasLongLogs,
-    'data-small-protocol': isSmallProtocol || undefined,
-    style: { '--rows': rows, '--table-share': stage && `${stage.tableShare}%` } as CSSProperties,
-  };
+  const panes = [main.active, beside[0]?.active, verdicts !== null].join();
 
   return (
-    <div ref={root} {...(isFramed ? framed : stacked)} {...useSwipe()}>
+    <div ref={root} {...useFrameAttributes(layout, isFramed)} {...useSwipe()}>
       {isFramed ? <FramedRun layout={layout} /> : <StackedRun layout={layout} />}
       <Footer layout={layout} />
       <ErrorBoundary>
@@ -118,26 +99,10 @@ const PremiseNote = lazyComponent(
 const DebuggerColumn = preload(lazyComponent(() => import('./debugger-column.tsx')));
 const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));
 
-function Footer({ layout }: { readonly layout: Layout }) {
-  const features = useFeatures();
-  return (
-    <div className="live-foot">
-      <ErrorBoundary>
-        <ActionBar />
-      </ErrorBoundary>
-      <div className="foot-end">
-        {layout.hasSafetyStatus && <InvariantStatus />}
-        {layout.hasLegendButton && <LegendButton />}
-        {layout.hasScriptButton && isPaneProvided('script', features) && <ScriptButton />}
-        {layout.hasDebuggerButton && isPaneProvided('story', features) && <DebuggerButton />}
-      </div>
-    </div>
-  );
-}
-
 /** In a scene, the table of verdicts comes with the answers, and the ring stays where it is if both fit. */
 function LogAnswerArea({ layout, asks }: { readonly layout: Layout; readonly asks: ReactNode }) {
-  const { main, hasRingWithVerdicts } = layout;
+  const { main, verdicts } = layout;
+  const hasRingWithVerdicts = verdicts === 'besideRing';
   const isScene = useAppState(hasStops);
 
   return (
@@ -149,41 +114,46 @@ function LogAnswerArea({ layout, asks }: { readonly layout: Layout; readonly ask
   );
 }
 
-function useShowsLogAnswer({ isComparison }: Layout): boolean {
-  return useAppState((state) => !isComparison && scriptRuntimePort.peek()?.showsLogAnswer(state) === true);
-}
-
 /** Words on the left, and the picture on the right. */
 function FramedRun({ layout }: { readonly layout: Layout }) {
   const { main, beside, tabs, premiseNote } = layout;
-  const showsLogAnswer = useShowsLogAnswer(layout);
   const note = premiseNote === 'main' ? <PremiseNote /> : layout.table.canUnfold && <UnfoldTableButton />;
+  const isPictureInTab = tabs?.panes.includes('cluster') === true;
+
+  const picture = (
+    <FramedPicture layout={layout}>
+      {layout.verdicts !== null ? (
+        <LogAnswerArea layout={layout} asks={null} />
+      ) : (
+        <>
+          <PaneRegion slot={main} isMain note={note} />
+          {beside.map((slot) => (
+            <PaneRegion key={slot.panes[0]} slot={slot} />
+          ))}
+        </>
+      )}
+    </FramedPicture>
+  );
 
   return (
     <>
+      <div className="pane picture-pane" />
       {tabs === null ? (
         <ReadingColumn />
       ) : (
         <ErrorBoundary>
-          <DebuggerColumn layout={layout} tabs={tabs}>
+          <DebuggerColumn layout={layout} tabs={tabs} picture={isPictureInTab && picture}>
             <Head isVisible={layout.hasHeadline} hasActions={layout.hasHeadline} />
             <AnswerArea hasActions={false} />
           </DebuggerColumn>
         </ErrorBoundary>
       )}
-      {tabs !== null && <FeatureSlot at="abovePicture" />}
-      <FramedPicture layout={layout}>
-        {showsLogAnswer ? (
-          <LogAnswerArea layout={layout} asks={null} />
-        ) : (
-          <>
-            <PaneRegion slot={main} isMain note={note} />
-            {beside.map((slot) => (
-              <PaneRegion key={slot.panes[0]} slot={slot} />
-            ))}
-          </>
-        )}
-      </FramedPicture>
+      {tabs !== null && layout.card === 'abovePicture' && (
+        <div className="pane above-picture">
+          <FeatureSlot at="abovePicture" />
+        </div>
+      )}
+      {!isPictureInTab && picture}
     </>
   );
 }
@@ -209,7 +179,7 @@ function ReadingColumn() {
 /** The headline above the picture, and the answers below or beside it. */
 function StackedRun({ layout }: { readonly layout: Layout }) {
   const { screen, main, beside } = layout;
-  const showsLogAnswer = useShowsLogAnswer(layout);
+  const showsLogAnswer = layout.verdicts !== null;
 
   const hasActions = layout.hasHeadline && !layout.isEnlarged;
   const isSmall = screen === 'phone' || screen === 'sideways';
@@ -268,13 +238,22 @@ function AnswerArea({ hasActions }: { readonly hasActions: boolean }) {
         <AnswersOrFeature />
         <WhatIfActions />
         <FeatureSlot at="card" />
-        {hasActions && (
-          <div className="live-more">
-            <InvariantStatus />
-            <HeadlineActions />
-          </div>
-        )}
+        {hasActions && <SmallScreenActions />}
       </ErrorBoundary>
+    </div>
+  );
+}
+
+function SmallScreenActions() {
+  const { screen, stage } = useLayout();
+  const { kind } = useHeadlineContent();
+  // A stop's headline names a violation itself, and its buttons need a phone's whole row.
+  const isViolationTold = screen === 'phone' && stage !== null && (kind === 'broken' || kind === 'stop');
+
+  return (
+    <div className="live-more" data-violation-told={isViolationTold || undefined}>
+      <InvariantStatus />
+      <HeadlineActions />
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import './side-pane.css';
 import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
 import { useAppState } from '../store/hooks.ts';
 import { isEditorShown } from '../store/script/script.ts';

@@ -30,6 +30,8 @@ export interface Feature {
   readonly panes?: { readonly [P in keyof PaneProps]?: ComponentType<PaneProps[P]> };
   /** The components that the feature renders in the page's slots. */
   readonly slots?: { readonly [P in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[P]> };
+  /** Returns the room that the feature's slots need at this moment. Its style sheets do not lay out the shell. */
+  readonly getLayoutNeeds?: (state: AppState) => LayoutNeeds | null;
   /** Returns the feature's commands for a target. Those for the whole page have the target `cluster`. */
   readonly commands?: (target: MenuTarget, context: CommandContext) => readonly UiCommand[];
   /** Returns why the feature's task does not allow an action, or null if it does. */
@@ -72,6 +74,16 @@ export interface Feature {
   readonly openManual?: (path: string) => void;
   /** Called when the user answers a question of the current scene. */
   readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
+}
+
+export interface LayoutNeeds {
+  /** What the slot `side` shows: a pane beside the run, or one that covers it. */
+  readonly side?: 'editor' | 'cover';
+  /**
+   * What the run comes with: the card of a task, to which a phone's table gives way; a card or answers that need more
+   * width; or a pane above the picture, in the slot `abovePicture`.
+   */
+  readonly card?: 'task' | 'wide' | 'wideAnswers' | 'abovePicture';
 }
 
 interface CourseStepProvider {

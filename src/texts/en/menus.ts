@@ -68,6 +68,7 @@ export const menus = {
   healAll: 'Heal network',
   startAgain: 'Start over',
   settings: 'Cluster settings…',
+  settingsButton: 'Settings',
   code: 'Show Raft’s code',
   editCode: 'Change Raft’s code',
   work: 'Your work',

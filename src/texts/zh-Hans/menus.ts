@@ -69,6 +69,7 @@ export const menus: Texts['menus'] = {
   healAll: '恢复网络',
   startAgain: '重新开始',
   settings: '集群设置…',
+  settingsButton: '设置',
   share: '分享或保存…',
   picture: '保存图片或录像…',
   branches: '全部假设…',

@@ -5,11 +5,13 @@ import { findDraft, useDraft } from '#features/debugger/code/editing/edit-store.
 import { isFlawless } from '#features/find-run/model/code/judge.ts';
 import { useCodeVerdict } from '#features/find-run/state/code-verdict-store.ts';
 import { Button } from '#page/controls/button.tsx';
+import { PaneHeader } from '#page/controls/pane-header.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import { getBuildStep, LAST_STEP } from '../model/steps.ts';
 import { openOwnWork, replaceOwnWork } from '../state/session.ts';
 import { getBuildTexts } from '../texts/index.ts';
@@ -33,15 +35,14 @@ export default function StepCard({ exercise }: Props) {
 
   return (
     <section className="build-card" aria-label={heading}>
-      <header>
-        <h2>{heading}</h2>
+      <PaneHeader title={heading} onClose={() => openRoute('learn')}>
         {canFold && !isReceived && (
           <Button variant="quiet" aria-expanded={!isFolded} onClick={() => setIsFolded(!isFolded)}>
             {build.task}
           </Button>
         )}
         <StepMenu exercise={exercise} />
-      </header>
+      </PaneHeader>
       {isReceived ? <ReceivedNote step={step} /> : <Task exercise={exercise} isFolded={canFold && isFolded} />}
       {laterStep !== null && (
         <p className="build-later" role="status">

@@ -7,14 +7,12 @@ import { getWorldAtCursor, useAppState, useAppStateShallow } from '#page/store/h
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { followServers } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
-import { useCurrentEvent } from '../event/current-event.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 
 /** Steps through single events, and chooses the servers whose events those are. */
 export default function FollowBar() {
   const { workbench } = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
-  const { step } = useCurrentEvent();
   const followed = useAppState((state) => state.followedServers);
   const servers = useAppStateShallow((state) =>
     getWorldAtCursor(state)
@@ -40,7 +38,6 @@ export default function FollowBar() {
       <Button aria-label={workbench.previousEvent} title={workbench.previousEvent} onClick={playPreviousEvent}>
         <Icon name="previous" size={14} />
       </Button>
-      <span>{workbench.event(step)}</span>
       <Button aria-label={workbench.nextEvent} title={workbench.nextEvent} onClick={playNextEvent}>
         <Icon name="next" size={14} />
       </Button>

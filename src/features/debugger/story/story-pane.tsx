@@ -1,8 +1,10 @@
 import '#page/styles/controls.css';
-import { useMemo, useState } from 'react';
+import { use, useMemo, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { hidesServerState } from '#analysis/questions/hidden-values.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { PaneToolsContext } from '#page/layout/pane-tools.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { getHiddenValues } from '#page/scene/focus.ts';
@@ -44,6 +46,7 @@ function toggle(keys: ReadonlySet<number>, key: number): ReadonlySet<number> {
 function OpenStory() {
   const { workbench } = useFeatureTexts(getDebuggerTexts);
   const { hasPaneControls } = useLayout();
+  const { toolbar, summary } = use(PaneToolsContext);
   const displayed = useDisplayedStep();
   const { timeline } = displayed;
   const step = useAppState((state) => findVisibleStep(state, displayed.step, -1));
@@ -90,18 +93,23 @@ function OpenStory() {
     else if (hasPaneControls) setOpenItems(toggle(openItems, getItemKey(item)));
   };
 
+  const tools = (
+    <div className="story-tools text-buttons">
+      <EventSearchField search={search} />
+      <label>
+        <input type="checkbox" checked={showsEvery} onChange={() => showEveryEvent(!showsEvery)} />
+        {workbench.everyEvent}
+      </label>
+    </div>
+  );
+  const isEventToldAlone = events.length === 1 && events[0]?.step === step;
+
   return (
     <div className="story-pane">
       {hasPaneControls && (
         <div className="story-head">
           <StoryContext subjectStep={subjectStep} />
-          <div className="story-tools text-buttons">
-            <EventSearchField search={search} />
-            <label>
-              <input type="checkbox" checked={showsEvery} onChange={() => showEveryEvent(!showsEvery)} />
-              {workbench.everyEvent}
-            </label>
-          </div>
+          {toolbar === null ? tools : createPortal(tools, toolbar)}
         </div>
       )}
       <StoryView
@@ -119,6 +127,7 @@ function OpenStory() {
         }
       />
       {isChoosing && <ChoicesPanel />}
+      {!isEventToldAlone && summary}
     </div>
   );
 }

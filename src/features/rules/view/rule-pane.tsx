@@ -1,8 +1,8 @@
-import '#page/styles/side-pane.css';
 import './rules.css';
 import { type ReactNode, type SubmitEvent, useId, useMemo, useState } from 'react';
 import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '#engine/custom-rules/definitions.ts';
 import { Button } from '#page/controls/button.tsx';
+import { PaneHeader } from '#page/controls/pane-header.tsx';
 import { QueryEditor } from '#page/controls/query-editor.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
@@ -109,7 +109,7 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
 
   return (
     <aside
-      className={`rule-pane ${layout === 'full' ? 'rule-full' : 'side-pane'}`}
+      className={`pane rule-pane ${layout === 'full' ? 'rule-full' : 'side-pane'}`}
       aria-label={rules.title}
       data-story={hasStory}
       data-audience={isAudience}
@@ -171,21 +171,33 @@ function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; r
   const courseStep = isExercise ? followUp : null;
   const isNumbered = isExercise && courseStep === null;
 
+  const question = <label htmlFor={fieldId}>{rules.questions[name]}</label>;
+  const nextStep = courseStep !== null && (
+    <Button
+      variant={trial?.verdict?.kind === 'sameAsRaft' ? 'primary' : 'quiet'}
+      onClick={() => void courseStep.open()}
+    >
+      {courseStep.label}
+    </Button>
+  );
+
+  if (editor.layout === 'side' && editor.lecture === null)
+    return (
+      <>
+        <PaneHeader title={rules.title} onClose={closeEditor}>
+          {nextStep}
+        </PaneHeader>
+        {isNumbered && <ExercisePicker current={name} />}
+        <h3 className="rule-question">{question}</h3>
+      </>
+    );
+
   return (
     <header>
       {!isExercise && <p>{rules.title}</p>}
       {isNumbered && <ExercisePicker current={name} />}
-      <h2>
-        <label htmlFor={fieldId}>{rules.questions[name]}</label>
-      </h2>
-      {courseStep !== null && (
-        <Button
-          variant={trial?.verdict?.kind === 'sameAsRaft' ? 'primary' : 'quiet'}
-          onClick={() => void courseStep.open()}
-        >
-          {courseStep.label}
-        </Button>
-      )}
+      <h2 className="rule-question">{question}</h2>
+      {nextStep}
       <CloseButton editor={editor} />
     </header>
   );

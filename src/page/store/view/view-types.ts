@@ -145,6 +145,8 @@ export interface Viewport {
   readonly isVeryTall: boolean;
   /** Whether the ring and the table stay large beside a column of words. */
   readonly isSpacious: boolean;
+  /** Whether a script, the debugger's tabs and the picture fit side by side. */
+  readonly fitsThreePanes?: boolean;
 }
 
 export type QueryKind = 'breakpoints' | 'watches' | 'properties';

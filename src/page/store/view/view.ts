@@ -118,7 +118,10 @@ const VIEW_FIELDS = {
   diagram: { home: 'nowhere', initial: null, isPerScene: true },
   timestamps: { home: 'nowhere', initial: null, isPerScene: true },
   columns: { home: 'link', initial: {} },
-  viewport: { home: 'nowhere', initial: { screen: 'wide', isTall: true, isVeryTall: true, isSpacious: true } },
+  viewport: {
+    home: 'nowhere',
+    initial: { screen: 'wide', isTall: true, isVeryTall: true, isSpacious: true, fitsThreePanes: true },
+  },
   isOpeningLink: { home: 'nowhere', initial: false },
   dialog: { home: 'nowhere', initial: null },
   menu: { home: 'nowhere', initial: null },
