@@ -36,7 +36,14 @@ const SCREENS: readonly Screen[] = [
     timeline: [613, 44],
   },
   {
-    media: '(min-width: 1200px) and (max-width: 1599.9px) and (min-height: 440px)',
+    media: '(min-width: 1200px) and (max-width: 1599.9px) and (min-height: 440px) and (max-height: 699.9px)',
+    viewport: [1366, 650],
+    cluster: [646, 361],
+    table: [648, 361],
+    timeline: [941, 44],
+  },
+  {
+    media: '(min-width: 1200px) and (max-width: 1599.9px) and (min-height: 700px)',
     viewport: [1366, 768],
     cluster: [646, 479],
     table: [648, 479],
@@ -84,6 +91,9 @@ const STYLE = [
   '[data-first-frame] #first-frame { display: block; position: fixed; inset: 0; z-index: 5; background: var(--surface-page) }',
   '#first-frame :is(button, input, a) { opacity: 0.45 }',
   '#first-frame svg[data-fit] { width: 100%; height: 100% }',
+  // The table is centred by its drawing, so that it stays in its pane at any height.
+  '#first-frame .logs-view { grid-template-rows: minmax(0, 1fr) }',
+  '#first-frame .log-frame { min-height: 0; margin: 0 !important }',
   '[data-first-frame] #late { position: fixed; bottom: 25%; z-index: 6; padding: 1em; background: var(--surface-raised); box-shadow: var(--shadow-pop); animation-delay: 8s }',
   ...SCREENS.map(
     ({ media }, index) => `@media ${media} { #first-frame > :nth-child(${index + 1}) { display: block } }`,

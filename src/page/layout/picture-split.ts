@@ -46,6 +46,8 @@ export function splitPicture(space: Size, first: Size, second: Size): PictureSpl
   const getScale = ({ width, height }: Size): number => Math.min(space.width / width, space.height / height);
 
   const direction = getScale(row) >= getScale(column) ? 'row' : 'column';
-  const share = direction === 'row' ? second.width / row.width : second.height / column.height;
+  const usableHeight = space.height / getScale(column) || 0;
+  // Where the width limits a column, the second pane takes only the height that it can use, and the first the rest.
+  const share = direction === 'row' ? second.width / row.width : second.height / Math.max(column.height, usableHeight);
   return { direction, share: clamp(share, MIN_SHARE, 1 - MIN_SHARE) };
 }

@@ -104,6 +104,7 @@ function getEquidistantAngles(radius: Point, count: number): number[] {
 /** Leaves space for the highlight around a selected server. */
 const MARGIN = 7;
 const MAX_SCALE = 1.25;
+const MAX_TALL_BONUS = 1.25;
 /** The smallest disc that holds "term 1" below the name. */
 const MIN_SCALE = 0.57;
 const LARGE_CLUSTER_MIN_SCALE = 0.5;
@@ -149,9 +150,11 @@ function hasSpacing({ places, scale }: RingLayout, spacing: number): boolean {
 /** Returns the ring with the largest servers that still leaves space for messages between them. */
 function layOutLargestRing(size: Size, count: number): RingLayout {
   const apart = count >= LARGE_CLUSTER_SIZE ? TIGHT_SPACING : SPACING;
+  // A tall drawing has room for labels and clients above and below the servers, so it needs less at their sides.
+  const width = size.width * clamp(size.height / size.width, 1, MAX_TALL_BONUS);
   const fitting = Math.min(
     size.height / FULL_SCALE_HEIGHT,
-    size.width / (count <= 3 ? SMALL_FULL_SCALE_WIDTH : FULL_SCALE_WIDTH),
+    width / (count <= 3 ? SMALL_FULL_SCALE_WIDTH : FULL_SCALE_WIDTH),
   );
   const largest = Math.min(count >= LARGE_CLUSTER_SIZE ? 1 : MAX_SCALE, fitting);
   const smallest = count >= LARGE_CLUSTER_SIZE ? LARGE_CLUSTER_MIN_SCALE : MIN_SCALE;
