@@ -15,6 +15,9 @@ type Tokens = ReturnType<typeof readPageTokens>;
 const TEXTS = ['--text', '--text-2', '--text-3', '--accent-text', '--violation'];
 const SURFACES = [
   '--surface-page',
+  '--surface-chrome',
+  '--surface-pane',
+  '--surface-control',
   '--surface-sunken',
   '--surface-raised',
   '--surface-region',
@@ -40,7 +43,7 @@ const MARKS = [
   '--violation',
   '--lit-edge',
 ];
-const MARK_GROUNDS = ['--surface-page', '--surface-sunken', '--surface-raised', '--surface-region'];
+const MARK_GROUNDS = ['--surface-page', '--surface-pane', '--surface-sunken', '--surface-raised', '--surface-region'];
 /** Decorative colours, which may have low contrast. */
 const FAINT = ['--line', '--lit', ...SURFACES];
 
@@ -129,6 +132,14 @@ describe.each<Theme>(['light', 'dark'])('%s', (theme) => {
       ]),
     ).toEqual([]);
   });
+});
+
+it('in the dark theme, controls and empty cells are lighter than their pane', () => {
+  const dark = readPageTokens('dark');
+  const getLightness = (name: string): number => contrastRatio(resolveCssColour(dark, name), [0, 0, 0]);
+
+  for (const name of ['--surface-control', '--surface-region'])
+    expect(getLightness(name) / getLightness('--surface-pane'), name).toBeGreaterThan(1.15);
 });
 
 it('these lists cover every colour in the views', () => {
