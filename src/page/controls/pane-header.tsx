@@ -21,7 +21,7 @@ export function PaneHeader({ title, onClose, children }: Props) {
       <h2>{title}</h2>
       {children}
       {onClose && (
-        <Button className="region-close" aria-label={close} title={close} onClick={onClose}>
+        <Button variant="icon" className="region-close" aria-label={close} title={close} onClick={onClose}>
           <Icon name="close" size={14} />
         </Button>
       )}

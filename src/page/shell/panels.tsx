@@ -99,7 +99,13 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
     <section ref={box} className={`region region-${active.replace('list-', '').toLowerCase()}`} aria-label={title}>
       {!isMain && (panes.length > 1 ? <PaneTabs slot={slot} /> : <h3 className="region-title">{title}</h3>)}
       {!isMain && isClosable && (
-        <Button className="region-close" aria-label={close} title={close} onClick={() => closePane(active)}>
+        <Button
+          variant="icon"
+          className="region-close"
+          aria-label={close}
+          title={close}
+          onClick={() => closePane(active)}
+        >
           <Icon name="close" size={14} />
         </Button>
       )}

@@ -110,7 +110,7 @@ function CountInput({
   };
   return (
     <span className="class-count">
-      <Button tabIndex={-1} aria-label={messages.fewer(name)} onClick={() => set(count - 1)}>
+      <Button variant="icon" tabIndex={-1} aria-label={messages.fewer(name)} onClick={() => set(count - 1)}>
         −
       </Button>
       <input
@@ -122,7 +122,7 @@ function CountInput({
         onChange={({ currentTarget }) => set(Number(currentTarget.value.normalize('NFKC').replace(/\D/g, '')))}
         onKeyDown={onKeyDown}
       />
-      <Button tabIndex={-1} aria-label={messages.more(name)} onClick={() => set(count + 1)}>
+      <Button variant="icon" tabIndex={-1} aria-label={messages.more(name)} onClick={() => set(count + 1)}>
         +
       </Button>
     </span>

@@ -49,7 +49,12 @@ export function ComparedLanes({ runs, layout, zoom, first, sides, headings, isHi
             {layout.showsBoth && <b>{headings[side]}</b>}
             {hasSwitch &&
               SIDES.map((option) => (
-                <Button key={option} aria-pressed={option === side} onClick={() => onChoose(option)}>
+                <Button
+                  variant="secondary"
+                  key={option}
+                  aria-pressed={option === side}
+                  onClick={() => onChoose(option)}
+                >
                   {headings[option]}
                 </Button>
               ))}

@@ -18,7 +18,9 @@ export function EditStatus() {
     <p aria-live="polite" className="code-status">
       {!edit.differs && editing.noDifference(edit.step)}
       {edit.differs && (
-        <Button onClick={() => appStore.getState().seekStep(edit.step)}>{editing.firstDifference(edit.step)}</Button>
+        <Button variant="quiet" onClick={() => appStore.getState().seekStep(edit.step)}>
+          {editing.firstDifference(edit.step)}
+        </Button>
       )}
     </p>
   );

@@ -1,0 +1,28 @@
+import { en } from '#texts/en/index.ts';
+import { expect, test } from './fixture.ts';
+import { openFirstVisit } from './raftlight.ts';
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+test('the row of actions adapts to its own width, and stays on one line down to 600 px', async ({ page }) => {
+  await openFirstVisit(page);
+  const row = page.locator('.live-foot');
+  const send = row.getByRole('button', { name: en.actionBar.send, exact: true });
+
+  for (const width of [1200, 1066, 946, 826, 746, 686, 600]) {
+    await row.evaluate((element, px) => element.style.setProperty('width', `${px}px`), width);
+    await expect(send).toHaveCSS('height', '32px');
+
+    const buttons = await row.getByRole('button').evaluateAll((elements) =>
+      elements.map((button) => {
+        const { top, bottom } = button.getBoundingClientRect();
+        const isCutOff = [button, ...button.querySelectorAll('span')].some(
+          ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth,
+        );
+        return { label: button.textContent, middle: Math.round((top + bottom) / 2), isCutOff };
+      }),
+    );
+    const faulty = buttons.filter(({ middle, isCutOff }) => isCutOff || middle !== buttons[0]?.middle);
+    expect.soft(faulty, `at ${width} px`).toEqual([]);
+  }
+});
