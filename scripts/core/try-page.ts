@@ -71,7 +71,8 @@ async function tryMainJob(context: BrowserContext, base: string): Promise<void> 
   const received = await open(context, await link.inputValue());
   await expect.poll(() => readRun(received)).toEqual(await readRun(page));
 
-  await expect(received.getByRole('button', { name: en.actionBar.script, exact: true })).toHaveCount(0);
+  const positions = received.getByRole('group', { name: en.topbar.workspace }).getByRole('button');
+  await expect(positions).toHaveText([en.topbar.watch, en.menus.present]);
 }
 
 /** What needs a language is refused, with the reason. */

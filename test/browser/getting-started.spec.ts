@@ -105,7 +105,7 @@ test('the tutorial works as documented', { tag: '@release' }, async ({ page, con
       await page.keyboard.press('ArrowLeft');
       await expect.poll(() => getCursorStep(page)).toBeLessThan(before);
     }
-    await clickButton(page, actionBar.debugger);
+    await clickButton(page, topbar.debug);
     await expect(page.getByRole('button', { name: patternOf(en.story.faults.split) }).first()).toBeAttached();
     await savePicture(page, 'tutorial-rewind');
     await page.keyboard.press('p');

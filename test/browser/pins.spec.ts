@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { patternOf, startingWith } from '../text-patterns.ts';
+import { patternOf } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
 import { getCursorPosition, getStateHash, openMoment, openScenePage } from './raftlight.ts';
@@ -85,7 +85,7 @@ test('a click on a pin goes there, and its button deletes it', { tag: '@release'
 test("in the debugger, a what-if has room for its scene's stops below the terms", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openScenePage(page, '#/scene/lease');
-  await page.getByRole('button', { name: startingWith(en.actionBar.debugger) }).click();
+  await page.getByRole('button', { name: en.topbar.debug, exact: true }).click();
   await page.getByRole('button', { name: /^Send/ }).first().click();
   await expect(page.locator('.transport-low')).toBeVisible();
   await expect(page.locator('.scrub-stop circle').last()).toBeInViewport({ ratio: 1 });

@@ -60,7 +60,16 @@ async function actOnServer(page: Page, pick: number): Promise<void> {
   if (count > 0) await buttons.nth(pick % count).click();
 }
 
-const PLAYED_KINDS: readonly Input['kind'][] = ['type', 'setServers', 'setSeed', 'press', 'act', 'seek', 'addQuestion'];
+const PLAYED_KINDS: readonly Input['kind'][] = [
+  'type',
+  'setServers',
+  'setSeed',
+  'press',
+  'act',
+  'seek',
+  'switch',
+  'addQuestion',
+];
 
 async function playInput(page: Page, input: Input): Promise<void> {
   if (input.kind === 'type') await typeLine(page, input.line);
@@ -69,6 +78,7 @@ async function playInput(page: Page, input: Input): Promise<void> {
   if (input.kind === 'press') await page.keyboard.press(KEYS[input.key]);
   if (input.kind === 'act') await actOnServer(page, input.pick);
   if (input.kind === 'seek') await page.keyboard.press('Shift+ArrowLeft');
+  if (input.kind === 'switch') await page.getByTitle(en.topbar.hints[input.to]).click();
   if (input.kind === 'addQuestion') await runPaletteCommand(page, en.menus.askHere);
 }
 

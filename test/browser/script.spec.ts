@@ -19,14 +19,15 @@ const getLines = (page: Page) => page.locator('.cm-line');
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const toHash = (script: string): string => `#/run?script=${encodeURIComponent(script)}`;
 
-test('the logs of a slide are on the projector in four inputs, and a refused line is an attempt', async ({ page }) => {
+test('the logs of a slide are on the projector in five inputs, and a refused line is an attempt', async ({ page }) => {
   await openPage(page, '');
   await click(page, en.actionBar.script);
   await expect(getEditor(page)).toBeFocused();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('A: 1 1 2\nB: 1 1\nC: 1\nC wins');
   await expect(getEditor(page)).toContainText(labels.logs.possible);
-  await click(page, labels.present);
+  await click(page, en.menus.present);
+  await click(page, en.present.presentation);
   await expect(page.locator('.presentation .region-logs')).toBeVisible();
   expect((await getPageScenario(page)).servers).toMatchObject(
     [[1, 1, 2], [1, 1], [1]].map(({ length }) => ({ state: { log: { length } } })),
@@ -416,7 +417,8 @@ test('a stale read is debugged in the language of its script', async ({ page, br
     await expect.poll(async () => (await getPageScenario(page)).script?.text).toBe(lines.join('\n'));
   };
   await openPage(page, toHash(stale.join('\n')));
-  await click(page, en.actionBar.debugger);
+  await getEditor(page).blur();
+  await page.keyboard.press('p');
   await expect(staleRow).toHaveCount(1);
 
   const end = await getCursorStep(page);

@@ -79,7 +79,8 @@ test('the notice at the end of a presented script leaves the question and its an
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, `#/run?script=${encodeURIComponent('A: 1 2\nB: 1\nC: 1\nwho can win?')}`);
-  await page.getByRole('button', { name: en.scriptEditor.present, exact: true }).click();
+  await page.getByRole('button', { name: en.menus.present, exact: true }).click();
+  await page.getByRole('button', { name: en.present.presentation }).click();
   await pressUntil(page, 'ArrowRight', () => page.getByText(en.scenePlayback.scriptEnded).first().isVisible());
 
   const pictureBottom = await page.locator('.live').evaluate((live) => live.getBoundingClientRect().bottom);

@@ -148,7 +148,8 @@ test('a script goes into the playlist, is presented and polled, survives a live 
 
     await button(page, lectureLabels.addScript).click();
     await expect(page.getByText(lectureTexts.author.saved(1))).toBeVisible();
-    await page.locator('.script-pane').getByRole('button', { name: en.scriptEditor.present }).click();
+    await page.getByRole('button', { name: en.menus.present, exact: true }).click();
+    await page.getByRole('button', { name: en.present.presentation }).click();
 
     const headline = page.locator('.headline-main');
     const expectAfterPress = async (text: string | RegExp): Promise<void> => {

@@ -11,12 +11,13 @@ import { useEffect, useLayoutEffect, useMemo, useReducer, useState } from 'react
 import { runToCompletion } from '#base/work.ts';
 import { EMPTY_SCRIPT, EXAMPLE_SCRIPTS, type ExampleName } from '#languages/script/model/writing/examples.ts';
 import { listPossibleLines } from '#languages/script/model/writing/next-lines.ts';
-import { editScript, getExample, moveToLine, openText } from '#languages/script/page/editing.ts';
+import { editScript, getExample, openText } from '#languages/script/page/editing.ts';
 import { findInsertion, getMoment, insertAtCurrentLine } from '#languages/script/page/inserting.ts';
 import { waitForPaint } from '#languages/script/page/typing.ts';
 import { Button } from '#page/controls/button.tsx';
+import { useLayout } from '#page/layout/use-layout.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { confirmPresenting, startPresenting } from '#page/scene/presenting.ts';
+import { leaveScriptEditor } from '#page/script/open.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { closeScriptEditor, getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
@@ -36,11 +37,6 @@ function getLastRevealedLine(state: AppState): number {
   const current = isPresentationMode(state) ? getScriptLine(state) : null;
   if (current === null) return Infinity;
   return isAwaitingAnswer(state) || state.playing ? current - 1 : current;
-}
-
-function presentFromStart(): void {
-  moveToLine(0);
-  confirmPresenting(() => startPresenting('presentation'));
 }
 
 /** A mistake in the line that is being typed shows only after a pause this long. */
@@ -70,6 +66,8 @@ export default function ScriptPane({ text }: { readonly text: string }) {
 function CompiledPane({ text }: { readonly text: string }) {
   const { actionBar, scriptEditor: labels } = useFeatureTexts(getEditorTexts);
   const isPresenting = useAppState(isPresentationMode);
+  const { hasSwitch } = useLayout();
+  const close = (): void => (isPresenting ? closeScriptEditor() : leaveScriptEditor());
   const currentLine = useAppState(getScriptLine);
   const lastRevealed = useAppState(getLastRevealedLine);
   const [sheet, setSheet] = useState<(typeof SHEETS)[number] | null>(null);
@@ -98,7 +96,7 @@ function CompiledPane({ text }: { readonly text: string }) {
 
   return (
     <section className="pane side-pane script-pane" aria-label={actionBar.script} tabIndex={-1}>
-      <PaneHeader title={actionBar.script} onClose={closeScriptEditor}>
+      <PaneHeader title={actionBar.script} onClose={hasSwitch ? undefined : close}>
         {SHEETS.map((name) => (
           <Button
             key={name}
@@ -109,11 +107,6 @@ function CompiledPane({ text }: { readonly text: string }) {
             {labels[name]}
           </Button>
         ))}
-        {!isPresenting && (
-          <Button variant="quiet" onClick={presentFromStart}>
-            {labels.present}
-          </Button>
-        )}
       </PaneHeader>
       {sheet === 'examples' && <Examples onChosen={() => setSheet(null)} />}
       {sheet === 'help' && <LineHelp names={getMoment(text, 0).writtenNames} />}

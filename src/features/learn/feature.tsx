@@ -29,7 +29,7 @@ export const learnFeature: Feature = {
 
     const labels = getLearnLabels(store.language);
     return [
-      createRouteCommand('learn', texts),
+      createRouteCommand('learn', texts, { mainMenu: ['places'] }),
       createCommand('scenes', texts.topbar.scenes, () => openRoute('learn', LIBRARY_PART), { mainMenu: ['places'] }),
       createRouteCommand('teach', texts, { mainMenu: ['places'] }),
       createCommand('symptoms', labels.symptoms, () => openRoute('learn', 'bugs'), {

@@ -59,6 +59,7 @@ import {
 } from './improvise-commands.ts';
 import { runToBreakpointHit, stepOut, stepOver } from './stepping.ts';
 import { askWhyNotAboutSelection } from './why-not.ts';
+import { findScriptBlockedReason } from './workspace.ts';
 
 /** The commands that concern the page or the whole cluster. A new one is one more record in this file. */
 
@@ -181,10 +182,11 @@ function appCommands({ item, store }: CommandContext): readonly UiCommand[] {
 function scriptCommands({ store, texts: { actionBar }, why }: CommandContext): readonly UiCommand[] {
   if (isEmbedded(store) || !isPaneProvided('script')) return [];
 
-  const lacksButton = store.route !== null || !getLayout(store).hasScriptButton;
+  const lacksButton = store.route !== null || !getLayout(store).hasSwitch;
   return [
     createCommand('script', actionBar.script, toggleScriptEditor, {
       keys: ['J'],
+      reasonIfNot: findScriptBlockedReason(store, why),
       ...(lacksButton && { mainMenu: ['run', 0] }),
     }),
     createCommand('scriptFromLogs', actionBar.fromLogs, startScriptFromLogs, {

@@ -11,15 +11,20 @@ import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
 import { applySettings, doSettingsWriteLines } from '../commands/apply-settings.ts';
+import { listNewClusterCommands } from '../commands/improvise-commands.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from '../commands/settings-form.ts';
+import { Button } from '../controls/button.tsx';
 import { CheckboxField, FormFields, SelectField } from '../controls/fields.tsx';
 import { parseFormInput, type RawFormInput, toRawFormInput } from '../controls/form.ts';
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
+import { createCommandContext, type UiCommand } from '../store/command.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useSceneTextLocalizer, useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
+import { closeRoute } from '../store/view/route.ts';
 import { describeSettingChanges } from './setting-changes.ts';
 
 const GROUPS = {
@@ -84,6 +89,7 @@ export default function ClusterSettingsDialog() {
   return (
     <ModalDialog title={labels.title} wide>
       <form onSubmit={apply}>
+        <NewClusters />
         <p className="window-note">{isScript ? labels.aboutScript : labels.about}</p>
         <Groups isCommon {...formProps} />
         <details className="window-group more-settings">
@@ -96,6 +102,31 @@ export default function ClusterSettingsDialog() {
         <DialogFooter submitLabel={labels.apply} />
       </form>
     </ModalDialog>
+  );
+}
+
+/** These replace the run at once, whatever the form says. */
+function NewClusters() {
+  const store = appStore.getState();
+  const context = createCommandContext(getWorldAtCursor(store), store);
+  const { groups } = context.texts.menus;
+  const start = ({ run }: UiCommand): void => {
+    closeDialog();
+    closeRoute();
+    run();
+  };
+
+  return (
+    <fieldset className="window-group">
+      <legend>{groups.newCluster}</legend>
+      <div className="live-buttons">
+        {listNewClusterCommands(context).map((command) => (
+          <Button key={command.id} variant="secondary" onClick={() => start(command)}>
+            {command.label}
+          </Button>
+        ))}
+      </div>
+    </fieldset>
   );
 }
 

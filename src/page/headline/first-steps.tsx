@@ -19,7 +19,7 @@ import {
   listReachableServers,
 } from './invitations.ts';
 
-/** The row below the headline of a first visit: a bet on the next leader, and then what to try next. */
+/** The strip above the panes of a first visit: what Raft is for, a bet on the next leader, and what to try next. */
 export function FirstSteps() {
   const { firstSteps } = useTexts();
   const name = useHostNamer();
@@ -32,16 +32,20 @@ export function FirstSteps() {
   const outcome = leader === null ? 'placed' : result;
   const hasTakenOver = leader !== null && findFirstElection(timeline, step) !== null;
   return (
-    <fieldset className="live-buttons first-steps" aria-label={firstSteps.region} {...useFocusKeeper()}>
+    <fieldset className="first-steps" aria-label={firstSteps.region} {...useFocusKeeper()}>
+      {favourite === null ? (
+        <p className="first-purpose">{firstSteps.purpose}</p>
+      ) : (
+        <p>{fillTemplate(firstSteps.bet[outcome], { who: name(favourite) })}</p>
+      )}
       {isAsking && leader !== null && <Bet leader={leader} servers={listReachableServers(world, leader)} />}
-      {favourite !== null && <p>{fillTemplate(firstSteps.bet[outcome], { who: name(favourite) })}</p>}
       {!isAsking && <NextSteps next={chooseInvitation(timeline, step)} hasTakenOver={hasTakenOver} />}
     </fieldset>
   );
 }
 
 /**
- * Each step replaces the row's buttons. The row holds the keyboard focus in between and passes it to the next step's
+ * Each step replaces the strip's buttons. The strip holds the keyboard focus in between and passes it to the next step's
  * first button. A mouse click takes no focus, so that Space keeps pausing the run.
  */
 function useFocusKeeper() {
@@ -60,14 +64,13 @@ function useFocusKeeper() {
 }
 
 function Bet({ leader, servers }: { readonly leader: Address; readonly servers: readonly Address[] }) {
-  const { bet, purpose } = useTexts().firstSteps;
+  const { bet } = useTexts().firstSteps;
   const name = useHostNamer();
   const questionId = useId();
 
   return (
     <>
-      <p id={questionId}>
-        <span className="first-purpose">{purpose} </span>
+      <p id={questionId} className="first-question">
         {fillTemplate(bet.question, { leader: name(leader) })}
       </p>
       <div className="live-buttons">
@@ -76,7 +79,7 @@ function Bet({ leader, servers }: { readonly leader: Address; readonly servers: 
           .map((server) => (
             <Button
               key={server}
-              variant="secondary"
+              variant="tinted"
               aria-label={fillTemplate(bet.on, { who: name(server) })}
               aria-describedby={questionId}
               onClick={() => placeBet(server, leader)}
@@ -110,7 +113,7 @@ function NextSteps({ next, hasTakenOver }: NextStepsProps) {
   return (
     <div className="live-buttons">
       {next !== 'done' && (
-        <Button variant="secondary" onClick={() => acceptInvitation(next)}>
+        <Button variant="tinted" onClick={() => acceptInvitation(next)}>
           {fillTemplate(firstSteps.next[next.name], { who: name(next.who) })}
         </Button>
       )}
@@ -120,7 +123,7 @@ function NextSteps({ next, hasTakenOver }: NextStepsProps) {
         </Button>
       )}
       {hasTakenOver && next !== 'done' && next.name === 'restart' && (
-        <Button variant="secondary" onClick={() => betAgain(next)}>
+        <Button variant="tinted" onClick={() => betAgain(next)}>
           {firstSteps.bet.again}
         </Button>
       )}

@@ -11,7 +11,6 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { growFromClickedCard, useEnterAnimation } from '../hooks/motion.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
-import { isLeaderBetOpen } from '../scene/bet.ts';
 import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
 import { findReceivedOriginal, hasStops } from '../store/current-run.ts';
 import { useFeatures } from '../store/feature.ts';
@@ -23,7 +22,6 @@ import { useTextContext } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import type { Selection } from '../store/view/view-types.ts';
 import { getAskedQuestion } from './asked-question.tsx';
-import { FirstSteps } from './first-steps.tsx';
 import { buildHeadline, type HeadlineContent } from './headline-content.ts';
 import { splitMainText } from './main-text.ts';
 import { OfferButton } from './offer-button.tsx';
@@ -56,16 +54,13 @@ export function Headline() {
   const main = content.main === asked ? '' : content.main;
   const { large, small, isLong } = splitMainText(main);
 
-  // The bet takes the place of an optional line, so that its buttons do not move.
-  const isBetOpen = useAppState((state) => isLeaderBetOpen(state, state.bet));
-  const below = (small !== '' || isBetOpen) && content.isBelowOptional === true ? '' : (content.below ?? '');
+  const below = small !== '' && content.isBelowOptional === true ? '' : (content.below ?? '');
 
   // Only scene narration is animated in; the other texts change too often during playback.
   const box = useEnterAnimation<HTMLElement>(
     ['row', 'event', 'state', 'whatIf', 'broken'].includes(kind) ? null : main,
     growFromClickedCard,
   );
-  const isFirstVisit = useAppState((state) => state.firstVisit);
   const original = useAppState(findReceivedOriginal);
   const changes = original !== null && <ReceivedChanges original={original} />;
   // Beside the story, the headline is only for screen readers.
@@ -99,7 +94,6 @@ export function Headline() {
             {offer !== undefined && <OfferButton offer={offer} />}
           </p>
         )}
-        {isFirstVisit && <FirstSteps />}
       </section>
       {!isVisible && changes}
     </>

@@ -114,8 +114,8 @@ export interface Layout {
   /** Elsewhere, the main menu and a key open the menu for improvising. */
   readonly hasImproviseButton: boolean;
   readonly hasSettingsButton: boolean;
-  readonly hasDebuggerButton: boolean;
-  readonly hasScriptButton: boolean;
+  /** Whether the top bar has the switch *Watch*, *Debug*, and so on. Without it, a pane has its own way to close. */
+  readonly hasSwitch: boolean;
   readonly hasLowTimeline: boolean;
   readonly table: {
     readonly isDetailed: boolean;
@@ -313,8 +313,7 @@ type Foot = Pick<
   | 'hasLegendButton'
   | 'hasImproviseButton'
   | 'hasSettingsButton'
-  | 'hasDebuggerButton'
-  | 'hasScriptButton'
+  | 'hasSwitch'
 >;
 
 function describeFoot(inputs: Inputs): Foot {
@@ -326,8 +325,7 @@ function describeFoot(inputs: Inputs): Foot {
     hasLegendButton: hasSpace,
     hasSettingsButton: hasSpace && !isFrame,
     hasImproviseButton: !scene.isSmallProtocol && !scene.isScriptOpen && !isFrame && !isSmall,
-    hasDebuggerButton: hasSpace && !(isFrame && view.view.panels !== undefined),
-    hasScriptButton: hasSpace && !isFrame && !scene.isSmallProtocol,
+    hasSwitch: hasSpace && !(isFrame && view.view.panels !== undefined),
   };
 }
 

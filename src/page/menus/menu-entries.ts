@@ -22,11 +22,13 @@ const MAX_COMPACT_EVENT_ENTRIES = 8;
 export function buildMenuEntries(
   target: MenuTarget,
   context: CommandContext,
-  { isSmall = false, hasPlaces = false } = {},
+  { isSmall = false, hasPlaces = false, isPhone = false } = {},
 ): readonly MenuEntry[] {
   const commands = listCommands(target, context);
-  if (target.kind === 'page')
-    return target.menu === 'tools' ? listSection(commands, 'tools') : buildMainMenu(commands, context, hasPlaces);
+  if (target.kind === 'page') {
+    const offered = commands.filter(({ needsLargeScreen = false }) => !(isPhone && needsLargeScreen));
+    return target.menu === 'tools' ? listSection(commands, 'tools') : buildMainMenu(offered, context, hasPlaces);
+  }
 
   const pick = (form: UiCommand['contextMenu']): MenuEntry[] =>
     foldGroups(
@@ -48,15 +50,14 @@ function listSection(commands: readonly UiCommand[], section: MainMenuSection): 
   return commands.filter(({ mainMenu }) => mainMenu?.[0] === section).sort((a, b) => getPosition(a) - getPosition(b));
 }
 
-function buildMainMenu(commands: readonly UiCommand[], context: CommandContext, isPhone: boolean): MenuEntry[] {
+function buildMainMenu(offered: readonly UiCommand[], context: CommandContext, hasPlaces: boolean): MenuEntry[] {
   const { headings } = context.texts.menus;
-  const offered = commands.filter(({ needsLargeScreen = false }) => !(isPhone && needsLargeScreen));
   const sections = (['run', 'app'] as const).flatMap((section) =>
     foldGroups(listSection(offered, section), context).map((entry, index) =>
       index === 0 ? { ...entry, heading: headings[section] } : entry,
     ),
   );
-  if (!isPhone) return sections;
+  if (!hasPlaces) return sections;
 
   const entries = listSection(offered, 'tools');
   const tools = entries.length > 0 ? [{ id: 'tools', label: context.texts.topbar.tools, entries }] : [];

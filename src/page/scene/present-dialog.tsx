@@ -1,6 +1,7 @@
 import { useId } from 'react';
 import { Button } from '../controls/button.tsx';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
+import { withScriptRuntime } from '../script/open.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -42,6 +43,8 @@ function Option(props: { readonly label: string; readonly about: string; readonl
   const id = useId();
   const choose = (): void => {
     closeDialog();
+    // A script that is being written stands at its latest line, and its audience needs the first.
+    if (appStore.getState().scriptDraft !== null) withScriptRuntime((runtime) => runtime.moveToLine(0));
     confirmPresenting(props.onChoose);
   };
   return (

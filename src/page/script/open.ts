@@ -5,7 +5,7 @@ import { beginNavigation } from '../store/navigation.ts';
 import { watchStore } from '../store/page-store.ts';
 import { type EditorRequest, type ScriptRuntime, scriptRuntimePort } from '../store/ports.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
-import { closeScriptEditor, isEditorShown } from '../store/script/script.ts';
+import { isEditorShown } from '../store/script/script.ts';
 import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
 import { refreshViews } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
@@ -81,7 +81,12 @@ export function toggleScriptEditor(): void {
   const state = appStore.getState();
   if (state.scriptDraft === null) void openScriptEditor({ kind: 'run' });
   else if (isPresentationMode(state)) updateOverlay({ showsEditor: !isEditorShown(state) });
-  else closeScriptEditor();
+  else leaveScriptEditor();
+}
+
+/** Closes the editor, and then calls `onLeft`. An untouched script gives way to the run that it has replaced. */
+export function leaveScriptEditor(onLeft?: () => void): void {
+  withScriptRuntime((runtime) => runtime.leaveEditor(onLeft));
 }
 
 export function startScriptFromLogs(): void {

@@ -5,15 +5,13 @@ import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';
 import { slideInFromRight, useEnterAnimation } from '../hooks/motion.ts';
 import type { PaneSlot } from '../layout/layout.ts';
-import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
+import { bringTabToFront, closePane } from '../layout/panes.ts';
 import { getProtocolPanes } from '../layout/protocol-panes.ts';
-import { useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { LogsView } from '../logs/logs-view.tsx';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
-import { toggleScriptEditor } from '../script/open.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, isRunLong } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
@@ -131,34 +129,5 @@ export function PaneTabs({ slot: { panes, active }, isMain = false }: SlotProps)
       controls={`view-${panes[0]}`}
       onSelect={bringTabToFront}
     />
-  );
-}
-
-export function ScriptButton() {
-  const isOpen = useAppState((state) => state.scriptDraft !== null);
-  return (
-    <div className="action-group action-script">
-      <Button aria-pressed={isOpen} onClick={toggleScriptEditor}>
-        {useTexts().actionBar.script}
-      </Button>
-    </div>
-  );
-}
-
-export function DebuggerButton() {
-  return (
-    <div className="action-group">
-      <Button
-        aria-pressed={useLayout().isDebugging}
-        aria-keyshortcuts="P"
-        onMouseDown={(event) => event.preventDefault()}
-        onClick={toggleDebugger}
-      >
-        {useTexts().actionBar.debugger}{' '}
-        <span aria-hidden="true">
-          <kbd>P</kbd>
-        </span>
-      </Button>
-    </div>
   );
 }

@@ -1,6 +1,7 @@
 import './shell.css';
 import type { MouseEvent } from 'react';
 import { Button } from '../controls/button.tsx';
+import { FirstSteps } from '../headline/first-steps.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary, LoadingPlaceholder } from '../loading/error-boundary.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
@@ -31,6 +32,7 @@ const PresentationView = lazyComponent(() => import('./presentation/presentation
 export function AppShell() {
   useDocumentTitle();
   const { shell: kind, side, verdicts, isScriptDominant, screen } = useLayout();
+  const isFirstVisit = useAppState((state) => state.firstVisit);
   const isLegendOpen = useAppState((state) => state.isLegendOpen);
 
   return (
@@ -43,6 +45,11 @@ export function AppShell() {
       <ErrorBoundary>
         {kind === 'embed' ? <EmbedBar /> : (kind === 'app' || kind === 'place') && <TopBar />}
       </ErrorBoundary>
+      {kind === 'app' && isFirstVisit && (
+        <ErrorBoundary>
+          <FirstSteps />
+        </ErrorBoundary>
+      )}
       <NoticeArea at={['page', 'headline']} />
       {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}

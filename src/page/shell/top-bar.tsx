@@ -1,5 +1,5 @@
 import './topbar.css';
-import type { ComponentProps, MouseEvent, ReactNode } from 'react';
+import type { ComponentProps, MouseEvent } from 'react';
 import { Icon, Logo } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useLayout } from '../layout/use-layout.ts';
@@ -19,6 +19,7 @@ import { leavePlaylist } from '../store/view/page-actions.ts';
 import { closeRoute, formatRouteHash, isLibraryRoute, LIBRARY_PART, openRoute, useRoute } from '../store/view/route.ts';
 import type { MenuTarget, RouteName } from '../store/view/view-types.ts';
 import { NotRaftWarning } from './not-raft.tsx';
+import { WorkspaceSwitch } from './workspace-switch.tsx';
 
 const HOME_HASH = '#/';
 
@@ -55,14 +56,15 @@ function needsIntroduction({ source, scenario, view }: AppState): boolean {
     : getActivePlaylist({ view }).length === 1;
 }
 
-/** Shows the current title, the navigation links, the menu of tools, the share button and the main menu. */
-export function TopBar({ children }: { readonly children?: ReactNode }) {
+/** Shows the current title, the switch, the navigation links, the menu of tools, the share button and the main menu. */
+export function TopBar() {
   const { topbar } = useTexts();
   const title = useScenarioTitle();
   const isFirstVisit = useAppState((state) => state.firstVisit);
   const subtitle = useAppState(needsIntroduction) ? topbar.subtitle : undefined;
   const currentRoute = useRoute()?.place;
-  const isPhone = useLayout().screen === 'phone';
+  const { screen, hasSwitch } = useLayout();
+  const isPhone = screen === 'phone';
 
   const hasBackButton = currentRoute !== undefined && !isFirstVisit;
   // A phone has space for the product name or the Back button, but not for both.
@@ -70,30 +72,32 @@ export function TopBar({ children }: { readonly children?: ReactNode }) {
 
   return (
     <header className="topbar">
-      <a
-        className="topbar-home"
-        href={HOME_HASH}
-        aria-label={topbar.home}
-        title={topbar.home}
-        onClick={onPlainClick(goHome)}
-      >
-        <Logo /> {showsName && 'Raftlight'}
-      </a>
-      {currentRoute === undefined && (
-        <>
-          <h1 className="topbar-title" data-tagline={isFirstVisit ? topbar.tagline : subtitle}>
-            {isFirstVisit ? 'Raftlight' : title}
-          </h1>
-          <NotRaftWarning />
-          {children}
-          <FeatureSlot at="title" />
-        </>
-      )}
-      {hasBackButton && (
-        <Button className="topbar-back" aria-label={topbar.backTo(title)} onClick={closeRoute}>
-          {isPhone ? topbar.back : topbar.backTo(title)}
-        </Button>
-      )}
+      <div className="topbar-start">
+        <a
+          className="topbar-home"
+          href={HOME_HASH}
+          aria-label={topbar.home}
+          title={topbar.home}
+          onClick={onPlainClick(goHome)}
+        >
+          <Logo /> {showsName && 'Raftlight'}
+        </a>
+        {currentRoute === undefined && (
+          <>
+            <h1 className="topbar-title" data-tagline={subtitle}>
+              {isFirstVisit ? 'Raftlight' : title}
+            </h1>
+            <NotRaftWarning />
+            <FeatureSlot at="title" />
+          </>
+        )}
+        {hasBackButton && (
+          <Button className="topbar-back" aria-label={topbar.backTo(title)} onClick={closeRoute}>
+            {isPhone ? topbar.back : topbar.backTo(title)}
+          </Button>
+        )}
+      </div>
+      {currentRoute === undefined && hasSwitch && <WorkspaceSwitch />}
       <nav aria-label={topbar.region}>
         <PageLinks />
         <Button
@@ -104,13 +108,10 @@ export function TopBar({ children }: { readonly children?: ReactNode }) {
           {topbar.tools} <Icon name="down" size={14} />
         </Button>
         <LegendButton />
-        <Button
-          className="topbar-share"
-          aria-label={topbar.share}
-          title={topbar.share}
-          onClick={() => openDialog({ kind: 'share' })}
-        >
-          <Icon name="share" />
+        <Button className="topbar-share" onClick={() => openDialog({ kind: 'share' })}>
+          <span>
+            <Icon name="share" size={15} /> {topbar.share}
+          </span>
         </Button>
         <Button aria-haspopup="menu" onClick={(event) => openMenuBelow({ kind: 'page' }, event)}>
           {topbar.more}

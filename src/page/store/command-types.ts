@@ -24,8 +24,8 @@ export interface CommandOptions {
   /** The smallest form of the context menu that has it. */
   readonly contextMenu?: 'compact' | 'full';
   /**
-   * The section of the top bar's menu, and the position there, by default last. Only phones show 'places' and 'tools',
-   * which are elsewhere the top bar's links and its menu of tools.
+   * The section of the top bar's menu, and the position there, by default last. It has 'places' and 'tools' only
+   * where the top bar has no room for its links and its menu of tools.
    */
   readonly mainMenu?: readonly [section: MainMenuSection, position?: number];
   /** Commands of the same group share a submenu. */

@@ -26,6 +26,7 @@ export type EditorRequest =
 export interface ScriptRuntime {
   /** Resolves to the function that opens the editor, so that a later navigation can still win. */
   readonly prepareEditor: (request: EditorRequest) => Promise<() => void>;
+  readonly leaveEditor: (onLeft?: () => void) => void;
   /** Compiles a script in time slices, under the code of a scenario. */
   readonly prepareDraft: (text: string, signal: AbortSignal | undefined, under: Scenario) => Promise<void>;
   readonly getScriptStops: (scenario: Scenario, spec: ClusterSpec, language: Language) => readonly RunStop[];
@@ -41,6 +42,7 @@ export interface ScriptRuntime {
   readonly addQuestionLine: () => void;
 
   readonly stepByLine: (direction: 1 | -1) => void;
+  readonly moveToLine: (line: number) => void;
   readonly returnToScript: () => void;
   readonly listLineCommands: (server: number) => UiCommand[] | null;
   readonly showsLogAnswer: (state: AppState) => boolean;

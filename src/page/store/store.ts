@@ -404,7 +404,8 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   // The story, the timeline and the editor's warnings show the whole script, wherever the cursor is.
   const scriptEnd = run !== undefined && next.scenario.script !== undefined ? findLastScriptedStep(run.spec) : 0;
   run?.extendTo({ steps: Math.max(next.cursor.step, scriptEnd) });
-  appStore.setState(({ revision, editId }) => ({
+  appStore.setState(({ revision, editId, firstVisit }) => ({
+    firstVisit: firstVisit && next.source.kind === 'first',
     ...next,
     editId: editId + 1,
     revision: revision + 1,

@@ -2,6 +2,7 @@ import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
+import type { LinkDebug, LinkScreen } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Language } from '#texts/index.ts';
@@ -60,7 +61,19 @@ export interface ScenarioOriginParams {
     readonly isDraft?: true;
     readonly editOf?: SceneRef;
     readonly example?: ExampleRun;
+    readonly replaced?: ReplacedRun;
   };
+}
+
+/** What was open before *Script* took its place. It is plain data in the script's origin, and so survives a reload. */
+export interface ReplacedRun {
+  /** The text that the editor opened with. */
+  readonly text: string;
+  /** The serialized session to return to. */
+  readonly session: object;
+  readonly screen: LinkScreen;
+  /** The followed servers, and the breakpoints and watches that came with the run's link. */
+  readonly debug: LinkDebug | undefined;
 }
 
 /**
@@ -151,7 +164,7 @@ export interface AppState extends ViewState, UndoSnapshot {
   readonly speed: number | null;
   /** True if the cursor was last moved to a particular event, and not by playback, an action or to a time. */
   readonly hasStepped: boolean;
-  /** True during the first visit: free play, with a bet and one suggestion at a time below the headline. */
+  /** True during the first visit: free play, with a bet and one suggestion at a time in a strip above the panes. */
   readonly firstVisit: boolean;
   /** The current UI language. */
   readonly language: Language;

@@ -54,6 +54,5 @@ export const actionBar = {
   script: 'Script',
   fromLogs: 'Start from these logs',
   lineOf: (line: number, count: number) => `Line ${line} of ${count}`,
-  debugger: 'Debugger',
   showPanel: (panel: string) => `Open the “${panel}” panel`,
 };

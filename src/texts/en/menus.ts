@@ -146,6 +146,7 @@ export const menus = {
     takesOverAlready: 'a transfer to it is already under way',
     changeUnderWay: 'the last change is not committed yet',
     onlyRaft: 'these processes do not run Raft',
+    noScriptInLab: 'a script cannot run the lab’s code',
     noClient: 'this cluster has no client',
     cutAlready: 'it is already cut',
     notCut: 'nothing is cut',

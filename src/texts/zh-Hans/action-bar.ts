@@ -53,6 +53,5 @@ export const actionBar: Texts['actionBar'] = {
   script: '脚本',
   fromLogs: '从这些日志开始',
   lineOf: (line: number, count: number) => `第 ${line} 行，共 ${count} 行`,
-  debugger: '调试器',
   showPanel: (panel) => `打开“${panel}”面板`,
 };

@@ -147,6 +147,7 @@ export const menus: Texts['menus'] = {
     takesOverAlready: '领导者已经在移交给它',
     changeUnderWay: '上一次变更尚未提交',
     onlyRaft: '这些进程运行的不是 Raft',
+    noScriptInLab: '脚本无法运行实验中的代码',
     noClient: '这个集群没有客户端',
     cutAlready: '已经切断',
     notCut: '没有切断任何链路',

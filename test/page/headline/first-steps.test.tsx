@@ -2,6 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import { FirstSteps } from '#page/headline/first-steps.tsx';
 import { Headline } from '#page/headline/headline.tsx';
 import { openFirstVisitRun } from '#page/scene/first-run.ts';
 import { appStore } from '#page/store/store.ts';
@@ -15,7 +16,12 @@ import { app, currentLeaderId, factTypesAtCursor, getRaftState, timeline, world 
 function openFirst(): void {
   openFirstVisitRun();
   app().play();
-  render(<Headline />);
+  render(
+    <>
+      <FirstSteps />
+      <Headline />
+    </>,
+  );
 }
 
 const statusText = () =>

@@ -200,19 +200,14 @@ it("the debugger has a scene's diagram as a tab, and the code in front if it was
 });
 
 it.each<[string, ScreenSize, Given, Partial<Layout>]>([
-  ['a laptop', 'laptop', {}, { shell: 'app', column: null, hasDebuggerButton: true, hasCompactActionBar: false }],
+  ['a laptop', 'laptop', {}, { shell: 'app', column: null, hasSwitch: true, hasCompactActionBar: false }],
   [
     'a script with the debugger',
     'laptop',
     { ...DEBUGGER, scene: { isScriptOpen: true } },
-    { hasCompactActionBar: true, hasSafetyStatus: true, hasLegendButton: true, hasDebuggerButton: true },
+    { hasCompactActionBar: true, hasSafetyStatus: true, hasLegendButton: true, hasSwitch: true },
   ],
-  [
-    'a phone',
-    'phone',
-    DEBUGGER,
-    { column: null, hasDebuggerButton: false, hasCompactActionBar: true, isDebugging: true },
-  ],
+  ['a phone', 'phone', DEBUGGER, { column: null, hasSwitch: false, hasCompactActionBar: true, isDebugging: true }],
   [
     'a presentation',
     'projector',
@@ -225,8 +220,8 @@ it.each<[string, ScreenSize, Given, Partial<Layout>]>([
     { ...PRESENTED, overlay: { ...createViewState().overlay, showsStory: true } },
     { hasHeadline: false, hasLowTimeline: false },
   ],
-  ['a frame', 'tablet', frame(), { shell: 'embed', hasDebuggerButton: true, hasLowTimeline: true }],
-  ['a frame with given panes', 'tablet', frame('logs'), { hasDebuggerButton: false }],
+  ['a frame', 'tablet', frame(), { shell: 'embed', hasSwitch: true, hasLowTimeline: true }],
+  ['a frame with given panes', 'tablet', frame('logs'), { hasSwitch: false }],
   ['a route', 'wide', { ...PRESENTED, route: { place: 'learn', part: '' }, isOpeningLink: true }, { shell: 'place' }],
   ['a link that is opening', 'wide', { ...PRESENTED, isOpeningLink: true }, { shell: 'opening' }],
   [

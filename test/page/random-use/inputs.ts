@@ -43,12 +43,14 @@ export type Input =
   | { readonly kind: 'removeLine' | 'follow' | 'breakpoint' | 'watch'; readonly pick: number }
   | { readonly kind: 'showCode' | 'backToRaft' | 'nextHit' | 'showTest' }
   | { readonly kind: 'togglePreVote' | 'play' | 'present' | 'addQuestion' }
+  | { readonly kind: 'switch'; readonly to: (typeof WORKSPACES)[number] }
   | { readonly kind: 'reload' }
   | { readonly kind: 'back' }
   | { readonly kind: 'forward' };
 
 /** Next and previous, the way back, the other what-if, undo, redo, and the script editor. */
 const KEYS = ['→', '←', 'R', 'O', 'Ctrl Z', 'Ctrl Y', 'J'] as const;
+const WORKSPACES = ['watch', 'debug', 'script'] as const;
 const STEP_KEYS = ['→', '←', 'Shift →', 'Shift ←'] as const;
 
 export const STEPS = fc.constantFrom(...STEP_KEYS).map((key): Input => ({ kind: 'press', key }));
@@ -73,6 +75,7 @@ export const INPUTS: readonly fc.Arbitrary<Input>[] = [
   withPick('removeLine'),
   fc.oneof(...(['follow', 'breakpoint', 'watch'] as const).map(withPick)),
   fc.constantFrom<Input>({ kind: 'showCode' }, { kind: 'backToRaft' }, { kind: 'nextHit' }, { kind: 'showTest' }),
+  fc.constantFrom(...WORKSPACES).map((to) => ({ kind: 'switch', to })),
   fc.constant({ kind: 'present' }),
   fc.constantFrom<Input>({ kind: 'reload' }, { kind: 'back' }, { kind: 'forward' }),
 ];

@@ -15,6 +15,7 @@ import { listCommands } from '#page/commands/commands.ts';
 import { flipDecision, moveScriptLine } from '#page/commands/edit-commands.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import { getScenarioSettings, withSettings } from '#page/commands/settings-form.ts';
+import { switchWorkspace, type Workspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts';
 import { getAnswerKeyHandler } from '#page/scene/quiz.ts';
@@ -135,6 +136,11 @@ function clickLink(address: string): void {
   if (route !== null && !isPresentationMode(app())) openRoute(route.place, route.part);
 }
 
+/** A presentation has no switch. */
+function clickSwitch(workspace: Workspace): void {
+  if (!isPresentationMode(app())) switchWorkspace(workspace);
+}
+
 const CODE_LINES = ['vote.persist', 'vote.timer', 'append.delete', 'append.accept'];
 
 function editCode(input: Input): void {
@@ -196,6 +202,8 @@ function playAtOnce(input: InstantInput): void {
       return app().play();
     case 'present':
       return isPresentationMode(app()) ? exitPresentationMode() : startPresenting('presentation');
+    case 'switch':
+      return clickSwitch(input.to);
     case 'showCode':
       return openPane('code');
     case 'nextHit':

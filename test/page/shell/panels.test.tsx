@@ -1,7 +1,7 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { openPane } from '#page/layout/panes.ts';
+import { openPane, toggleDebugger } from '#page/layout/panes.ts';
 import { showScreen } from '#page/sharing/link-screen.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { appStore } from '#page/store/store.ts';
@@ -11,7 +11,6 @@ import { openDefaultRun, openSceneAt, seekToFirstEvent, select } from '../page.t
 
 const { cluster, logs, spaceTime, story, code, details } = en.shell;
 const WORKBENCH = [story, cluster, logs];
-const all = en.actionBar.debugger;
 
 const shown = () =>
   [...document.querySelectorAll('.region:not([style*="display: none"])')].map((region) =>
@@ -38,7 +37,7 @@ it.each(['details', 'spaceTime', 'code'] as const)(
     render(<LivePicture />);
     act(() => openPane(pane));
     await waitFor(() => expect(shown()).toEqual([pane === 'details' ? code : en.shell[pane], cluster, logs]));
-    await press(all);
+    act(toggleDebugger);
     expect(shown()).toEqual([cluster, logs]);
     await openSceneAt('two-leaders');
     expect(shown()).toEqual([cluster, logs]);
@@ -85,13 +84,13 @@ it('stacks cluster and table on a phone, and leaves out the cluster where logs a
 it('opens the debugger with one press, keeps them for the next scene, and hides them in presentation mode', async () => {
   openDefaultRun();
   render(<LivePicture />);
-  await press(all);
+  act(toggleDebugger);
   await openSceneAt('two-leaders');
   act(() => appStore.setState({ view: { mode: 'presentation' } }));
   expect(shown()).toEqual([cluster, logs]);
   act(() => appStore.setState({ view: {} }));
   await waitFor(() => expect(shown()).toEqual(WORKBENCH));
-  await press(all);
+  act(toggleDebugger);
   expect(shown()).toEqual([cluster, logs]);
 });
 

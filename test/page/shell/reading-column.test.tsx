@@ -29,7 +29,7 @@ it('folds only the actions, which stay open in the next scene', async () => {
   await openSceneAt('split-vote');
   render(<LivePicture />);
   expect(findButton(en.actionBar.partition)).toBeNull();
-  expect(findButton(en.actionBar.debugger)).toBeVisible();
+  expect(findButton(en.marks.legend)).toBeVisible();
 
   await userEvent.click(screen.getByRole('button', { name: en.actionBar.unfold }));
   await openSceneAt('old-term-trap');

@@ -52,8 +52,8 @@ export function openEditorWithLogs(): void {
   openText(writeStartingLogs(getWorldAtCursor(appStore.getState())) ?? getExample('logs'));
 }
 
-export function openText(text: string): void {
-  appStore.getState().openScenario(getDraft(text).scenario, { kind: 'custom' });
+export function openText(text: string, source: ScenarioOrigin = { kind: 'custom' }): void {
+  appStore.getState().openScenario(getDraft(text).scenario, source);
   showScriptDraft(text);
   goToLine(text.split('\n').length);
 }

@@ -14,6 +14,7 @@ import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../m
 import type { ExampleName } from '../model/writing/examples.ts';
 import { getScriptTexts } from '../texts/index.ts';
 import { getExample, offerWayBack, openEditorWithLogs, openText } from './editing.ts';
+import { findClosedDraft, saveReplacedRun } from './leaving.ts';
 import { prepareDraft } from './script-drafts.ts';
 
 /** Decides which text the editor opens with. */
@@ -33,7 +34,7 @@ export async function prepareEditor(request: EditorRequest): Promise<() => void>
   }
 
   const opening = await prepareOpening(request.kind === 'example' ? request.name : undefined);
-  return () => openEditor(opening);
+  return () => openEditor(opening, request.kind === 'run');
 }
 
 /** The first visit plays by itself, so its run is not the user's until they act. */
@@ -54,8 +55,9 @@ export async function prepareOpening(example?: ExampleName): Promise<Result<Init
 
   const latest = normalizeLineBreaks(savedScripts.get()[0] ?? getExample('takeover'));
   let opening: InitialEditorText = { text: latest, origin: 'elsewhere' };
+  const ownText = findClosedDraft(state) ?? scenario.script?.text;
   if (example !== undefined) opening = { text: getExample(example), origin: 'elsewhere' };
-  else if (scenario.script !== undefined) opening = { text: scenario.script.text, origin: 'script' };
+  else if (ownText !== undefined) opening = { text: ownText, origin: 'script' };
   else if (isWritableKind(timeline) && !isUntouched(state)) {
     const written = await withProgressBar(runWork(writeRun(scenario, timeline, cursor.step)));
     if (!written.ok) return fail(written.error);
@@ -66,8 +68,8 @@ export async function prepareOpening(example?: ExampleName): Promise<Result<Init
   return ok(opening);
 }
 
-/** A run that cannot be written stays as it is. */
-function openEditor(opening: Result<InitialEditorText, Unwritable>): void {
+/** A run that cannot be written stays as it is. With `keepsRun`, it returns if the script is left untouched. */
+function openEditor(opening: Result<InitialEditorText, Unwritable>, keepsRun = false): void {
   const { language, setNotice, undo, undoStack } = appStore.getState();
   const texts = getScriptTexts(language);
   const { scriptEditor, scriptTexts, actionBar, betweenSentences } = texts;
@@ -80,8 +82,8 @@ function openEditor(opening: Result<InitialEditorText, Unwritable>): void {
   const { text, origin, written } = opening.value;
   if (origin === 'script') return showScriptDraft(text);
 
-  openText(text);
-  // Closing the editor keeps the script's run, so the user's earlier work would seem lost.
+  openText(text, keepsRun ? { kind: 'custom', replaced: saveReplacedRun(text) } : undefined);
+  // The script takes the run's place, so the user's earlier work would seem lost.
   const wayBack = { label: scriptEditor.backToRun, run: undo };
   const differences = written === undefined ? [] : describeRunDifferences(written, texts);
   if (origin === 'run') offerWayBack([scriptEditor.writtenRun, ...differences].join(betweenSentences), wayBack);

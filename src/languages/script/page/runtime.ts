@@ -3,8 +3,9 @@ import { formatScriptAsMarkdown } from '../describe/script-draft.ts';
 import { splitLines } from '../model/source-lines.ts';
 import { getScriptTexts } from '../texts/index.ts';
 import { rearrangeLine, writeActionsAsLines, writeOverrideAsLine, writeSettingsAsLines } from './acting.ts';
-import { editScript, returnToScript } from './editing.ts';
+import { editScript, moveToLine, returnToScript } from './editing.ts';
 import { addQuestionLine, listLineCommands } from './inserting.ts';
+import { leaveEditor } from './leaving.ts';
 import { showsLogAnswer } from './log-answer-state.ts';
 import { prepareEditor } from './opening.ts';
 import { reportOutdatedScript } from './outdated.ts';
@@ -15,6 +16,7 @@ import { getScriptStops } from './stops.ts';
 /** What a script needs in the page apart from the editor's pane, as one chunk. */
 export const scriptRuntime: ScriptRuntime = {
   prepareEditor,
+  leaveEditor,
   prepareDraft,
   getScriptStops,
   reportOutdatedScript,
@@ -25,6 +27,7 @@ export const scriptRuntime: ScriptRuntime = {
   editScript,
   addQuestionLine,
   stepByLine,
+  moveToLine,
   returnToScript,
   listLineCommands,
   showsLogAnswer,

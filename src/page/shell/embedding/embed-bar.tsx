@@ -1,6 +1,7 @@
 import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
 import { Button } from '../../controls/button.tsx';
+import { useLayout } from '../../layout/use-layout.ts';
 import { toggleFullScreen } from '../../scene/presenting.ts';
 import { buildShareUrl } from '../../sharing/share.ts';
 import { useAppState } from '../../store/hooks.ts';
@@ -8,10 +9,12 @@ import { useScenarioTitle, useTexts } from '../../store/texts.ts';
 import { openDialog } from '../../store/view/open-dialog.ts';
 import { getPageBaseUrl, isSandboxed } from '../../store/view/page-url.ts';
 import { NotRaftWarning } from '../not-raft.tsx';
+import { WorkspaceSwitch } from '../workspace-switch.tsx';
 
 /** Replaces the top bar in an embedded page (docs/guides/embedding.md) with the title and a link to the full page. */
 export default function EmbedBar() {
   const { embed } = useTexts();
+  const { hasSwitch } = useLayout();
   const hasFocus = useSyncExternalStore(subscribeFocus, () => document.hasFocus());
   return (
     <header className="frame-bar">
@@ -20,6 +23,7 @@ export default function EmbedBar() {
         <NotRaftWarning />
         {!hasFocus && <p className="frame-hint">{embed.clickForKeys}</p>}
       </div>
+      {hasSwitch && <WorkspaceSwitch />}
       <OpenFullPageLink />
       <FullScreenButton />
     </header>

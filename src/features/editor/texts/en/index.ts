@@ -1,7 +1,6 @@
 const scriptEditor = {
   examples: 'Examples',
   help: 'Help',
-  present: 'Present',
   placeholder: 'Write what happens, such as “S1 becomes leader”, or a log, such as “S1: 1 1 2”.',
   aboutLines:
     'Write one step per line. Nothing happens unless you write it. Setup lines (with a colon) go first. Logs alone are enough to see who can win and which entries are safe.',

@@ -4,7 +4,6 @@ import type { messages as english } from '../en/index.ts';
 const scriptEditor = {
   examples: '示例',
   help: '帮助',
-  present: '演示',
   placeholder: '写下发生的事，例如“S1 becomes leader”；或写下日志，例如“S1: 1 1 2”。',
   aboutLines: '每行写一步。只有写出的事才会发生。带冒号的行写在最前面。只写日志，就能看到谁能当选、哪些条目是安全的。',
   meanings: {

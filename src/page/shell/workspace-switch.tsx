@@ -1,0 +1,51 @@
+import './workspace-switch.css';
+import { findScriptBlockedReason, getWorkspace, switchWorkspace, type Workspace } from '../commands/workspace.ts';
+import { Button } from '../controls/button.tsx';
+import { isPaneProvided, useFeatures } from '../store/feature.ts';
+import { useAppState } from '../store/hooks.ts';
+import { appStore, isEmbedded } from '../store/store.ts';
+import { useTexts } from '../store/texts.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
+
+/** *Watch*, *Debug*, *Script* and *Present*. An embedded page has only the first two. */
+export function WorkspaceSwitch() {
+  const { topbar, actionBar, menus } = useTexts();
+  const features = useFeatures();
+  const current = useAppState(getWorkspace);
+  const isFrame = useAppState(isEmbedded);
+  const scriptReason = useAppState((state) => findScriptBlockedReason(state, menus.why));
+
+  const hasDebugger = isPaneProvided('story', features);
+  if (isFrame && !hasDebugger) return null;
+
+  const renderPosition = (workspace: Workspace, label: string, key?: string, reason: string | null = null) => {
+    const refusal = reason === null ? null : actionBar.unavailable(reason);
+    // A touch screen shows no tooltip, so a click gives the reason too.
+    const choose = (): void =>
+      refusal === null ? switchWorkspace(workspace) : appStore.getState().setNotice({ kind: 'info', text: refusal });
+    return (
+      <Button
+        aria-pressed={workspace === current}
+        aria-disabled={refusal !== null}
+        aria-keyshortcuts={key}
+        title={refusal ?? topbar.hints[workspace]}
+        onClick={choose}
+      >
+        {label}
+      </Button>
+    );
+  };
+
+  return (
+    <fieldset className="workspace-switch" aria-label={topbar.workspace}>
+      {renderPosition('watch', topbar.watch)}
+      {hasDebugger && renderPosition('debug', topbar.debug, 'P')}
+      {!isFrame && isPaneProvided('script', features) && renderPosition('script', actionBar.script, 'J', scriptReason)}
+      {!isFrame && (
+        <Button aria-haspopup="dialog" title={topbar.hints.present} onClick={() => openDialog({ kind: 'present' })}>
+          {menus.present}
+        </Button>
+      )}
+    </fieldset>
+  );
+}
