@@ -4,17 +4,20 @@ import type { Scenario } from '#scenario/types.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { appStore } from '../store/store.ts';
 
-/** The default cluster with three commands. At `FIRST_MOMENT_US`, two are committed and the third is on its way. */
+/**
+ * The default cluster with three commands. At `FIRST_MOMENT_US`, two are committed and the third is on its way. Its
+ * round trip ends just before the next heartbeat, which would otherwise send the entry again.
+ */
 const firstVisitScenario: Scenario = {
   ...defaultScenario,
   actions: [
     { at: 210, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },
     { at: 300, do: 'submit', client: 'C1', command: 'set y 2', server: 'S1' },
-    { at: 450, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' },
+    { at: 441, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' },
   ],
 };
 
-export const FIRST_MOMENT_US = 468_000;
+export const FIRST_MOMENT_US = 461_000;
 
 const firstVisitSpec = scenarioToSpec(firstVisitScenario);
 const scriptedActions = new Set(firstVisitSpec.actions.map((placed) => JSON.stringify(placed)));
