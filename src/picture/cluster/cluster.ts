@@ -140,7 +140,8 @@ function layOutAnnotations(
     if (labelsTimers || host.paused) addFrozenAnnotation(annotations, host, context);
     if (!isServerHost(host)) continue;
     const variants = buildTextAnnotationVariants(buildHostFigure(host, context).beside, STRONG_TEXT);
-    annotations.add(host.address, 'role-word', variants, getServerMeaning(host.state.raft, host.up, context.hidden));
+    const meaning = getServerMeaning(host.state.raft, host.up, context.hidden);
+    annotations.addAboveLastLine(host.address, 'role-word', variants, meaning);
   }
 
   const overlayLines = [highlights.addMarks, layer?.addMarks].flatMap(

@@ -91,6 +91,18 @@ export class AnnotationLayout {
     return middle;
   }
 
+  /** Like `add`, but avoids the picture's last line, where a bold word reads as a heading of the table below. */
+  addAboveLastLine(owner: Address, className: string, forms: readonly Annotation[], meaning: MarkRole): Point | null {
+    const { width, height } = this.layout.ring;
+    const lastLine = { x: 0, y: height - FONT_SIZE, width, height: FONT_SIZE };
+
+    for (const form of forms) {
+      const box = this.findFreeBox(owner, form, this.taken.cuts, [lastLine]);
+      if (box !== null) return this.place(box, className, form, meaning, { 'data-of': owner });
+    }
+    return this.add(owner, className, forms, meaning);
+  }
+
   /** Like `add`, but the annotation never touches these points of cut lines. */
   addClearOf(
     cuts: readonly Point[],
@@ -143,7 +155,12 @@ export class AnnotationLayout {
     return middle;
   }
 
-  private findFreeBox(owner: Address | Point, { width, height }: Size, cuts: readonly Point[]): Box | null {
+  private findFreeBox(
+    owner: Address | Point,
+    { width, height }: Size,
+    cuts: readonly Point[],
+    avoided: readonly Box[] = [],
+  ): Box | null {
     const { layout, taken } = this;
     const isHost = typeof owner === 'number';
     const position = isHost ? getHostPosition(layout, owner) : owner;
@@ -169,7 +186,7 @@ export class AnnotationLayout {
         half,
       );
       if (!isAreaFree(box, taken) || isOnCut(box, cuts)) continue;
-      if (isOnArrow(box, this.taken)) continue;
+      if (isOnArrow(box, this.taken) || avoided.some((other) => boxesOverlap(box, other))) continue;
       // Right beside a client, "leader" would read as that client's role.
       if (clients.some((client) => boxesOverlap(box, client))) continue;
       // It must be clearly closer to its owner than to any neighbour.

@@ -57,6 +57,15 @@ it('names a candidate whose disc is too small for the word', () => {
   expect(readTexts(select(marks, /role-word/))).toEqual(['candidate']);
 });
 
+it('keeps “leader” out of the last line, which borders on the table’s headings', () => {
+  const size = { width: 340, height: 240 };
+  const input = afterScript('servers: 5', 'S1 wins', 'S1 is isolated', 'S2 crashes', 'S3 wins');
+  const words = select(drawRing(input, size), /role-word/).filter((mark) => mark.kind === 'group');
+
+  expect(readTexts(words)).toEqual(['leader', 'leader']);
+  expect(Math.max(...words.map(({ y }) => y))).toBeLessThan(size.height - 1.5 * FontSize.label);
+});
+
 it('leaves the lane of a stopped message to the labels beyond the partition', () => {
   const actions = [
     {
