@@ -1,7 +1,7 @@
 /** Additional search terms for commands, keyed by their category or else their id. A comma sets off a phrase. */
 const keywords: Readonly<Record<string, string>> = {
   settings:
-    'add remove server number of servers prevote pre-vote checkquorum switches latency timeout seed broken rules loss preset',
+    'add remove server number of servers prevote pre-vote checkquorum switches latency timeout seed broken rules preset, packet loss, message loss',
   typeLogs: 'type enter exercise slide who can win safe committed',
   branches: 'branches compare diff difference side by side',
   whyLead: 'why no leader',
@@ -10,6 +10,8 @@ const keywords: Readonly<Record<string, string>> = {
   partition: 'split network',
   healAll: 'restore all connections, join',
   cutOff: 'cut off from the others',
+  cutThere: 'one-way cut, one-way partition, asymmetric',
+  cutBack: 'one-way cut, one-way partition, asymmetric',
   healServer: 'restore its connections',
   snapshot: 'snapshot now',
   improvise: 'improvise',

@@ -9,6 +9,8 @@ const keywords: Readonly<Record<string, string>> = {
   partition: '断开、网络',
   healAll: '修复全部链路',
   cutOff: '与其他服务器隔离',
+  cutThere: '单向、不对称',
+  cutBack: '单向、不对称',
   healServer: '修复它的链路',
   snapshot: '立即生成快照',
   improvise: '即兴演示',

@@ -157,6 +157,9 @@ it('finds a scene by its title, and an event by its number', async () => {
 it.each([
   ['why no leader', anyOf(en.whyNot.questions.lead, en.whyNot.questions.anyLeader)],
   ['prevote', startingWith(en.menus.settings)],
+  ['packet loss', startingWith(en.menus.settings)],
+  ['one-way', patternOf(en.menus.cutOneWay(ANY, ANY))],
+  ['one way', patternOf(en.menus.cutOneWay(ANY, ANY))],
   ['diff', /compare|what-ifs/],
   ['compare', /compare|what-ifs/],
   ['add server', startingWith(en.menus.newServer)],
