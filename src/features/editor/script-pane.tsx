@@ -19,6 +19,7 @@ import { useLayout } from '#page/layout/use-layout.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { leaveScriptEditor } from '#page/script/open.ts';
 import { useAppState } from '#page/store/hooks.ts';
+import { findChange } from '#page/store/saved-work.ts';
 import { closeScriptEditor, getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -185,14 +186,20 @@ function LineHelp({ names }: { readonly names: readonly string[] }) {
   );
 }
 
+interface Suggestions {
+  /** The script for which the lines were found. */
+  readonly text: string;
+  readonly lines: readonly string[];
+}
+
 /** Trying the lines must not delay the run, so the earlier ones stay until it has been painted, unless `isUrgent`. */
-function usePossibleLines(text: string, position: number, isUrgent: boolean): readonly string[] {
-  const [lines, setLines] = useState<readonly string[]>([]);
-  const urgentLines = useMemo(
-    () => (isUrgent ? runToCompletion(listPossibleLines(getMoment(text, position))) : null),
+function usePossibleLines(text: string, position: number, isUrgent: boolean): Suggestions {
+  const [suggestions, setSuggestions] = useState<Suggestions>({ text, lines: [] });
+  const urgent = useMemo(
+    () => (isUrgent ? { text, lines: runToCompletion(listPossibleLines(getMoment(text, position))) } : null),
     [text, position, isUrgent],
   );
-  if (urgentLines !== null && urgentLines !== lines) setLines(urgentLines);
+  if (urgent !== null && urgent !== suggestions) setSuggestions(urgent);
 
   useLayoutEffect(() => {
     if (isUrgent) return;
@@ -201,14 +208,20 @@ function usePossibleLines(text: string, position: number, isUrgent: boolean): re
     const controller = new AbortController();
     const search = async (): Promise<void> => {
       await waitForPaint();
-      const found = await runWork(work, { signal: controller.signal });
-      if (found !== undefined) setLines(found);
+      const lines = await runWork(work, { signal: controller.signal });
+      if (lines !== undefined) setSuggestions({ text, lines });
     };
     void whileBusy(search());
     return () => controller.abort();
   }, [text, position, isUrgent]);
 
-  return lines;
+  return suggestions;
+}
+
+/** Returns whether two texts differ in several lines, as after a paste. */
+function isRewritten(before: string, after: string): boolean {
+  const { from, to, insert } = findChange(before, after);
+  return [before.slice(from, to), insert].some((part) => part.trim().includes('\n'));
 }
 
 function PossibleLines({ text, currentLine }: { readonly text: string; readonly currentLine: number }) {
@@ -216,7 +229,9 @@ function PossibleLines({ text, currentLine }: { readonly text: string; readonly 
   const insertion = findInsertion(text, currentLine);
   // After a click the next one may follow at once, and the line must not change under the pointer.
   const [textAfterClick, setTextAfterClick] = useState<string | null>(null);
-  const possible = usePossibleLines(text, insertion.position, text === textAfterClick);
+  const { text: searchedText, lines: possible } = usePossibleLines(text, insertion.position, text === textAfterClick);
+  // Lines for another script are hidden. They keep their space, so that the editor keeps its height.
+  const visibility = isRewritten(searchedText, text) ? 'hidden' : undefined;
   const correction = getDraft(text).corrections.get(insertion.position + 1);
   const lines = insertion.isInstead && correction !== undefined ? [...new Set([correction, ...possible])] : possible;
 
@@ -228,7 +243,7 @@ function PossibleLines({ text, currentLine }: { readonly text: string; readonly 
   return (
     <fieldset className="script-next">
       <legend>{insertion.isInstead ? labels.instead : labels.next}</legend>
-      <div className="live-buttons">
+      <div className="live-buttons" style={{ visibility }}>
         {lines.map((line, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the focus stays on a button when its line changes
           <Button key={index} variant="secondary" translate="no" onClick={() => choose(line)}>

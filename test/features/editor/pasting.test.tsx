@@ -1,7 +1,8 @@
 import { EditorView } from '@codemirror/view';
-import { act, render, renderHook } from '@testing-library/react';
+import { act, render, renderHook, screen } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { ScriptEditor } from '#features/editor/script-editor.tsx';
+import ScriptPane from '#features/editor/script-pane.tsx';
 import { useNotes } from '#features/editor/use-notes.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
@@ -33,6 +34,20 @@ it('shows the run of a pasted script that has as many lines as the old one, and 
     finishPendingEdit();
   });
   expect(app().scenario.script?.text).toBe(pasted);
+});
+
+it.each([
+  ['hides the old suggestions after a paste', 'servers: S1 S2 S3\nS2 wins\nS3 crashes', 'hidden'],
+  ['keeps the suggestions while a line is typed', 'servers: A B C\nA wins\nA crashes\nB', ''],
+])('%s', async (_, next, visibility) => {
+  const old = 'servers: A B C\nA wins\nA crashes';
+  openText(old);
+  const { rerender } = render(<ScriptPane text={old} />);
+  const suggestion = await screen.findByRole('button', { name: 'A restarts' });
+
+  getDraft(next);
+  rerender(<ScriptPane text={next} />);
+  expect(suggestion.parentElement?.style.visibility).toBe(visibility);
 });
 
 it('offers a “servers:” line that covers every server of a script without one', () => {
