@@ -188,6 +188,18 @@ test('the instructions for a reveal.js deck produce an iframe that a clicker con
     await expect(frame.locator('.headline')).toHaveAttribute('data-kind', /stop|question/);
     await expect(slide('Only a server that has every committed entry.')).toBeHidden();
   });
+  await test.step('the clicker stops at the last stop, and the frame says how to return', async () => {
+    const notice = frame.getByText(en.scenePlayback.frameEnded);
+    await expect(async () => {
+      await lecture.keyboard.press('PageDown');
+      expect(await notice.isVisible()).toBe(true);
+    }).toPass({ intervals: [100] });
+
+    const last = (await eventIn(frame)) ?? 0;
+    await lecture.keyboard.press('PageDown');
+    await lecture.keyboard.press('Shift+ArrowRight');
+    await expect.poll(() => eventIn(frame)).toBe(last + 1);
+  });
   await test.step('after a click outside, they control the deck', async () => {
     await lecture.mouse.click(640, 712);
     await expect(frame.getByText(en.embed.clickForKeys)).toBeVisible();

@@ -1,11 +1,12 @@
+import { getTexts } from '#texts/index.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
-import { findStopAtOrBeforeCursor, stepByStop } from '../scene/presenting.ts';
+import { findStopAtOrBeforeCursor, isAtSceneEnd, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { canLeaveExample, getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { getSteppedLine } from '../store/script/script.ts';
-import { appStore, isFollowing, seekToCursor } from '../store/store.ts';
+import { appStore, isEmbedded, isFollowing, seekToCursor } from '../store/store.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
 /** The keys that move through a run: the arrows, R, and the playback bar's buttons. */
@@ -42,6 +43,15 @@ export function navigateByArrowKey(direction: 1 | -1): void {
   else if (unit === 'rows') stepByRow(direction);
   else if (appStore.getState().scenario.script === undefined) stepByStopOrRow(direction);
   else withScriptRuntime(() => stepByStopOrRow(direction));
+}
+
+/** A clicker that went on into the heartbeats would never get back to the slides around an embedded scene. */
+export function advanceByKey(): void {
+  const state = appStore.getState();
+  const hasFrameEnded = isEmbedded(state) && !state.playing && getArrowUnit() === 'stops' && isAtSceneEnd(state);
+
+  if (hasFrameEnded) state.setNotice({ kind: 'info', text: getTexts(state.language).scenePlayback.frameEnded });
+  else navigateByArrowKey(1);
 }
 
 function stepByEvent(direction: 1 | -1): void {

@@ -47,7 +47,7 @@ import { toggleAnnotationTool, updateOverlay } from '../store/view/presentation-
 import { closeRoute } from '../store/view/route.ts';
 import { chooseTimestamps } from '../store/view/view-actions.ts';
 import type { QueryKind } from '../store/view/view-types.ts';
-import { navigateByArrowKey, returnToOriginal } from './arrow-keys.ts';
+import { advanceByKey, navigateByArrowKey, returnToOriginal } from './arrow-keys.ts';
 import { createHealAllCommand, createPartitionCommand } from './bar-commands.ts';
 import {
   createSettingsCommand,
@@ -85,7 +85,7 @@ export function listPageCommands(context: CommandContext): readonly UiCommand[] 
 function playbackCommands({ store, item }: CommandContext): readonly UiCommand[] {
   return [
     item('play', togglePlay, { keys: ['Space', 'K'] }),
-    item('nextStop', () => navigateByArrowKey(1), { keys: ['→', 'PageDown'] }),
+    item('nextStop', advanceByKey, { keys: ['→', 'PageDown'] }),
     item('previousStop', () => navigateByArrowKey(-1), { keys: ['←', 'PageUp'] }),
     item('nextEvent', playNextEvent, { keys: ['Shift →'] }),
     item('previousEvent', playPreviousEvent, { keys: ['Shift ←'] }),

@@ -114,6 +114,7 @@ export const scenePlayback = {
   arrowToScene: 'The next → returns to the scene.',
   arrowToScript: 'The next → returns to the script.',
   attempt: 'Attempt',
+  frameEnded: 'That was the last stop. Click outside this frame to return to the slides or the page.',
   scriptEnded: 'That was the last line of the script.',
   toOwnRun: 'Back to your run',
   toLecture: 'Back to the lecture',

@@ -95,6 +95,7 @@ export const scenePlayback: Texts['scenePlayback'] = {
   arrowToScene: '再按 → 就回到场景。',
   arrowToScript: '再按 → 就回到脚本。',
   attempt: '尝试',
+  frameEnded: '这是最后一站。点击此框之外，即可回到幻灯片或页面。',
   scriptEnded: '这是脚本的最后一行。',
   toOwnRun: '回到您的运行',
   toLecture: '回到讲课',
