@@ -7,5 +7,12 @@ export default function NextSceneLabel({ scene }: { readonly scene: SceneRef }) 
   const { scenePlayback } = useTexts();
   const getSceneTitle = useSceneTitle();
   const here = useAppState(({ source }) => (source.kind === 'scene' ? source.id : null));
-  return <span className="next-scene-label">{scenePlayback.nextScene(getSceneTitle(scene, here))}</span>;
+  const title = getSceneTitle(scene, here);
+
+  return (
+    <span className="next-scene-label" title={title}>
+      {scenePlayback.nextScene('')}
+      <small>{title}</small>
+    </span>
+  );
 }

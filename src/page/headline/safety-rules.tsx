@@ -57,7 +57,7 @@ export function InvariantStatus() {
     return (
       <li key={rule} className={step === undefined ? undefined : 'broken'}>
         <span>
-          <b>{title}</b> {statement} {allowed !== undefined && narration.staleAllowed}
+          <b className="safety-name">{title}</b> {statement} {allowed !== undefined && narration.staleAllowed}
         </span>
         {step !== undefined && (
           <Button variant="quiet" popoverTarget={list} onClick={() => appStore.getState().seekStep(step)}>

@@ -18,7 +18,7 @@ interface Props {
   readonly columns: ColumnChoices;
 }
 
-const BUTTON_WIDTH = 56;
+const BUTTON_WIDTH = 60;
 /** The columns before the logs need this width to have both the button and "stored by" below them. */
 const MIN_LEFT_WIDTH = 130;
 
@@ -42,7 +42,7 @@ export const ColumnsMenu = memo(function ColumnsMenu({ grid, zoom, columns }: Pr
   if (middle === null) return null;
 
   // The button is wider than a narrow column, and must not reach past the table's edge.
-  const left = `min(${middle * zoom}px, 100% - 2.1em)`;
+  const left = `min(${middle * zoom}px, 100% - 2.5em)`;
   const position = { left, top: (grid.bottom + COUNT_LINE_HEIGHT / 2 + 3) * zoom };
   const isShown = (column: TableColumn): boolean =>
     column === 'progress' ? columns.progress === true : grid.sideColumns.some((shown) => shown.id === column);
@@ -50,7 +50,11 @@ export const ColumnsMenu = memo(function ColumnsMenu({ grid, zoom, columns }: Pr
   const offered = (Object.keys(table.columns) as TableColumn[]).filter(
     (column) => column !== 'sessions' || hasSessions,
   );
-  const button = { className: 'columns-button', style: { ...position, fontSize: 12 * zoom }, children: table.menu };
+  const button = {
+    className: 'columns-button',
+    style: { ...position, fontSize: 12 * zoom },
+    children: <span>{table.menu}</span>,
+  };
 
   return (
     <PopoverMenu label={table.menu} button={button}>

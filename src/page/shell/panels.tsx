@@ -61,7 +61,7 @@ export function usePaneTitles(areShort = false): { readonly [P in PaneId]: strin
     'list-watches': shell.watches,
     'list-whatIfs': branches.title,
     ...(useAppState(isSmallProtocol) && { logs: protocols.processes, code: shell.event }),
-    ...(areShort && { spaceTime: shell.time }),
+    ...(areShort && { spaceTime: shell.time, 'list-breakpoints': shell.breakpointsShort }),
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
     ...(drawing !== undefined && { picture: protocols.drawings[drawing] }),
   };

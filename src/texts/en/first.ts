@@ -63,6 +63,7 @@ export const shell = {
   story: 'Story',
   events: 'Events',
   breakpoints: 'Breakpoints',
+  breakpointsShort: 'Breaks',
   watches: 'Watches',
   /** The long and short names of the space-time diagram. */
   spaceTime: 'Space and time',

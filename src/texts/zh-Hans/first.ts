@@ -55,6 +55,7 @@ export const shell: Texts['shell'] = {
   events: '事件',
   story: '故事',
   breakpoints: '断点',
+  breakpointsShort: '断点',
   watches: '监视',
   spaceTime: '时空图',
   time: '时空',
