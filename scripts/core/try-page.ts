@@ -44,7 +44,7 @@ async function tryMainJob(context: BrowserContext, base: string): Promise<void> 
   const page = await open(context, `${base}#/run?at=400ms`);
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   const listEvents = async (): Promise<readonly string[]> => (await readRun(page)).types ?? [];
-  await expect.poll(listEvents).toContain('Committed');
+  await expect.poll(listEvents).toContain('RoleChanged');
 
   await page.getByRole('textbox').fill('x=7');
   await page.keyboard.press('Enter');
