@@ -20,9 +20,9 @@ const DIAGRAM: Size = { width: 600, height: 380 };
 /** Without a scene, the table gets room for about six entries. */
 const TABLE_WIDTH = 600;
 /** The debugger accepts flatter cells than a scene. */
-const ROW_HEIGHTS = { debugger: 32, scene: 38 };
+const ROW_HEIGHTS = { debugger: 30, scene: 38 };
 /** The table's header, its counts and its caption. */
-const TABLE_MARGINS = 100;
+const TABLE_MARGINS = { debugger: 80, scene: 100 };
 
 const MIN_SHARE = 0.3;
 
@@ -35,8 +35,8 @@ export function getPreferredSize(pane: PaneId, rows: number, { stage, column }: 
   }
   if (pane !== 'logs') return DIAGRAM;
 
-  const rowHeight = column === 'debugger' ? ROW_HEIGHTS.debugger : ROW_HEIGHTS.scene;
-  return { width: stage?.tableWidth ?? TABLE_WIDTH, height: rows * rowHeight + TABLE_MARGINS };
+  const kind = column === 'debugger' ? 'debugger' : 'scene';
+  return { width: stage?.tableWidth ?? TABLE_WIDTH, height: rows * ROW_HEIGHTS[kind] + TABLE_MARGINS[kind] };
 }
 
 /** Puts two panes beside or above each other, whichever makes them larger. */

@@ -24,6 +24,7 @@ function selectContent(state: AppState) {
     rows: countTableRows(getWorldAtCursor(state)),
     'data-question': question?.stage,
     'data-what-if': (kind === 'whatIf' && (base === 'scene' || base === 'recording')) || undefined,
+    'data-first-visit': state.firstVisit || undefined,
     'data-diagram': getSceneDiagram(state),
     'data-small-protocol': state.scenario.lesson !== undefined || undefined,
     'data-wide-table': shouldShowFileSystemComparison(state) || undefined,
