@@ -259,20 +259,13 @@ test('the last line stays in view when the editor shrinks', async ({ page }) => 
   await expect(getLines(page).last()).toBeInViewport({ ratio: 0.9 });
 });
 
-for (const closesEditor of [false, true]) {
-  test(`the run that a script replaces is one click away, with the editor ${closesEditor ? 'closed' : 'open'}`, async ({
-    page,
-  }) => {
+for (const wayBack of [labels.backToRun, en.topbar.watch]) {
+  test(`"${wayBack}" returns to the run that a script has replaced`, async ({ page }) => {
     await openPage(page, '');
     await page.getByRole('button', { name: startingWith(en.actionBar.crash('S1')) }).click();
     await click(page, en.actionBar.script);
     await expect(getEditor(page)).toBeFocused();
-    if (closesEditor) {
-      await click(page, en.actionBar.script);
-      await expect(getEditor(page)).toBeHidden();
-    }
-
-    await click(page, labels.backToRun);
+    await click(page, wayBack);
     await expect(getEditor(page)).toBeHidden();
     await expect(page.getByRole('button', { name: startingWith(en.actionBar.restart('S1')) }).first()).toBeVisible();
   });

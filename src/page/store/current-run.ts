@@ -115,6 +115,7 @@ interface RunRules {
   readonly headline: 'story' | 'stop' | 'event';
 }
 
+/** The top bar's switch keeps each kind, except that *Script* replaces a run that has no script (`ReplacedRun`). */
 const RULES: { readonly [Kind in RunKind]: RunRules } = {
   free: { action: 'join', arrows: 'rows', headline: 'story' },
   whatIf: { action: 'join', arrows: 'rows', headline: 'story' },

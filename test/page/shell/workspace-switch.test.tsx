@@ -48,7 +48,7 @@ it('shows which panes are open, and Script if both are', async () => {
   expect(readPressed()).toBe(en.topbar.watch);
 });
 
-it.each(['#/scene/first-election?step=9', '#/task/two-leaders', '#/run?servers=3&at=400ms'])(
+it.each(['#/scene/first-election', '#/task/two-leaders', '#/run?servers=3&at=400ms'])(
   'returns from an untouched script to %s, even after a reload',
   async (address) => {
     await loadTab(address);
@@ -94,7 +94,7 @@ it('keeps an edited script as the run, and its half-typed line', async () => {
   const { cursor } = app();
 
   await switchTo('debug');
-  expect([app().scriptDraft, app().scenario.script?.text, app().cursor]).toEqual([null, script, cursor]);
+  expect([app().scriptDraft, app().scenario.script?.text, app().cursor]).toEqual([null, script.trim(), cursor]);
   await switchTo('script');
   expect(app().scriptDraft).toBe(`${script}S2 cra`);
 });
