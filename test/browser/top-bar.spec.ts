@@ -2,7 +2,7 @@ import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { openPage } from './raftlight.ts';
 
-const PLAYLIST = '#/scene/two-leaders?list=split-vote,two-leaders,first-election';
+const PLAYLIST = '#/scene/direct-switch?list=split-vote,direct-switch,first-election';
 /** The narrowest width of each arrangement. */
 const WIDTHS = [360, 700, 900, 1000, 1200];
 

@@ -6,6 +6,7 @@ import { defaultScenario, emptyClusterScenario } from '#scenario/defaults.ts';
 import { createMessyLogsScenario } from '#scenario/library/messy-logs.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { Texts } from '#texts/texts.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '../store/command.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
@@ -44,10 +45,13 @@ export function listClusterChanges(context: CommandContext): readonly UiCommand[
   ];
 }
 
-export function listNewClusterCommands({ world, texts }: CommandContext): readonly UiCommand[] {
+/** Below a heading that says "New cluster", shorter labels will do. */
+export function listNewClusterCommands(
+  { world, texts }: CommandContext,
+  { messyLogs, cluster }: Pick<Texts['actionBar']['improvise'], 'messyLogs' | 'cluster'> = texts.actionBar.improvise,
+): readonly UiCommand[] {
   const startAgain = (id: string, label: string, key: string, scenario: Scenario): UiCommand =>
     createCommand(id, label, () => startNewCluster(scenario, appStore.getState()), { keys: [key] });
-  const { messyLogs, cluster } = texts.actionBar.improvise;
 
   return [
     startAgain('messyLogs', messyLogs, 'L', createMessyLogsScenario(listServerAddresses(world).length)),

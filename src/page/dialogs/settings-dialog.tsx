@@ -117,10 +117,10 @@ function NewClusters() {
   };
 
   return (
-    <fieldset className="window-group">
+    <fieldset className="window-group new-clusters">
       <legend>{groups.newCluster}</legend>
       <div className="live-buttons">
-        {listNewClusterCommands(context).map((command) => (
+        {listNewClusterCommands(context, context.texts.dialogs.newClusters).map((command) => (
           <Button key={command.id} variant="secondary" onClick={() => start(command)}>
             {command.label}
           </Button>

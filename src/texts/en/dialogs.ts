@@ -67,6 +67,7 @@ export const dialogs = {
     heal: 'Heal',
   },
 
+  newClusters: { messyLogs: 'Divergent logs', cluster: (servers: number) => `${servers} servers` },
   settings: {
     title: 'Cluster settings',
     about: 'Your actions are replayed with these settings, as a what-if. The current run is kept.',

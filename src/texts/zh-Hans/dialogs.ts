@@ -61,6 +61,7 @@ export const dialogs: Texts['dialogs'] = {
     heal: '恢复',
   },
 
+  newClusters: { messyLogs: '日志不一致', cluster: (servers) => `${servers} 台服务器` },
   settings: {
     title: '集群设置',
     about: '您的操作将按新设置重新推演，成为一个假设。现在这次运行仍然保留。',
