@@ -45,6 +45,10 @@ test('the main menu has the links that the top bar has no room for', async ({ pa
   await page.getByRole('button', { name: en.topbar.more, exact: true }).click();
   await page.getByRole('menuitem', { name: en.topbar.places.teach }).click();
   await expect(page).toHaveURL(/#\/teach$/);
+
+  await openPage(page, PLAYLIST);
+  await page.getByRole('button', { name: en.topbar.more, exact: true }).click();
+  await expect(page.getByRole('menuitem', { name: en.topbar.places.learn })).toBeVisible();
 });
 
 test('the keyboard walks through the switch, and keeps its place', async ({ page }) => {

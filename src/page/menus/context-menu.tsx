@@ -22,10 +22,16 @@ import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } fr
 /** Up to this viewport width in px, the top bar has no space for its links and the menu of tools. */
 const MAX_PHONE_WIDTH = 700;
 
-/** Above that width it depends on what else the bar holds, and topbar.css decides. *Tools* is among the first to fold. */
-function areLinksFolded(): boolean {
-  const tools = document.querySelector('.topbar-tools');
-  return tools !== null && getComputedStyle(tools).display === 'none';
+/** Which links fold depends on what else the top bar holds, so topbar.css decides. */
+function findFoldedLinks(): { readonly hasPlaces: boolean; readonly hasLearn: boolean } {
+  const isFolded = (selector: string): boolean => {
+    const link = document.querySelector(`.topbar > nav > ${selector}`);
+    return link !== null && getComputedStyle(link).display === 'none';
+  };
+  return {
+    hasPlaces: innerWidth <= MAX_PHONE_WIDTH || isFolded('.topbar-tools'),
+    hasLearn: isFolded('[href="#/learn"]'),
+  };
 }
 
 /** Renders the card requested with `openMenu`: a tip, a message's fields, or a menu. Mounted once per page. */
@@ -59,9 +65,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
   const [subject] = useState(() => (omitsHistory ? null : findHistorySubject(mark, store)));
   const context = createCommandContext(getWorldAtCursor(store), store);
   const targetName = describeMenuTarget(target, context);
-  const isPhone = innerWidth <= MAX_PHONE_WIDTH;
-  const hasPlaces = target.kind === 'page' && (isPhone || areLinksFolded());
-  const all = buildMenuEntries(target, context, { isSmall, hasPlaces, isPhone });
+  const all = buildMenuEntries(target, context, { isSmall, ...(target.kind === 'page' && findFoldedLinks()) });
   const { label, entries } = path.reduce(findSubmenu, { id: '', label: targetName, entries: all });
   const isInGroup = path.length > 0;
   const isPage = target.kind === 'page';

@@ -18,15 +18,19 @@ const MAX_COMPACT_ENTRIES = 5;
 /** An arrival can be changed in five ways, and the command that it brings in two more. */
 const MAX_COMPACT_EVENT_ENTRIES = 8;
 
-/** Builds the menu for a target. `hasPlaces` adds the navigation links, for when the top bar is too narrow for them. */
+/**
+ * Builds the menu for a target. `hasPlaces` adds the navigation links, for when the top bar is too narrow for them, and
+ * `hasLearn` says that it is too narrow even for *Learn*.
+ */
 export function buildMenuEntries(
   target: MenuTarget,
   context: CommandContext,
-  { isSmall = false, hasPlaces = false, isPhone = false } = {},
+  { isSmall = false, hasPlaces = false, hasLearn = false } = {},
 ): readonly MenuEntry[] {
   const commands = listCommands(target, context);
   if (target.kind === 'page') {
-    const offered = commands.filter(({ needsLargeScreen = false }) => !(isPhone && needsLargeScreen));
+    // The menu has no room for both, and the page Learn leads to the scenes.
+    const offered = commands.filter(({ id }) => id !== (hasLearn ? 'scenes' : 'place.learn'));
     return target.menu === 'tools' ? listSection(commands, 'tools') : buildMainMenu(offered, context, hasPlaces);
   }
 
@@ -50,8 +54,9 @@ function listSection(commands: readonly UiCommand[], section: MainMenuSection): 
   return commands.filter(({ mainMenu }) => mainMenu?.[0] === section).sort((a, b) => getPosition(a) - getPosition(b));
 }
 
-function buildMainMenu(offered: readonly UiCommand[], context: CommandContext, hasPlaces: boolean): MenuEntry[] {
+function buildMainMenu(commands: readonly UiCommand[], context: CommandContext, hasPlaces: boolean): MenuEntry[] {
   const { headings } = context.texts.menus;
+  const offered = commands.filter(({ needsLargeScreen = false }) => !(hasPlaces && needsLargeScreen));
   const sections = (['run', 'app'] as const).flatMap((section) =>
     foldGroups(listSection(offered, section), context).map((entry, index) =>
       index === 0 ? { ...entry, heading: headings[section] } : entry,
