@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { type Browser, firefox, type Page } from '@playwright/test';
+import { type Browser, firefox, type Locator, type Page } from '@playwright/test';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { speaker as speakerTexts } from '#features/lecture/texts/en/speaker.ts';
@@ -46,7 +46,7 @@ const test = base.extend<{ server: ClassServerProcess }>({
 const headline = (page: Page) => page.locator('.headline');
 const bars = (page: Page) => page.locator('.presentation-box .class-bars strong');
 const status = (phone: Page) => phone.getByRole('status');
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 
 async function takeScreenshots(name: string, ...pages: readonly Page[]): Promise<void> {
   if (!MAKES_PICTURES) return;
@@ -59,7 +59,7 @@ async function openClass(page: Page, server: ClassServerProcess, scene: string, 
   const code = (await page.locator('.class-invitation strong').innerText()).replace(/\D/g, '');
   await expect(page.getByRole('dialog')).toContainText(words.nobody);
   await takeScreenshots('window', page);
-  await button(page, mode).click();
+  await button(page.getByRole('dialog'), mode).click();
   await expect(page.locator('.class-large')).toBeVisible();
   return code;
 }
@@ -162,7 +162,7 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   await expect(page.locator('.class-sheet b:visible')).toHaveText(['A 1', 'B 2', 'C 3', 'D 4', 'E 5']);
   if (MAKES_PICTURES) await page.pdf({ path: '.cache/class/cards.pdf' });
   await page.emulateMedia({ media: 'screen' });
-  await button(page, en.menus.present).click();
+  await button(page.getByRole('dialog'), en.menus.present).click();
   await advanceToQuestion(page);
   await page.getByLabel(words.countOf('B')).click();
   await page.keyboard.type('14\n16+');
@@ -191,7 +191,7 @@ test('groups with cards play the servers, and the page names the decisions that 
   await button(page, en.topbar.more).click();
   await page.getByRole('menuitem', { name: words.command }).click();
   await button(page, words.count).click();
-  await button(page, en.menus.present).click();
+  await button(page.getByRole('dialog'), en.menus.present).click();
   await pressUntil(page, 'PageDown', headlineIncludes(page, words.deciding.vote('S5')));
   for (const server of ['S2', 'S3'])
     await page.locator('.class-groups .answer', { hasText: server }).getByText(words.yes).click();
@@ -257,7 +257,7 @@ test('the take-home page of a lecture in Chinese is complete, and in Chinese', {
   const projector = await context.newPage();
   await projector.goto(`${server.page}#/scene/first-election?p=class`);
   const code = (await projector.locator('.class-invitation strong').innerText()).replace(/\D/g, '');
-  await button(projector, zhHans.menus.present).click();
+  await button(projector.getByRole('dialog'), zhHans.menus.present).click();
   await advanceToQuestion(projector);
   const phone = await (await browser.newContext({ locale: 'zh-CN', viewport: PHONE })).newPage();
   const failed: string[] = [];

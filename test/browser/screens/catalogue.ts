@@ -213,7 +213,7 @@ async function joinClass(page: Page): Promise<void> {
   await projector.setViewportSize(SIZES.laptop.viewport);
   await projector.goto(`${server.page}#/scene/first-election?p=class`);
   const code = (await projector.locator('.class-invitation strong').innerText()).replace(/\D/g, '');
-  await click(projector, en.menus.present);
+  await projector.getByRole('dialog').getByRole('button', { name: en.menus.present, exact: true }).click();
   await advanceToQuestion(projector);
 
   await page.goto(server.phones + code);
@@ -227,7 +227,7 @@ async function countHands(page: Page): Promise<void> {
   await openScenePage(page, '#/scene/first-election');
   await runPaletteCommand(page, classTexts.theClass.command);
   await click(page, classTexts.theClass.count);
-  await click(page, en.menus.present);
+  await page.getByRole('dialog').getByRole('button', { name: en.menus.present, exact: true }).click();
   await advanceToQuestion(page);
 }
 
