@@ -2,7 +2,7 @@ import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { openPage } from './raftlight.ts';
 
-const PLAYLIST = '#/scene/direct-switch?list=split-vote,direct-switch,first-election';
+const PLAYLIST = '#/scene/direct-switch/off?list=split-vote,direct-switch/off,first-election';
 /** The narrowest width of each arrangement. */
 const WIDTHS = [360, 700, 900, 1000, 1200];
 
@@ -23,7 +23,7 @@ test.describe('on a touch screen', () => {
 
   for (const language of ['en', 'zh-Hans']) {
     test(`the top bar fits with a playlist and "Not Raft" (${language})`, async ({ page }) => {
-      await openPage(page, `${PLAYLIST}&l=${language}`);
+      await page.goto(`./${PLAYLIST}&l=${language}`);
       const bar = page.locator('.topbar');
       await expect(bar.locator('.topbar-not-raft ~ nav')).toBeVisible();
 
