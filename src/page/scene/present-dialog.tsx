@@ -1,10 +1,10 @@
 import { useId } from 'react';
 import { Button } from '../controls/button.tsx';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
-import { withScriptRuntime } from '../script/open.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
+import { scriptRuntimePort } from '../store/ports.ts';
 import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
@@ -44,7 +44,7 @@ function Option(props: { readonly label: string; readonly about: string; readonl
   const choose = (): void => {
     closeDialog();
     // A script that is being written stands at its latest line, and its audience needs the first.
-    if (appStore.getState().scriptDraft !== null) withScriptRuntime((runtime) => runtime.moveToLine(0));
+    if (appStore.getState().scriptDraft !== null) scriptRuntimePort.peek()?.moveToLine(0);
     confirmPresenting(props.onChoose);
   };
   return (

@@ -10,7 +10,7 @@ import { WorkspaceSwitch } from '#page/shell/workspace-switch.tsx';
 import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { parseQuery } from '#scenario/conditions/compile.ts';
 import { en } from '#texts/en/index.ts';
-import { app, openDefaultRun, openSceneAt } from '../page.tsx';
+import { app, openSceneAt } from '../page.tsx';
 import { Tab } from '../tab.ts';
 
 let tab: Tab;
@@ -70,7 +70,8 @@ it('returns to the first visit, which undo leaves again', async () => {
   await switchTo('script', 'watch');
   expect(readRun()).toEqual({ ...before, firstVisit: true });
   app().undo();
-  expect(readRun()).toMatchObject({ firstVisit: false, scriptDraft: expect.any(String) });
+  expect(app().firstVisit).toBe(false);
+  expect(app().scriptDraft).not.toBeNull();
 });
 
 it('brings back the watches that came with a link', async () => {
@@ -99,8 +100,8 @@ it('keeps an edited script as the run, and its half-typed line', async () => {
   expect(app().scriptDraft).toBe(`${script}S2 cra`);
 });
 
-function openLab(): void {
-  openDefaultRun();
+async function openLab(): Promise<void> {
+  await loadTab('#/run?servers=3');
   adoptAsExercise({ title: 'Lab', excused: [] } as never);
 }
 
