@@ -61,7 +61,7 @@ function installVirtualClock(frameMs: number): void {
           overflow: head.top - measure('.headline > *').top,
           step: raftlight.position().step,
           main: read('.headline-main'),
-          all: read('.headline'),
+          all: read('.headline') + read('.first-steps'),
         };
         if (frame.main !== frames.at(-1)?.main) changedMs = ms;
         frames.push(frame);

@@ -87,6 +87,6 @@ test("in the debugger, a what-if has room for its scene's stops below the terms"
   await openScenePage(page, '#/scene/lease');
   await page.getByRole('button', { name: en.topbar.debug, exact: true }).click();
   await page.getByRole('button', { name: /^Send/ }).first().click();
-  await expect(page.locator('.transport-low')).toBeVisible();
+  await expect(page.locator('.what-if')).toBeVisible();
   await expect(page.locator('.scrub-stop circle').last()).toBeInViewport({ ratio: 1 });
 });

@@ -3,8 +3,10 @@ import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 
-/** Warns beside the title that the run is not correct Raft: a rule is broken on purpose, or a value has been edited. */
-export function NotRaftWarning() {
+type RaftWarning = { readonly kind: 'ownCode' } | { readonly kind: 'notRaft'; readonly reasons: string };
+
+/** Says why the run is not correct Raft: a rule is broken on purpose, or a value has been edited. Null if it is. */
+export function useRaftWarning(): RaftWarning | null {
   const texts = useTexts();
   const { signs } = texts.common;
   const reasons = useAppState((state) =>
@@ -14,11 +16,19 @@ export function NotRaftWarning() {
   if (reasons === '') return null;
 
   // A program of one's own may well be Raft. Its verdict says whether it is.
-  if (hasOwnProgram && reasons === texts.edits.code) return <p className="topbar-own-code">{texts.edits.ownCode}</p>;
+  return hasOwnProgram && reasons === texts.edits.code ? { kind: 'ownCode' } : { kind: 'notRaft', reasons };
+}
+
+/** Stands beside the title. */
+export function NotRaftWarning() {
+  const warning = useRaftWarning();
+  const { edits, topbar } = useTexts();
+  if (warning === null) return null;
+  if (warning.kind === 'ownCode') return <p className="topbar-own-code">{edits.ownCode}</p>;
 
   return (
     <p className="topbar-not-raft">
-      <strong>{texts.topbar.notRaft}</strong> <span>{reasons}</span>
+      <strong>{topbar.notRaft}</strong> <span>{warning.reasons}</span>
     </p>
   );
 }

@@ -7,7 +7,7 @@ import { LegendButton } from '../legend/legend-button.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { reopenBet } from '../scene/bet.ts';
 import { openFirstVisitRun } from '../scene/first-run.ts';
-import { getActivePlaylist } from '../scene/playlist.ts';
+import { getActivePlaylist, getPlaylistPosition, isCourseActive } from '../scene/playlist.ts';
 import { useFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -18,7 +18,7 @@ import { openMenu } from '../store/view/open-menu.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';
 import { closeRoute, formatRouteHash, isLibraryRoute, LIBRARY_PART, openRoute, useRoute } from '../store/view/route.ts';
 import type { MenuTarget, RouteName } from '../store/view/view-types.ts';
-import { NotRaftWarning } from './not-raft.tsx';
+import { NotRaftWarning, useRaftWarning } from './not-raft.tsx';
 import { WorkspaceSwitch } from './workspace-switch.tsx';
 
 const HOME_HASH = '#/';
@@ -56,6 +56,15 @@ function needsIntroduction({ source, scenario, view }: AppState): boolean {
     : getActivePlaylist({ view }).length === 1;
 }
 
+/** What a playlist or the course adds to the title. */
+function getListControls(state: AppState): 'position' | 'arrows' | null {
+  if (isCourseActive(state)) return 'position';
+
+  const position = getPlaylistPosition(state);
+  if (position === null) return null;
+  return position.list.length > 1 ? 'arrows' : 'position';
+}
+
 /** Shows the current title, the switch, the navigation links, the menu of tools, the share button and the main menu. */
 export function TopBar() {
   const { topbar } = useTexts();
@@ -66,12 +75,21 @@ export function TopBar() {
   const { screen, hasSwitch } = useLayout();
   const isPhone = screen === 'phone';
 
+  // The style sheet folds the links to other pages according to what stands beside the title.
+  const warning = useRaftWarning();
+  const list = useAppState(getListControls);
+  const runContents = {
+    'data-run': true,
+    'data-list': list,
+    'data-not-raft': warning?.kind === 'notRaft' || undefined,
+  };
+
   const hasBackButton = currentRoute !== undefined && !isFirstVisit;
   // A phone has space for the product name or the Back button, but not for both.
   const showsName = currentRoute !== undefined && !(isPhone && hasBackButton);
 
   return (
-    <header className="topbar">
+    <header className="topbar" {...(currentRoute === undefined && runContents)}>
       <div className="topbar-start">
         <a
           className="topbar-home"
