@@ -423,7 +423,7 @@ test('a stale read is debugged in the language of its script', async ({ page, br
   await page.keyboard.press('Enter');
   await page.keyboard.press('Shift+F8');
   await expect(page.locator('.script-current')).toHaveText('B commits x=2');
-  await page.getByRole('tab').first().click();
+  await page.getByRole('tab', { name: en.shell.story }).click();
 
   await locateMark(page, 'C appends index 2').click();
   await page.getByRole('menuitem', { name: startingWith(en.menus.drop) }).click();
