@@ -12,7 +12,7 @@ import { type Scenario, serverCount } from './types.ts';
 const loaded = new Map<ProtocolName, ProtocolFactory>();
 
 /** Loads with each small protocol, so that it can be described. An entry point that shows no texts leaves it out. */
-export const protocolTextsPort = createPort<void>('texts of the small protocols');
+export const protocolTextsPort = createPort<unknown>('texts of the small protocols');
 
 /** Loads the scenario's small protocol, or the interpreter for its code. Must be awaited before the scenario is converted to a spec. */
 export async function loadProtocol({ lesson, code }: Pick<Scenario, 'lesson' | 'code'>): Promise<void> {

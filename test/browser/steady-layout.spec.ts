@@ -67,10 +67,12 @@ test('a notice does not move the picture', async ({ page }) => {
   await openPage(page, '#/scene/two-leaders');
   for (const { width, height } of SCREENS) {
     await page.setViewportSize({ width, height });
-    const before = await page.locator('.work').boundingBox();
+    // The picture has what these two leave of their pane.
+    const measure = () => Promise.all(['.live', '.live-foot'].map((part) => page.locator(part).boundingBox()));
+    const before = await measure();
     await runPaletteCommand(page, en.logs.toDifference);
     await expect(page.locator('.notice')).toBeInViewport({ ratio: 1 });
-    expect(await page.locator('.work').boundingBox()).toEqual(before);
+    expect(await measure()).toEqual(before);
     await page.locator('.notice-box').getByRole('button', { name: en.shell.dismiss }).click();
   }
 });

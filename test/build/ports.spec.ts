@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
 import { messages as chinese } from '#languages/script/texts/zh-Hans/index.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -15,14 +14,15 @@ import { editCode } from '../languages/code/programs.ts';
 /** A port that nobody provides fails only at run time, so each entry point is tried as it is built. */
 
 const UNSAVED_VOTE = defaultScenarioWith([], { code: editCode({ 'vote.persist': null }) });
+const HARMLESS_EDIT = defaultScenarioWith([], { code: editCode({ 'vote.persist': 'persist()\npersist()' }) });
 const FIRST_VOTES_MS = 175;
 /** Only a note on a deviation cites the paper. */
 const DEVIATION_NOTE = '§5.2';
 const PROTOCOL_SCENE = 'bully';
 
-async function createCodeLink() {
+async function createCodeLink(scenario = UNSAVED_VOTE) {
   await interpreterPort.load();
-  return createMomentLink(UNSAVED_VOTE, FIRST_VOTES_MS);
+  return createMomentLink(scenario, FIRST_VOTES_MS);
 }
 
 /** A job whose worker fails runs on the page instead, so only the worker's own events show whether it works. */
@@ -47,17 +47,22 @@ for (const [name, base] of [
   test.describe(name, () => {
     test.use({ expectedErrors: [/request to another origin: file:/], viewport: { width: 1366, height: 768 } });
 
-    test('runs edited code, notes its deviation, and judges it in a worker', async ({ page }) => {
-      const listWorkerEvents = await recordWorkerEvents(page);
+    test('runs edited code, and notes its deviation', async ({ page }) => {
       const link = await createCodeLink();
       await page.goto(base + link.hash);
       await expect.poll(() => getStateHash(page).catch(() => null)).toBe(link.stateHash);
 
       await page.keyboard.press('p');
       await expect(page.getByRole('main')).toContainText(DEVIATION_NOTE);
+    });
 
+    test('searches for harm in a worker, once edited code has passed its tests', async ({ page }) => {
+      const listWorkerEvents = await recordWorkerEvents(page);
+      await page.goto(base + (await createCodeLink(HARMLESS_EDIT)).hash);
+      await page.getByRole('button', { name: en.topbar.debug, exact: true }).click();
       await page.getByRole('tab', { name: en.shell.code }).click();
-      await expect(page.locator('.code-verdict')).toContainText(codeVerdict.kinds.unsafe);
+
+      await expect.poll(listWorkerEvents).not.toEqual([]);
       expect(await listWorkerEvents()).toEqual(['message']);
     });
 

@@ -76,7 +76,7 @@ export interface Layout {
   readonly side: 'script' | LayoutNeeds['side'] | null;
   readonly card: LayoutNeeds['card'] | null;
   /** Where notices stand: in the pane that they concern, over a phone's headline, or in a row of the page. */
-  readonly notices: 'picture' | 'script' | 'headline' | 'page';
+  readonly notices: 'picture' | 'debugger' | 'script' | 'headline' | 'page';
   /** Whether a small screen shows only logs beside a script, so that the editor gets the room that they leave. */
   readonly isScriptDominant: boolean;
   /** What stands to the left of the picture. Null if the words are above and below it. */
@@ -180,7 +180,7 @@ function gatherInputs(view: LayoutView, scene: SceneFacts, viewport: Viewport): 
 /** Decides what is on the screen. Pure, so that a table test covers every mode and screen. */
 export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Viewport): Layout {
   const inputs = gatherInputs(view, scene, viewport);
-  const { screen, isPresenting, isFrame, isSmall, choice } = inputs;
+  const { screen, isPresenting, isSmall, choice } = inputs;
 
   const open = listOfferedPanes(scene).filter((pane) => isPaneOpen(pane, inputs));
   const toSlot = (panes: readonly PaneId[]): PaneSlot => createSlot(panes, inputs);
@@ -200,15 +200,14 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const column = toolColumn ?? readingColumn;
   const verdicts = placeVerdicts(beside.length, stage, inputs);
   const side = findSidePane(inputs);
-  const showsOnlyLogs = verdicts !== null || (main.join() === 'logs' && beside.length === 0);
 
   return {
     shell: chooseShell(inputs),
     screen,
     side,
-    card: scene.features?.card ?? null,
-    notices: placeNotices(side, hasHeadline, inputs),
-    isScriptDominant: side === 'script' && isSmall && showsOnlyLogs,
+    card: findCard(scene),
+    notices: placeNotices({ side, column, hasHeadline }, inputs),
+    isScriptDominant: side === 'script' && isSmall && showsOnlyLogs(activePanes, mainSlot, verdicts),
     column,
     isOneFrame: column === 'reading' && keepsOneFrame(inputs),
     tabs: hasDebugger ? arrangeDebuggerTabs(inputs) : null,
@@ -224,9 +223,22 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     hasPaneControls: !isPresenting,
     ...describeFoot(inputs),
     foldsActions: !hasDebugger && shouldFoldActions(inputs),
-    hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide' && scene.needs === null),
+    hasLowTimeline: isTimelineLow(hasDebugger && !hasHeadline, inputs),
     table: describeTable(toolColumn !== null || open.includes('logs'), inputs),
   };
+}
+
+function findCard({ features }: SceneFacts): Layout['card'] {
+  return features?.card ?? null;
+}
+
+function showsOnlyLogs(activePanes: readonly PaneId[], main: PaneSlot, verdicts: Layout['verdicts']): boolean {
+  return verdicts !== null || (activePanes.join() === 'logs' && main.panes.length === 1);
+}
+
+/** The debugger needs the height, unless a scene's stops need their row. */
+function isTimelineLow(showsOnlyDebugger: boolean, { scene, screen, isFrame }: Inputs): boolean {
+  return isFrame || (showsOnlyDebugger && screen !== 'wide' && scene.needs === null);
 }
 
 function findSidePane({ view, scene, isPresenting }: Inputs): Layout['side'] {
@@ -235,13 +247,17 @@ function findSidePane({ view, scene, isPresenting }: Inputs): Layout['side'] {
 }
 
 /** A phone has no row to spare, but its headline reserves more height than it mostly needs. */
-function placeNotices(side: Layout['side'], hasHeadline: boolean, inputs: Inputs): Layout['notices'] {
-  const { scene, screen, isSmall } = inputs;
+function placeNotices(
+  { side, column, hasHeadline }: Pick<Layout, 'side' | 'column' | 'hasHeadline'>,
+  inputs: Inputs,
+): Layout['notices'] {
+  const { scene, isSmall } = inputs;
   if (chooseShell(inputs) !== 'app' || side === 'cover') return 'page';
-  if (!isSmall) return side === 'script' ? 'script' : 'picture';
+  if (!isSmall && side === 'script') return 'script';
+  if (!isSmall) return column === 'debugger' ? 'debugger' : 'picture';
 
-  const isHeadlineFirst = hasHeadline && side === null && !scene.isFirstVisit && !scene.isComparing;
-  return screen === 'phone' && isHeadlineFirst ? 'headline' : 'page';
+  const isHeadlineFirst = hasHeadline && side === null && !scene.isComparing;
+  return isHeadlineFirst ? 'headline' : 'page';
 }
 
 function findCodeColumn({ view: { overlay }, scene, isPresenting }: Inputs): 'code' | null {

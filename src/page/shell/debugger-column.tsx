@@ -15,6 +15,7 @@ import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
 import { type PaneId, STRIP_PANES } from '../store/view/pane-choice.ts';
+import { NoticeArea } from './notice-area.tsx';
 import { createFixedSlot, PaneRegion, usePaneTitles } from './panels.tsx';
 
 const PANEL_ID = 'debugger-panel';
@@ -75,6 +76,7 @@ export default function DebuggerColumn({ layout, tabs, picture, children }: Prop
         </div>
         {isDebugging && TABS_WITH_SUMMARY.includes(active) && <FixedPart id="summary" />}
         <div className="workbench-strip">
+          <NoticeArea at={['debugger']} />
           {!hasHeadline && words}
           <div ref={setToolbar} className="workbench-tools" hidden={active !== 'story'} />
           {isDebugging && <ListButtons lists={lists} open={open} />}

@@ -50,7 +50,7 @@ export function AppShell() {
           <FirstSteps />
         </ErrorBoundary>
       )}
-      <NoticeArea at={['page', 'headline']} />
+      <NoticeArea at={['page']} />
       {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}
       {kind === 'presentation' && <PresentationView />}
@@ -58,7 +58,7 @@ export function AppShell() {
       {(kind === 'app' || kind === 'embed') && (
         <>
           <main className="work" data-script-dominant={isScriptDominant ? screen : undefined} data-verdicts={verdicts}>
-            <NoticeArea at={['script']} />
+            <NoticeArea at={['script', 'headline']} />
             <SidePanes />
             <LivePicture />
           </main>
