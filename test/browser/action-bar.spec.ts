@@ -9,7 +9,7 @@ test('the row of actions adapts to its own width, and stays on one line down to 
   const row = page.locator('.live-foot');
   const send = row.getByRole('button', { name: en.actionBar.send, exact: true });
 
-  for (const width of [1200, 1066, 946, 826, 746, 686, 600]) {
+  for (const width of [1200, 1066, 946, 826, 746, 686, 658, 600]) {
     await row.evaluate((element, px) => element.style.setProperty('width', `${px}px`), width);
     await expect(send).toHaveCSS('height', '32px');
 

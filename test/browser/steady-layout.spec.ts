@@ -5,7 +5,7 @@ import { en } from '../english.ts';
 import { sampleSize } from '../level.ts';
 import { demonstrate } from '../story/demonstration.ts';
 import { expect, test } from './fixture.ts';
-import { pressUntil } from './idle.ts';
+import { pressUntil, waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';
 import { openPage } from './raftlight.ts';
 
@@ -67,13 +67,15 @@ test('a notice does not move the picture', async ({ page }) => {
   await openPage(page, '#/scene/two-leaders');
   for (const { width, height } of SCREENS) {
     await page.setViewportSize({ width, height });
-    // The picture has what these two leave of their pane.
-    const measure = () => Promise.all(['.live', '.live-foot'].map((part) => page.locator(part).boundingBox()));
-    const before = await measure();
     await runPaletteCommand(page, en.logs.toDifference);
     await expect(page.locator('.notice')).toBeInViewport({ ratio: 1 });
-    expect(await measure()).toEqual(before);
+    await waitUntilIdle(page);
+    const picture = page.locator('.live .region').first();
+    const withNotice = await picture.boundingBox();
+
     await page.locator('.notice-box').getByRole('button', { name: en.shell.dismiss }).click();
+    await expect(page.locator('.notice')).toBeHidden();
+    expect(await picture.boundingBox()).toEqual(withNotice);
   }
 });
 
