@@ -24,6 +24,7 @@ const ROW_HEIGHTS = { debugger: 30, scene: 38 };
 /** The table's header, its counts and its caption. */
 const TABLE_MARGINS = { debugger: 80, scene: 100 };
 
+const LONG_LOGS_WIDTH = 900;
 const MIN_SHARE = 0.3;
 
 /** Returns the size at which a pane is easy to read, in px. */
@@ -46,8 +47,8 @@ export function splitPicture(space: Size, first: Size, second: Size): PictureSpl
   const getScale = ({ width, height }: Size): number => Math.min(space.width / width, space.height / height);
 
   const direction = getScale(row) >= getScale(column) ? 'row' : 'column';
-  const usableHeight = space.height / getScale(column) || 0;
-  // Where the width limits a column, the second pane takes only the height that it can use, and the first the rest.
+  // Long logs are limited by the width, so they take only the height that they can use, and the ring the rest.
+  const usableHeight = second.width > LONG_LOGS_WIDTH && space.width > 0 ? space.height / getScale(column) : 0;
   const share = direction === 'row' ? second.width / row.width : second.height / Math.max(column.height, usableHeight);
   return { direction, share: clamp(share, MIN_SHARE, 1 - MIN_SHARE) };
 }

@@ -220,7 +220,7 @@ export function layOutCluster(
     links[(hostIndex.get(from) ?? 0) * addresses.length + (hostIndex.get(to) ?? 0)]?.cut === false;
   const groups = findConnectedGroups(servers, connects);
   const order = orderServersOnRing(servers, groups);
-  const ring = layOutRing(size, servers.length, hasTable);
+  const ring = layOutRing(size, servers.length, hasTable, clients.length);
   const places = new Map<Address, Point>();
   order.forEach((server, slot) => {
     places.set(server, ring.places[slot] ?? ring.center);

@@ -105,6 +105,7 @@ function getEquidistantAngles(radius: Point, count: number): number[] {
 const MARGIN = 7;
 const MAX_SCALE = 1.25;
 const MAX_TALL_BONUS = 1.25;
+const MAX_CLIENTS_ABOVE = 2;
 /** The smallest disc that holds "term 1" below the name. */
 const MIN_SCALE = 0.57;
 const LARGE_CLUSTER_MIN_SCALE = 0.5;
@@ -130,8 +131,8 @@ function layOutRingAtScale({ width, height }: Size, count: number, scale: number
 }
 
 /** Lays out the ring. `hasTable` says that the server table has what a small ring leaves out. */
-export function layOutRing(size: Size, count: number, hasTable = false): RingLayout {
-  const ring = layOutLargestRing(size, count);
+export function layOutRing(size: Size, count: number, hasTable = false, clientCount = 0): RingLayout {
+  const ring = layOutLargestRing(size, count, clientCount);
   if (!hasTable || ring.scale >= MIN_LARGE_SCALE) return ring;
 
   if (count <= MAX_SERVERS_WITH_ROLES && size.height >= MIN_HEIGHT_WITH_ROLES) {
@@ -148,10 +149,11 @@ function hasSpacing({ places, scale }: RingLayout, spacing: number): boolean {
 }
 
 /** Returns the ring with the largest servers that still leaves space for messages between them. */
-function layOutLargestRing(size: Size, count: number): RingLayout {
+function layOutLargestRing(size: Size, count: number, clientCount: number): RingLayout {
   const apart = count >= LARGE_CLUSTER_SIZE ? TIGHT_SPACING : SPACING;
-  // A tall drawing has room for labels and clients above and below the servers, so it needs less at their sides.
-  const width = size.width * clamp(size.height / size.width, 1, MAX_TALL_BONUS);
+  // A tall drawing has room for labels and a few clients above the servers, so it needs less at their sides.
+  const maxBonus = clientCount <= MAX_CLIENTS_ABOVE ? MAX_TALL_BONUS : 1;
+  const width = size.width * clamp(size.height / size.width, 1, maxBonus);
   const fitting = Math.min(
     size.height / FULL_SCALE_HEIGHT,
     width / (count <= 3 ? SMALL_FULL_SCALE_WIDTH : FULL_SCALE_WIDTH),

@@ -266,3 +266,25 @@ describe('an ordinary stop of a scene with questions', () => {
       expect(layOut(screen, { scene: { needs }, ...given }).foldsActions).toBe(false);
   });
 });
+
+it("shares a pane between a script's story and its picture, unless three panes fit", () => {
+  const layOutScript = (fitsThreePanes: boolean) =>
+    computeLayout(
+      createViewState(),
+      { ...SCENE, isScriptOpen: true },
+      { screen: 'laptop', isTall: true, isVeryTall: false, isSpacious: false, fitsThreePanes },
+    );
+
+  expect(layOutScript(false).tabs).toMatchObject({ panes: ['cluster', 'story', 'spaceTime'], active: 'cluster' });
+  expect(layOutScript(true).tabs).toMatchObject({ panes: ['story', 'spaceTime'], active: 'story' });
+});
+
+it.each([
+  ['laptop', {}, null, 'picture'],
+  ['laptop', { isScriptOpen: true }, 'script', 'script'],
+  ['laptop', { isScriptOpen: true, features: { side: 'editor' } }, 'editor', 'debugger'],
+  ['laptop', { features: { side: 'cover' } }, 'cover', 'page'],
+  ['phone', {}, null, 'headline'],
+] as const)('places the side pane and the notices on a %s with %j', (screen, scene, side, notices) => {
+  expect(layOut(screen, { scene })).toMatchObject({ side, notices });
+});

@@ -12,3 +12,9 @@ it('puts the panes beside each other in a low space, and above each other in a n
 it('gives long logs the whole width', () => {
   expect(splitPicture({ width: 900, height: 450 }, RING, { ...TABLE, width: 900 }).direction).toBe('column');
 });
+
+it('gives the ring the height that long logs cannot use', () => {
+  const longLogs = { ...TABLE, width: 1200 };
+  const { share } = splitPicture({ width: 900, height: 600 }, RING, longLogs);
+  expect(share * 600).toBeLessThan(longLogs.height);
+});

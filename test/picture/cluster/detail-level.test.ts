@@ -77,3 +77,11 @@ it.each([SMALL, { width: 344, height: 220 }, LARGE])('says that a result is unkn
   const { notes } = draw({ ...defaultScenario, actions: [isolate, COMMAND] }, 3000, size);
   expect(notes.map((note) => note.trim()).join(' ')).toMatch(anyOf(en.notes.outcomes.unknown, en.marks.unknown));
 });
+
+it('a tall ring has larger servers, unless many clients need the room', () => {
+  const tall = { width: 340, height: 600 };
+  const { scale } = layOutRing({ ...tall, height: tall.width }, 5);
+
+  expect(layOutRing(tall, 5).scale).toBeGreaterThan(scale);
+  expect(layOutRing(tall, 5, false, 5).scale).toBeLessThan(layOutRing(tall, 5).scale);
+});
