@@ -10,17 +10,26 @@ type Problems = readonly (Omit<ScenarioProblem, 'path'> & { readonly kind: strin
 
 /** What the core needs in order to run a scenario's `code`, and to put it into a link. */
 export interface Interpreter {
-  compileProgram(text: string, switches: Switches): Result<ServerProgram, Problems> & { readonly warnings: Problems };
+  readonly compileProgram: (
+    text: string,
+    switches: Switches,
+  ) => Result<ServerProgram, Problems> & { readonly warnings: Problems };
   /** Sets the notes apart, which `--strict` accepts. */
-  splitWarnings(all: Problems): { readonly warnings: Problems; readonly notes: Problems };
+  readonly splitWarnings: <P extends Problems[number]>(
+    all: readonly P[],
+  ) => { readonly warnings: P[]; readonly notes: P[] };
   /** Names what a run uses although edited code has no lines for it. */
-  nameGaps(spec: ClusterSpec): readonly string[];
+  readonly nameGaps: (spec: ClusterSpec) => readonly string[];
   /** Names what an action needs although this code has no lines for it. Null if the action can happen. */
-  nameActionGap(action: ClusterAction, code: ServerProgram | undefined): string | null;
+  readonly nameActionGap: (action: ClusterAction, code: ServerProgram | undefined) => string | null;
   /** Lists the switches that differ although the code alone decides what they do. */
-  listFixedSwitchChanges(before: Switches, after: Switches, code: ServerProgram | undefined): readonly string[];
-  packCode(text: string): unknown;
-  unpackCode(packed: unknown): Result<string, 'newer' | 'foreign'>;
+  readonly listFixedSwitchChanges: (
+    before: Switches,
+    after: Switches,
+    code: ServerProgram | undefined,
+  ) => readonly string[];
+  readonly packCode: (text: string) => unknown;
+  readonly unpackCode: (packed: unknown) => Result<string, 'newer' | 'foreign'>;
 }
 
 /** Most runs have no edited code, so this loads when a scenario first needs it. */

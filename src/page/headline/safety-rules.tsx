@@ -42,13 +42,19 @@ export function InvariantStatus() {
   const count = Object.keys(broken).length;
   const isHidden = useAppState((state) => !hasVerdict(state, count));
   const [stale] = staleReads;
-  const getStatus = (): { readonly label: string; readonly className: string } => {
-    if (count > 0) return { label: narration.broken(count, rules.length), className: 'safety broken' };
+  const getStatus = (): { readonly label: string; readonly short: string; readonly className: string } => {
+    if (count > 0)
+      return {
+        label: narration.broken(count, rules.length),
+        short: narration.brokenShort(count),
+        className: 'safety broken',
+      };
     // The settings allow the read, so it breaks no rule. But a tick beside it would say that all is well.
-    if (stale !== undefined) return { label: narration.staleReads(staleReads.length), className: 'safety broken' };
-    return { label: narration.holds(rules.length), className: 'safety' };
+    const stales = narration.staleReads(staleReads.length);
+    if (stale !== undefined) return { label: stales, short: stales, className: 'safety broken' };
+    return { label: narration.holds(rules.length), short: narration.holdsShort, className: 'safety' };
   };
-  const { label, className } = getStatus();
+  const { label, short, className } = getStatus();
 
   const item = (rule: InvariantName) => {
     const allowed = broken[rule] === undefined && stale?.invariant === rule ? stale : undefined;
@@ -81,13 +87,7 @@ export function InvariantStatus() {
   const guarantees = rules.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (
     <>
-      <Button
-        ref={button}
-        className={className}
-        aria-label={label}
-        popoverTarget={list}
-        data-short={narration.holdsShort}
-      >
+      <Button ref={button} className={className} aria-label={label} popoverTarget={list} data-short={short}>
         <span>{label}</span>
       </Button>
       <div id={list} popover="auto" role="dialog" aria-label={label} className="safety-list" onBeforeToggle={onToggle}>

@@ -109,7 +109,10 @@ export async function openSceneByRef(ref: SceneRef, onOpened?: () => void): Prom
 
   const { language, openScenario, setNotice } = appStore.getState();
   const refusal = found.ok && found.value.script !== undefined ? findScriptRefusal(language) : null;
-  if (refusal !== null) return setNotice({ kind: 'problem', text: refusal });
+  if (refusal !== null) {
+    setNotice({ kind: 'problem', text: refusal });
+    return;
+  }
 
   if (found.ok) openScenario(found.value, toSceneOrigin(ref));
   else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });

@@ -58,8 +58,8 @@ export function AppShell() {
       {(kind === 'app' || kind === 'embed') && (
         <>
           <main className="work" data-script-dominant={isScriptDominant ? screen : undefined} data-verdicts={verdicts}>
-            <NoticeArea at={['script', 'headline']} />
             <SidePanes />
+            <NoticeArea at={['script', 'headline']} />
             <LivePicture />
           </main>
           <ErrorBoundary>

@@ -15,6 +15,7 @@ export const narration = {
   full: 'The run stops here: it has become too large for this page. Use a longer heartbeat interval or a faster network.',
   holds: (count: number) => `All ${count} safety rules hold`,
   holdsShort: 'Safety',
+  brokenShort: (count: number) => `${count} violated`,
   broken: (count: number, all: number) => `${count} of ${all} safety rules violated`,
   staleReads: (count: number) => fillTemplate('{count} {count:read was|reads were} stale', { count }),
   staleAllowed: 'The settings of this run allow stale reads.',

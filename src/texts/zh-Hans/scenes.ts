@@ -9,6 +9,7 @@ export const narration: Texts['narration'] = {
   full: '运行停在这里：它对本页来说已经太大。请加长心跳间隔，或让网络更快。',
   holds: (count) => `全部 ${count} 条安全规则成立`,
   holdsShort: '安全规则',
+  brokenShort: (count) => `违反 ${count} 条`,
   staleReads: (count) => `${count} 次读取得到了旧值`,
   staleAllowed: '这次运行的设置允许读到旧值。',
   broken: (count, all) => `${all} 条安全规则中 ${count} 条被违反`,

@@ -37,7 +37,9 @@ import {
   world,
 } from '../../page/page.tsx';
 
-beforeEach(async () => void (await lineBreakpointsPort.load()));
+beforeEach(async () => {
+  await lineBreakpointsPort.load();
+});
 
 const { listing } = en;
 const find = (selector: string) => document.querySelector<HTMLElement>(selector);

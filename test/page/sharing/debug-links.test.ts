@@ -18,7 +18,9 @@ import { en } from '../../english.ts';
 import { app, timeline } from '../page.tsx';
 import { Tab } from '../tab.ts';
 
-beforeEach(async () => void (await lineBreakpointsPort.load()));
+beforeEach(async () => {
+  await lineBreakpointsPort.load();
+});
 
 const RUN = '#/run?servers=3&do=set-k-7@400ms&at=500ms';
 const DEBUG: LinkDebug = {

@@ -34,7 +34,7 @@ function splitOutside(text: string, separator: RegExp): string[] {
   for (const character of text) {
     depth += Number('(['.includes(character)) - Number(')]'.includes(character));
     if (depth === 0 && separator.test(character)) parts.push('');
-    else parts[parts.length - 1] += character;
+    else parts.push(`${parts.pop() ?? ''}${character}`);
   }
   return parts.filter((part) => part !== '');
 }

@@ -145,8 +145,8 @@ const NOTE_KINDS: readonly ProblemKind[] = [
 ];
 
 /** Separates the warnings that the command line prints as notes. */
-export function splitWarnings(all: readonly CodeProblem[]): { warnings: CodeProblem[]; notes: CodeProblem[] } {
-  const isNote = ({ kind }: CodeProblem): boolean => NOTE_KINDS.includes(kind);
+export function splitWarnings<P extends { readonly kind: string }>(all: readonly P[]): { warnings: P[]; notes: P[] } {
+  const isNote = ({ kind }: P): boolean => NOTE_KINDS.some((noteKind) => noteKind === kind);
   return { warnings: all.filter((problem) => !isNote(problem)), notes: all.filter(isNote) };
 }
 
