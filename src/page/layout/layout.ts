@@ -206,7 +206,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     screen,
     side,
     card: findCard(scene),
-    notices: placeNotices({ side, column, hasHeadline }, inputs),
+    notices: placeNotices({ side, column, verdicts, hasHeadline }, inputs),
     isScriptDominant: side === 'script' && isSmall && showsOnlyLogs(activePanes, mainSlot, verdicts),
     column,
     isOneFrame: column === 'reading' && keepsOneFrame(inputs),
@@ -248,13 +248,14 @@ function findSidePane({ view, scene, isPresenting }: Inputs): Layout['side'] {
 
 /** A phone has no row to spare, but its headline reserves more height than it mostly needs. */
 function placeNotices(
-  { side, column, hasHeadline }: Pick<Layout, 'side' | 'column' | 'hasHeadline'>,
+  { side, column, verdicts, hasHeadline }: Pick<Layout, 'side' | 'column' | 'verdicts' | 'hasHeadline'>,
   inputs: Inputs,
 ): Layout['notices'] {
   const { scene, isSmall } = inputs;
   if (chooseShell(inputs) !== 'app' || side === 'cover') return 'page';
   if (!isSmall && side === 'script') return 'script';
-  if (!isSmall) return column === 'debugger' ? 'debugger' : 'picture';
+  // A table of verdicts takes the place of the debugger's column.
+  if (!isSmall) return column === 'debugger' && verdicts === null ? 'debugger' : 'picture';
 
   const isHeadlineFirst = hasHeadline && side === null && !scene.isComparing;
   return isHeadlineFirst ? 'headline' : 'page';

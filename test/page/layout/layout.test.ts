@@ -283,6 +283,7 @@ it.each([
   ['laptop', {}, null, 'picture'],
   ['laptop', { isScriptOpen: true }, 'script', 'script'],
   ['laptop', { isScriptOpen: true, features: { side: 'editor' } }, 'editor', 'debugger'],
+  ['laptop', { isScriptOpen: true, features: { side: 'editor' }, showsVerdicts: true }, 'editor', 'picture'],
   ['laptop', { features: { side: 'cover' } }, 'cover', 'page'],
   ['phone', {}, null, 'headline'],
 ] as const)('places the side pane and the notices on a %s with %j', (screen, scene, side, notices) => {
