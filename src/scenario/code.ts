@@ -28,6 +28,8 @@ export interface Interpreter {
     after: Switches,
     code: ServerProgram | undefined,
   ) => readonly string[];
+  /** Lists the lines in which a run's code differs from Raft's. */
+  readonly listChangedLines: (spec: ClusterSpec) => readonly string[];
   readonly packCode: (text: string) => unknown;
   readonly unpackCode: (packed: unknown) => Result<string, 'newer' | 'foreign'>;
 }

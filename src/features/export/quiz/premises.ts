@@ -9,10 +9,10 @@ import { groupBy } from '#base/arrays.ts';
 import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import { formatChangedLines, getListing } from '#languages/code/model/listing.ts';
 import type { PageTextContext } from '#page/store/texts.ts';
 import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES } from '#raft/switches.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { isClaimChoice, type Scenario } from '#scenario/types.ts';
 import { findPremises } from '#story/moment/premises.ts';
 import { findPartition } from '#story/network.ts';
@@ -100,7 +100,8 @@ function describeRules(
   if (view.spec.code?.isOwn === true) {
     items.push(...view.spec.code.text.split('\n').filter((row) => row.trim() !== ''));
   } else if (view.spec.code !== undefined) {
-    items.push(...formatChangedLines(getListing(view.spec.raft, view.spec)));
+    // The page that prints questions is preloaded, and must not bring the listing along.
+    items.push(...interpreterPort.get().listChangedLines(view.spec));
   }
 
   return items.length === 0

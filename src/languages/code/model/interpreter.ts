@@ -1,6 +1,7 @@
 import type { Interpreter } from '#scenario/code.ts';
 import { findActionGap, formatGap, listFixedSwitchChanges, listGaps } from './gaps.ts';
 import { splitWarnings } from './language/problems.ts';
+import { formatChangedLines, getListing } from './listing.ts';
 import { packCode, unpackCode } from './packing/packed-code.ts';
 import { compileProgram } from './program.ts';
 
@@ -13,6 +14,7 @@ export const interpreter: Interpreter = {
     return kind === null ? null : formatGap({ kind });
   },
   listFixedSwitchChanges,
+  listChangedLines: (spec) => formatChangedLines(getListing(spec.raft, spec)),
   packCode,
   unpackCode,
 };
