@@ -60,6 +60,8 @@ async function tryMainJob(context: BrowserContext, base: string): Promise<void> 
   await press(en.actionBar.crash('S1'));
   await expect.poll(listEvents).toContain('Crashed');
 
+  // The command's field has kept the focus, and would take the keys.
+  await page.getByRole('textbox').blur();
   await page.keyboard.press('Home');
   await expect.poll(listEvents).not.toContain('Crashed');
   await page.keyboard.press('End');

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { unpackCode } from '#languages/code/model/packing/packed-code.ts';
 import type { Scenario } from '#scenario/types.ts';
 
@@ -28,10 +27,4 @@ export const WITH_OWN_VARIABLES: Scenario = {
   code: RAFT_CODE.replace('  log = []\n', '  log = []\n  drawn = []\n')
     .replace('votedFor, log)', 'votedFor, log, drawn)')
     .replace('  electionTimer.start(randomTimeout())', '  drawn = sorted(drawn + [randomTimeout() / 7])\n  electionTimer.start(drawn[-1] * 9)'),
-};
-
-/** A whole program that is no edit of the listing. */
-export const LAB_PROGRAM: Scenario = {
-  ...WITHOUT_TRUNCATION,
-  code: readFileSync('test/compat/programs/lab-solution.py', 'utf8'),
 };

@@ -1,9 +1,16 @@
+import { readFileSync } from 'node:fs';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
 import type { Playlist } from '#scenario/library/playlist.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
-import { LAB_PROGRAM, WITH_OWN_VARIABLES, WITHOUT_TRUNCATION } from './edited-code.ts';
+import { WITH_OWN_VARIABLES, WITHOUT_TRUNCATION } from './edited-code.ts';
+
+/** A whole program that is no edit of the listing. */
+const LAB_PROGRAM: Scenario = {
+  ...WITHOUT_TRUNCATION,
+  code: readFileSync('test/compat/programs/lab-solution.py', 'utf8'),
+};
 
 // A small protocol and the interpreter must be loaded before their scenarios run.
 await loadProtocol(WITHOUT_TRUNCATION);
