@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type BrowserContext, expect as expectSoon, type Page } from '@playwright/test';
 import sirv from 'sirv';
-import { NO_INTERPRETER } from '#scenario/code.ts';
+import { NO_INTERPRETER_PROBLEM } from '#scenario/code.ts';
 import { en } from '#texts/en/index.ts';
 import { startChromium } from '../lib/chromium.mjs';
 
@@ -83,7 +83,7 @@ async function tryRefusals(context: BrowserContext, base: string): Promise<void>
   const refusals = [
     ['#/run?script=A+becomes+leader', en.missing.scripts],
     ['#/scene/rival-changes', en.missing.scripts],
-    [linkWithCode, NO_INTERPRETER.message],
+    [linkWithCode, NO_INTERPRETER_PROBLEM.message],
   ];
 
   for (const [hash, reason = ''] of refusals) {

@@ -37,7 +37,7 @@ export interface Interpreter {
 /** Most runs have no edited code, so this loads when a scenario first needs it. */
 export const interpreterPort = createPort<Interpreter>('interpreter');
 
-export const NO_INTERPRETER: ScenarioProblem = {
+export const NO_INTERPRETER_PROBLEM: ScenarioProblem = {
   path: 'code',
   message: 'this build of Raftlight cannot run edited code; open it in the full version',
 };

@@ -31,7 +31,7 @@ function openLab(): void {
 }
 
 function openProgram(text: string, id: string | undefined): void {
-  if (id === EXERCISE_PROGRAM_ID) void session.load().then(({ replaceOwnWork }) => replaceOwnWork(text));
+  if (id === EXERCISE_PROGRAM_ID) void session.load().then(({ replaceLabProgram }) => replaceLabProgram(text));
 }
 
 /** Build Raft: the user writes Raft in ten steps, with the debugger's editor and the verdicts of find-run. */

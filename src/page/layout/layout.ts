@@ -114,7 +114,7 @@ export interface Layout {
   /** Elsewhere, the main menu and a key open the menu for improvising. */
   readonly hasImproviseButton: boolean;
   readonly hasSettingsButton: boolean;
-  /** Whether the top bar has the switch *Watch*, *Debug*, and so on. Without it, a pane has its own way to close. */
+  /** Whether the top bar shows the workspace switch. If it does not, each pane needs its own close control. */
   readonly hasSwitch: boolean;
   readonly hasLowTimeline: boolean;
   readonly table: {

@@ -33,14 +33,18 @@ function parseQueries(stored: Omit<SerializedDebugQueries, 'claims'>): ParsedQue
   const invalid: string[] = [];
   const read = (source: string, parse: typeof parseQuery): Query[] => {
     const query = parseInRun(source, parse);
-    if (query === null) invalid.push(source);
-    return query === null ? [] : [query];
+    if (query !== null) return [query];
+
+    invalid.push(source);
+    return [];
   };
 
   const readLine = (line: LineTarget): BreakpointTrigger[] => {
     const trigger = lineBreakpointsPort.peek()?.createLineTrigger(line);
-    if (trigger === undefined) invalid.push(line.id);
-    return trigger === undefined ? [] : [trigger];
+    if (trigger !== undefined) return [trigger];
+
+    invalid.push(line.id);
+    return [];
   };
 
   const breakpoints = stored.breakpoints.flatMap(({ source, line, isOn, fromHit }) => {

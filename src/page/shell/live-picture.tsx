@@ -247,7 +247,7 @@ function AnswerArea({ hasActions }: { readonly hasActions: boolean }) {
 function SmallScreenActions() {
   const { screen, stage } = useLayout();
   const { kind } = useHeadlineContent();
-  // A stop's headline names a violation itself, and its buttons need a phone's whole row.
+  // At a stop, the headline already reports any violation, and on a phone the stop's buttons need the full row.
   const isViolationTold = screen === 'phone' && stage !== null && (kind === 'broken' || kind === 'stop');
 
   return (

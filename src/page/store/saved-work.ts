@@ -55,7 +55,7 @@ export function findChange(before: string, after: string): { from: number; to: n
 }
 
 /** Returns the saved texts that an edit takes the place of. */
-export function listOutdatedTexts(
+export function listSupersededTexts(
   text: string,
   before: string,
   maxForgottenLength = MAX_FORGOTTEN_LENGTH.piece,
@@ -65,7 +65,7 @@ export function listOutdatedTexts(
 }
 
 export function saveScript(text: string, before: string): void {
-  const outdated = listOutdatedTexts(text, before, MAX_FORGOTTEN_LENGTH.script);
+  const outdated = listSupersededTexts(text, before, MAX_FORGOTTEN_LENGTH.script);
   savedScripts.update((saved) => {
     const texts = [text, ...saved.filter((other) => !outdated.includes(other))];
     return texts.filter((other) => other.trim() !== '');
@@ -85,7 +85,7 @@ export function savePiece(
   list.update((saved) => {
     // Arriving at another saved piece is no edit of the one before.
     const isKnown = saved.some((other) => other.text === text);
-    const outdated = isKnown ? [text] : listOutdatedTexts(text, before);
+    const outdated = isKnown ? [text] : listSupersededTexts(text, before);
     return [{ text, title, savedAtMs }, ...saved.filter((other) => !outdated.includes(other.text))];
   });
   reportUnsavedWork();

@@ -1,5 +1,5 @@
 import { fail } from '#base/result.ts';
-import { interpreterPort, NO_INTERPRETER } from '../code.ts';
+import { interpreterPort, NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { scheduledActionsFromJson } from '../json/action-json.ts';
 import type { ParsedScenario, ScenarioWithWarnings } from '../parse.ts';
 import { MAX_PROBLEMS, type ScenarioProblem } from '../problem.ts';
@@ -12,7 +12,7 @@ import type { Scenario } from '../types.ts';
 /** Loads what a scenario needs in order to run, and checks its code. */
 export async function prepareScenario(parsed: ParsedScenario): Promise<ParsedScenario> {
   if (!parsed.ok) return parsed;
-  if (parsed.value.code !== undefined && !interpreterPort.isProvided()) return fail([NO_INTERPRETER]);
+  if (parsed.value.code !== undefined && !interpreterPort.isProvided()) return fail([NO_INTERPRETER_PROBLEM]);
 
   await loadProtocol(parsed.value);
   return checkCode(parsed);

@@ -5,7 +5,7 @@ import { hash64 } from '#base/hash.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { type AsyncWork, runToCompletionAsync, type Work } from '#base/work.ts';
 import { prepareScenario } from '../checks/check-code.ts';
-import { NO_INTERPRETER } from '../code.ts';
+import { NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { canonicalScenario } from '../format.ts';
 import { formatPlaylist, type Playlist, playlistToJson } from '../library/playlist.ts';
 import { validatePlaylist } from '../library/playlist-file.ts';
@@ -349,7 +349,7 @@ async function inflatePayload(
   const json = await unpackLinkedCode(readJson(inflated.value));
   if (json.ok) return ok({ json: json.value, version });
   return json.error === 'noInterpreter'
-    ? fail({ kind: 'scenario', message: formatScenarioProblem(NO_INTERPRETER) })
+    ? fail({ kind: 'scenario', message: formatScenarioProblem(NO_INTERPRETER_PROBLEM) })
     : failWithLinkProblem(json.error);
 }
 

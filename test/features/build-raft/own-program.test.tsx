@@ -4,7 +4,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import { buildProgress } from '#features/build-raft/state/progress.ts';
-import { openOwnWork, replaceOwnWork } from '#features/build-raft/state/session.ts';
+import { openOwnWork, replaceLabProgram } from '#features/build-raft/state/session.ts';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { openProgram, tryOwnBug } from '#features/debugger/code/editing/edit-actions.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
@@ -116,19 +116,19 @@ it('takes the page’s undo and redo of an edit as edits', async () => {
 
 it('marks only the steps that the code passes', async () => {
   render(<CodePane />);
-  await perform(() => replaceOwnWork(getSolution(3), 3));
+  await perform(() => replaceLabProgram(getSolution(3), 3));
   await perform(() => openOwnWork(1));
   expect(buildProgress.get().passedStep).toBe(3);
 
   await type(getSolution(2));
   expect(buildProgress.get().passedStep).toBe(2);
-  await perform(() => replaceOwnWork(getSolution(0), 1));
+  await perform(() => replaceLabProgram(getSolution(0), 1));
   expect(buildProgress.get().passedStep).toBe(0);
 });
 
 it('is one piece in Your work, with its earlier versions below it', async () => {
   await type(FIRST);
-  await perform(() => replaceOwnWork(getSolution(2), 2));
+  await perform(() => replaceLabProgram(getSolution(2), 2));
   render(<WorkDialog />);
 
   const piece = within(screen.getByRole('listitem'));

@@ -199,6 +199,6 @@ export function getStepSubject(step: number, code: string): CodeSubject {
 }
 
 /** Judges code without the search of the last step. */
-export function tryFixedTests(step: number, code: string): Judging {
+export function runStepTests(step: number, code: string): Judging {
   return tryStoredRuns({ ...getStepSubject(step, code), suite: { ...getStepSuite(step), isComplete: false } });
 }

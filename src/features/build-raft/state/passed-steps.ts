@@ -7,7 +7,7 @@ import { watchStore } from '#page/store/page-store.ts';
 import { appStore } from '#page/store/store.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { LAST_STEP, tryFixedTests } from '../model/steps.ts';
+import { LAST_STEP, runStepTests } from '../model/steps.ts';
 import { buildProgress, saveProgress } from './progress.ts';
 
 /** Keeps the marks of passed steps true of the user's code. A verdict covers only the open step, so this tests the others. */
@@ -16,7 +16,7 @@ const checking = pageState(() => ({ controller: new AbortController() }));
 
 /** Returns the highest step up to `highest` whose fixed tests pass, given that `known` does. */
 function* findPassedStep(code: string, known: number, highest: number): Work<number> {
-  for (let step = highest; step > known; step--) if (isFlawless(yield* tryFixedTests(step, code))) return step;
+  for (let step = highest; step > known; step--) if (isFlawless(yield* runStepTests(step, code))) return step;
   return known;
 }
 

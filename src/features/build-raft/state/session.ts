@@ -27,7 +27,7 @@ import { closeRoute } from '#page/store/view/route.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { getSolution } from '../model/solution.ts';
-import { getBuildStep, getStepSuite, LAST_STEP, parseStepNumber, tryFixedTests } from '../model/steps.ts';
+import { getBuildStep, getStepSuite, LAST_STEP, parseStepNumber, runStepTests } from '../model/steps.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { getBuildLabels } from '../texts/labels.ts';
 import { buildProgress, getProgramTitle, saveProgress } from './progress.ts';
@@ -55,7 +55,7 @@ export async function openStep(step: number, isReceived: boolean): Promise<void>
   const programId = isReceived ? (findDraft()?.programId ?? createProgramId()) : EXERCISE_PROGRAM_ID;
   const exercise = createExercise(step, isReceived);
   // The fixed tests are enough to choose a run. The verdict then tries the rest.
-  const judgement = await withProgressBar(runWork(tryFixedTests(step, code)));
+  const judgement = await withProgressBar(runWork(runStepTests(step, code)));
   if (navigation.isSuperseded()) return;
 
   cancelPendingRun();
@@ -99,7 +99,7 @@ export function openOwnWork(step = getLastOpenedStep()): Promise<void> {
 }
 
 /** Makes a text the user's own work. What it replaces is kept as an earlier version. */
-export async function replaceOwnWork(text: string, step = getLastOpenedStep()): Promise<void> {
+export async function replaceLabProgram(text: string, step = getLastOpenedStep()): Promise<void> {
   const before = findProgram(EXERCISE_PROGRAM_ID)?.text ?? getSolution(0);
   const losesText = before !== text && before !== getSolution(0);
   if (before !== text)

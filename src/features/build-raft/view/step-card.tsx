@@ -13,7 +13,7 @@ import type { CodeExercise } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { getBuildStep, LAST_STEP } from '../model/steps.ts';
-import { openOwnWork, replaceOwnWork } from '../state/session.ts';
+import { openOwnWork, replaceLabProgram } from '../state/session.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { SolutionMenu, StepMenu } from './step-menus.tsx';
 import { useLaterStep } from './use-later-step.ts';
@@ -154,7 +154,7 @@ function ReceivedNote({ step }: { readonly step: number }) {
       <p>{build.received}</p>
       <div className="text-buttons">
         <Button onClick={() => void openOwnWork()}>{build.openOwn}</Button>
-        <Button onClick={() => void replaceOwnWork(findDraft()?.text ?? code, step)}>{build.adopt}</Button>
+        <Button onClick={() => void replaceLabProgram(findDraft()?.text ?? code, step)}>{build.adopt}</Button>
       </div>
     </>
   );

@@ -6,7 +6,7 @@ import type { CodeExercise } from '#page/store/types.ts';
 import { getSolution, listChangedFunctions } from '../model/solution.ts';
 import { BUILD_STEPS, LAST_STEP } from '../model/steps.ts';
 import { buildProgress } from '../state/progress.ts';
-import { openStep, replaceOwnWork } from '../state/session.ts';
+import { openStep, replaceLabProgram } from '../state/session.ts';
 import { getBuildTexts } from '../texts/index.ts';
 
 /** The progress bar, which opens the list of steps. */
@@ -36,7 +36,7 @@ export function StepMenu({ exercise: { step, isReceived } }: { readonly exercise
         </Button>
       ))}
       {!isReceived && (
-        <Button onClick={() => void replaceOwnWork(getSolution(step - 1), step)}>
+        <Button onClick={() => void replaceLabProgram(getSolution(step - 1), step)}>
           {step === 1 ? build.startOver : build.startFrom(step - 1)}
         </Button>
       )}
@@ -55,7 +55,7 @@ export function SolutionMenu({ step }: { readonly step: number }) {
           addedIn === step && text !== '' ? <ins key={id}>{text}</ins> : <span key={id}>{text}</span>,
         )}
       </pre>
-      <Button onClick={() => void replaceOwnWork(getSolution(step), step)}>{build.useSolution}</Button>
+      <Button onClick={() => void replaceLabProgram(getSolution(step), step)}>{build.useSolution}</Button>
     </PopoverMenu>
   );
 }

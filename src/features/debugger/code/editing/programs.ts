@@ -1,5 +1,5 @@
 import { getStorageKey } from '#page/store/persisted.ts';
-import { listOutdatedTexts, reportUnsavedWork, type SavedPiece, savedPrograms } from '#page/store/saved-work.ts';
+import { listSupersededTexts, reportUnsavedWork, type SavedPiece, savedPrograms } from '#page/store/saved-work.ts';
 import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
 
 /**
@@ -18,7 +18,10 @@ export interface ProgramRecord extends SavedPiece {
 }
 
 interface ProgramEdit extends Pick<ProgramRecord, 'text' | 'title' | 'ranText'> {
-  /** The text that was edited. Without it, or if much of it is replaced, it stays as an earlier version. */
+  /**
+   * The text before the edit. A small edit supersedes it. After a large edit, or if this is omitted, the stored text is
+   * kept as an earlier version.
+   */
   readonly before?: string | undefined;
 }
 
@@ -48,7 +51,7 @@ export function identifyProgram(text: string): string {
 export function editProgram(id: string, { before, ...edit }: ProgramEdit): void {
   // An edit is later than the text that its author saw, even if the clock was set back.
   const savedAtMs = Math.max(Date.now(), (findProgram(id)?.savedAtMs ?? 0) + 1);
-  addVersions(id, [{ ...edit, savedAtMs }], before === undefined ? [] : listOutdatedTexts(edit.text, before));
+  addVersions(id, [{ ...edit, savedAtMs }], before === undefined ? [] : listSupersededTexts(edit.text, before));
 }
 
 /**

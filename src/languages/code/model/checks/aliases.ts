@@ -65,7 +65,7 @@ function toElement({ name, keys }: Path, key: string | null): Path {
   return { name, keys: [...keys, key] };
 }
 
-/** Whether `inner` may be `outer` or a part of it. Keys that are written differently count as different. */
+/** Whether `inner` can refer to `outer` or to a part of it. Keys are compared as written; a null key matches any key. */
 function isWithin(inner: Path, outer: Path): boolean {
   if (inner.name !== outer.name || inner.keys.length < outer.keys.length) return false;
   return outer.keys.every((key, depth) => key === null || inner.keys[depth] === null || key === inner.keys[depth]);

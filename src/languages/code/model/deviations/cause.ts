@@ -28,7 +28,10 @@ const NEED_CRASH: readonly DeviationKind[] = [
 /** Steps that are not forbidden in themselves, but can violate a safety rule. */
 const RISKY: readonly DeviationKind[] = ['leadsUnsaved', 'refusesAppended', 'losesSnapshot', 'ignoresSnapshot'];
 
-/** Timer resets that are missing or needless. Correct programs often have those about votes, so they explain a stall last. */
+/**
+ * Missing or needless timer resets in the handling of a vote request. Correct programs often have them too, so they are
+ * the last choice as the cause of a stall.
+ */
 const VOTE_TIMER_KINDS: readonly DeviationKind[] = ['keepsTimerOnVote', 'resetsTimerOnRefusal'];
 const TIMER_KINDS: readonly DeviationKind[] = ['keepsTimer', ...VOTE_TIMER_KINDS];
 
