@@ -1,18 +1,58 @@
 import { US_PER_SECOND } from '#base/time.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { findAdjacentRowStep } from '#story/navigation.ts';
 import { simulateAhead } from '#timeline/playback/look-ahead.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import type { AppState } from '../store/types.ts';
+import type { AppState, RunCursor } from '../store/types.ts';
 import { playNextEvent, playStep } from './played-step.ts';
+
+interface ForwardMove {
+  readonly timeline: Timeline;
+  readonly from: RunCursor;
+  readonly toStep: number;
+}
+
+/**
+ * The latest unbroken series of forward moves, which backward moves retrace. The rows alone would not do: where none is
+ * in sight a move takes one event, and from any other moment the way back has to skip those heartbeats.
+ */
+const forwardMoves = pageState((): ForwardMove[] => []);
+
+/** Returns the series of forward moves that has led to the cursor, and forgets any other. */
+function getMovesToCursor(): ForwardMove[] {
+  const state = appStore.getState();
+  const moves = forwardMoves();
+  const last = moves.at(-1);
+  if (last?.timeline !== currentTimeline(state) || last.toStep !== state.cursor.step) moves.length = 0;
+  return moves;
+}
+
+/** Goes to a later step, or to the next event if that is null. */
+function moveForward(step: number | null): void {
+  const from = appStore.playhead.settle();
+  const timeline = currentTimeline(appStore.getState());
+  const moves = getMovesToCursor();
+
+  if (step === null) playNextEvent();
+  else playStep(() => appStore.getState().openAt(step, 0));
+
+  // A distant step is reached in time slices, so the cursor may not be there yet.
+  const toStep = step ?? appStore.getState().cursor.step;
+  if (toStep > from.step) moves.push({ timeline, from, toStep });
+}
 
 /** Goes to the next or previous row of the story. Without one, it goes on by events or back to the start. */
 export function goToAdjacentRow(direction: 1 | -1): void {
   const { step } = appStore.playhead.settle();
   const state = appStore.getState();
-  const found = findAdjacentRowStep(currentTimeline(state), step, direction);
-  if (found === null && direction === 1) playNextEvent();
-  else playStep(() => state.openAt(found ?? 0, 0));
+  const timeline = currentTimeline(state);
+  if (direction === 1) return moveForward(findAdjacentRowStep(timeline, step, 1));
+
+  const undone = getMovesToCursor().pop()?.from;
+  if (undone === undefined) playStep(() => state.openAt(findAdjacentRowStep(timeline, step, -1) ?? 0, 0));
+  else playStep(() => state.openAt(undone.step, undone.atUs - timeline.index.atUs(undone.step)));
 }
 
 /** Enough for a few elections. A cluster without a majority would go on for ever. */
@@ -22,7 +62,7 @@ const MAX_WHAT_IF_US = US_PER_SECOND;
 export function advanceWhatIf(): boolean {
   appStore.playhead.settle();
   const next = findNextWhatIfStep(appStore.getState());
-  if (next !== null) playStep(() => appStore.getState().openAt(next, 0));
+  if (next !== null) moveForward(next);
   return next !== null;
 }
 
