@@ -5,7 +5,7 @@ import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
-import { createChunkGroup, isRemoved, PAGE_API } from './scripts/vite/chunks.ts';
+import { createChunkGroup, isRemoved, LINK_ENTRIES, PAGE_API } from './scripts/vite/chunks.ts';
 import { eagerCompilationPlugin } from './scripts/vite/eager-compilation.ts';
 import { earlyScriptPlugin, firstFramePlugin } from './scripts/vite/first-frame.ts';
 import { linkPreviewPlugin } from './scripts/vite/hosting.ts';
@@ -48,8 +48,8 @@ function chunkFolder(moduleId: string): string {
 const CORE_MODULES = /[\\/](node_modules|src[\\/](base|raft))[\\/]|preload-helper/;
 
 /**
- * The chunks in load order: the engine and the picture, which a first visit needs; then everything that links and
- * keyboard shortcuts need; then the menus; then the panels.
+ * The chunks in load order: the engine and the picture, which a first visit needs; then what a link waits
+ * for; then the other texts and the keyboard shortcuts; then the menus; then the panels.
  */
 const served = {
   chunkFileNames: ({ facadeModuleId }: { readonly facadeModuleId?: string | null }): string =>
@@ -59,16 +59,14 @@ const served = {
     groups: [
       { name: 'core', priority: 11, tags: ['$initial' as const], test: CORE_MODULES },
       { name: 'index', priority: 10, tags: ['$initial' as const] },
+      chunkGroup('links', 9, ...LINK_ENTRIES),
+      chunkGroup('texts', 8, 'texts/en/index.ts'),
       chunkGroup(
-        'links',
-        9,
-        'page/shell/deferred.ts',
-        'page/shell/route-card.tsx',
+        'commands',
+        8,
+        'page/commands/key-handlers.ts',
+        'page/scene/row-stepping.ts',
         'page/shell/dialog-host.tsx',
-        'page/headline/next-button.tsx',
-        'features/list.ts',
-        'page/scene/narrator.ts',
-        'texts/en/index.ts',
       ),
       // A script's translation comes with the page's, so that a link to a script does not wait for one more file.
       ...TRANSLATIONS.map((language) =>

@@ -7,6 +7,15 @@ interface Graph {
 /** The page's entry modules for plugins. They only re-export, so a plugin loads just the modules whose names it imports. */
 export const PAGE_API = /\/src\/page\/api\//;
 
+/** With their static imports, these files of `src` are what a link waits for after the first script. */
+export const LINK_ENTRIES: readonly string[] = [
+  'page/shell/deferred.ts',
+  'page/headline/scene-controls.ts',
+  'page/scene/narrator.ts',
+  'features/list.ts',
+  'texts/en/link-tables.ts',
+];
+
 /** Following the index of these libraries would put every part that any view uses into the first chunk. */
 const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
 

@@ -73,7 +73,7 @@ async function planStages(hash) {
 }
 
 async function preloadInStages() {
-  const stages = await planStages(location.hash);
+  const stages = [...(await planStages(location.hash)), listFiles('commands')];
   // The other file keeps the network busy while the next requests travel to the host.
   await Promise.race(FIRST_SCRIPTS.map(download));
 

@@ -2,21 +2,24 @@ import { readFileSync } from 'node:fs';
 import { minifySync, type Plugin, type Rolldown } from 'vite';
 import { isRemoved } from './chunks.ts';
 
-const ROUTE_PAGE = 'src/page/shell/route-page.tsx';
+/** Every lazy module waits for these texts, except for those of the part `links`. */
+const TEXTS = 'src/texts/en/index.ts';
+const ROUTE_PAGE = [TEXTS, 'src/page/shell/route-page.tsx'];
 
 /** The lazily loaded modules of each part that preload.js can ask for. */
 const PARTS: { readonly [part: string]: readonly string[] } = {
   links: ['src/page/shell/deferred.ts'],
-  whatIf: ['src/page/headline/received-changes.tsx'],
-  parser: ['src/languages/script/page/open-script.ts'],
-  script: ['src/languages/script/page/runtime.ts'],
+  commands: [TEXTS, 'src/page/commands/key-handlers.ts'],
+  whatIf: [TEXTS, 'src/page/headline/received-changes.tsx'],
+  parser: [TEXTS, 'src/languages/script/page/open-script.ts'],
+  script: [TEXTS, 'src/languages/script/page/runtime.ts'],
   editor: ['src/features/editor/script-pane.tsx'],
   debugger: ['src/page/shell/debugger-column.tsx', 'src/features/debugger/story/story-pane.tsx'],
-  demonstration: [ROUTE_PAGE, 'src/features/find-run/view/demonstration-page.tsx'],
+  demonstration: [...ROUTE_PAGE, 'src/features/find-run/view/demonstration-page.tsx'],
   cause: ['src/features/debugger/code/mistake-diff.tsx', 'src/features/learn/causes/code-check.tsx'],
-  '#/learn': [ROUTE_PAGE, 'src/features/learn/learn-page.tsx'],
-  '#/teach': [ROUTE_PAGE, 'src/features/learn/teach-page.tsx'],
-  '#/practise': [ROUTE_PAGE, 'src/features/practise/view/practise-page.tsx'],
+  '#/learn': [...ROUTE_PAGE, 'src/features/learn/learn-page.tsx'],
+  '#/teach': [...ROUTE_PAGE, 'src/features/learn/teach-page.tsx'],
+  '#/practise': [...ROUTE_PAGE, 'src/features/practise/view/practise-page.tsx'],
 };
 
 const FIRST_SCRIPT = /^assets\/(core|index)-.{8}\.js$/;

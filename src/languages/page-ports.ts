@@ -2,7 +2,7 @@ import { scriptReaderPort } from '#page/script/reader-port.ts';
 import { lineBreakpointsPort, scriptRuntimePort } from '#page/store/ports.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { deviationNotesPort } from '#story/deviations.ts';
-import { loadTexts, withTranslations } from '#texts/index.ts';
+import { withTranslations } from '#texts/index.ts';
 
 /** Connects the languages to the page. This file is part of the first script, so it may import them only lazily. */
 export function providePagePorts(): void {
@@ -14,11 +14,6 @@ export function providePagePorts(): void {
   deviationNotesPort.provide(async () => (await withTranslations(import('./code/page/deviations.ts'))).deviationNotes);
   lineBreakpointsPort.provide(() => withTranslations(import('./code/page/line-trigger.ts')));
 
-  scriptReaderPort.provide(() => withAllTexts(import('./script/page/open-script.ts')));
-  scriptRuntimePort.provide(async () => (await withAllTexts(import('./script/page/runtime.ts'))).scriptRuntime);
-}
-
-async function withAllTexts<Module>(importing: Promise<Module>): Promise<Module> {
-  const [module] = await Promise.all([withTranslations(importing), loadTexts('en')]);
-  return module;
+  scriptReaderPort.provide(() => withTranslations(import('./script/page/open-script.ts')));
+  scriptRuntimePort.provide(async () => (await withTranslations(import('./script/page/runtime.ts'))).scriptRuntime);
 }

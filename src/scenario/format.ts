@@ -1,7 +1,7 @@
 import { formatAddress } from '#engine/cluster/names.ts';
+import { getServerFlagOverrides } from './build-spec.ts';
 import { scenarioSchema } from './schema/schema.ts';
 import { canonicalValue } from './schema/schema-walk.ts';
-import { getServerFlagOverrides } from './spec.ts';
 import {
   getInitialVoters,
   getSnapshotLastIndex,

@@ -16,6 +16,11 @@ export function getTexts(language: Language): Texts {
   return tables[language] ?? tables.en;
 }
 
+/** Loads the English texts that a link waits for. Other languages have all of theirs in one file. */
+export async function loadLinkTexts(): Promise<void> {
+  Object.assign(tables.en, await import('./en/link-tables.ts'));
+}
+
 /** Loads a language's texts for the core and the loaded features. Await this before switching to the language. */
 export async function loadTexts(language: Language): Promise<void> {
   if (language === 'en') {
@@ -39,9 +44,9 @@ function loadTranslations(language: string): Promise<unknown> {
   return Promise.allSettled(translationLoaders.map((load) => load(language)));
 }
 
-/** Waits for the import of a feature's code, and then for its texts in the languages that are in use. */
+/** Waits for the import of a lazy module, for all English texts of the core, and for the translations that are in use. */
 export async function withTranslations<Module>(importing: Promise<Module>): Promise<Module> {
-  const module = await importing;
+  const [module] = await Promise.all([importing, loadTexts('en')]);
   await Promise.all(Object.keys(tables).map(loadTranslations));
   return module;
 }

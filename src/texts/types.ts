@@ -36,5 +36,9 @@ export interface EventText {
   readonly title: string;
   /** One or two self-contained sentences. */
   readonly sentence: string;
+}
+
+/** An event with the reason for its outcome, if a rule decided it. */
+export interface ExplainedEvent extends EventText {
   readonly ruling: DecisionExplanation | null;
 }

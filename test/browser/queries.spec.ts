@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { describeClaimVerdict } from '#texts/describe/problems.ts';
+import { describeClaimVerdict } from '#texts/describe/query-problems.ts';
 import { en } from '../english.ts';
 import { findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';

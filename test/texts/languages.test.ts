@@ -6,8 +6,8 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { PRESETS } from '#scenario/presets.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
-import { describeSceneProblem } from '#texts/describe/problems.ts';
+import { explainEvent } from '#texts/describe/events/decisions.ts';
+import { describeSceneProblem } from '#texts/describe/query-problems.ts';
 import { en } from '#texts/en/index.ts';
 import { getTexts, type Language, listLanguages, matchLanguageTag } from '#texts/index.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
@@ -160,7 +160,7 @@ describe.each(TRANSLATIONS)('the texts in %s', (language) => {
 
 describe.each(TRANSLATIONS)('every event of a run, in %s', (language) => {
   const texts = getTexts(language);
-  const descriptions = COVERAGE_STEP_EVENTS.flat().map((event) => describeEvent(event, formatAddress, texts, null));
+  const descriptions = COVERAGE_STEP_EVENTS.flat().map((event) => explainEvent(event, formatAddress, texts, null));
   const all = new Set(
     descriptions.flatMap(({ title, sentence, ruling }) => [title, sentence, ...(ruling ? [ruling.why] : [])]),
   );

@@ -4,7 +4,7 @@ import type { ClusterHost, ClusterRun } from '#engine/cluster/types.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { ProtocolQueryFunction, QueryScope, RunQueryScope } from '#scenario/conditions/scope.ts';
-import type { ParsedQuestion } from '#scenario/question.ts';
+import { type ParsedQuestion, parseQuestionOfStop } from '#scenario/question.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causality.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
@@ -83,14 +83,15 @@ export function evaluateQuestion(
   }
 }
 
-export function isGuessCorrect(answer: CorrectAnswer, guess: QuestionGuess): boolean {
-  if (answer.kind === 'choice') return answer.right === guess;
-  if (answer.kind === 'index') return answer.index === guess;
-  return (
-    typeof guess !== 'number' &&
-    guess.length === answer.servers.length &&
-    answer.servers.every((server) => guess.includes(server))
-  );
+/** Evaluates the question of a stop that has been validated. Null if it has none, or an open-ended one. */
+export function evaluateStop(
+  timeline: Timeline,
+  stop: StopJson,
+  asked: number,
+  resolved: number,
+): CorrectAnswer | null {
+  const question = parseQuestionOfStop(stop, timeline.spec.servers);
+  return question && evaluateQuestion(timeline, question, asked, resolved);
 }
 
 function listMatchingServers(holds: Query, scope: QueryScope): Address[] {

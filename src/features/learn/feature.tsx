@@ -7,7 +7,6 @@ import { LIBRARY_PART, openRoute } from '#page/store/view/route.ts';
 import { withTranslations } from '#texts/index.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 import { getLearnLabels } from './texts/labels.ts';
-import { startWritingExercise } from './write-exercise.ts';
 
 const ListPosition = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
@@ -36,7 +35,11 @@ export const learnFeature: Feature = {
         mainMenu: ['tools', 2.5],
         description: labels.aboutSymptoms,
       }),
-      createCommand('writeExercise', labels.writeExercise, startWritingExercise),
+      createCommand(
+        'writeExercise',
+        labels.writeExercise,
+        () => void withTranslations(import('./write-exercise.ts')).then((module) => module.startWritingExercise()),
+      ),
       createCommand('typeLogs', labels.typeLogs, startTypingLogs, {
         mainMenu: ['tools', 0],
         description: labels.aboutTypeLogs,

@@ -17,7 +17,7 @@ import {
   type StopJson,
 } from '#scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
-import { describeQueryError } from '#texts/describe/problems.ts';
+import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { BLANK_TEXT } from './editing.ts';
 import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';

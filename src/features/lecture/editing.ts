@@ -45,7 +45,7 @@ import {
   type TriggerJson,
 } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { describeSceneProblem } from '#texts/describe/problems.ts';
+import { describeSceneProblem } from '#texts/describe/query-problems.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';

@@ -11,7 +11,7 @@ import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
 /** The keys that move through a run: the arrows, R, and the playback bar's buttons. */
 
-const rowStepping = lazyModule(() => import('../scene/row-stepping.ts'));
+export const rowStepping = lazyModule(() => import('../scene/row-stepping.ts'));
 
 function stepByRow(direction: 1 | -1): void {
   const step = ({ goToAdjacentRow, advanceWhatIf }: Awaited<ReturnType<typeof rowStepping.load>>): void => {

@@ -1,31 +1,56 @@
 import { getPageSignal } from '#scheduler/page-lifetime.ts';
-import { getTexts } from '#texts/index.ts';
 import { getShortcutKey, isSymbolTypedWithAlt } from '../input/keyboard-layout.ts';
-import { getAnswerKeyHandler } from '../scene/quiz.ts';
-import { createCommandContext, type UiCommand } from '../store/command.ts';
-import { getWorldAtCursor } from '../store/hooks.ts';
-import { appStore, isAudienceWindow, isPresentationMode } from '../store/store.ts';
-import type { AppStore } from '../store/types.ts';
-import { listPageCommands } from './page-commands.ts';
+import { appStore, isPresentationMode } from '../store/store.ts';
+
+export interface KeyPress {
+  /** As a command names its shortcut. */
+  readonly key: string;
+  /** What the key would type. */
+  readonly typed: string;
+}
+
+type FindKeyHandler = (press: KeyPress) => (() => void) | null;
 
 /**
  * Installs the global shortcuts. A view that handles a key itself (such as the arrow keys in the cluster, the logs
  * or the timeline) opts out by calling preventDefault.
+ *
+ * The commands load after the first picture. Keys are queued until the returned function has been given their handlers.
  */
-export function installKeyboardShortcuts(): void {
+export function installKeyboardShortcuts(): (find: FindKeyHandler) => void {
   const signal = getPageSignal();
   const isFocusFromPointer = trackFocusOrigin(signal);
+  const queue: KeyPress[] = [];
+  let findHandler: FindKeyHandler | null = null;
+
   const onKeyDown = (event: KeyboardEvent): void => {
-    const key = formatKey(event);
-    const handle =
-      event.defaultPrevented || isHandledByTarget(key, event.target, isFocusFromPointer()) ? null : findHandler(key);
+    const press = { key: formatKey(event), typed: event.key };
+    if (event.defaultPrevented || isHandledByTarget(press.key, event.target, isFocusFromPointer())) return;
+
+    if (findHandler === null) {
+      if (hasHarmfulDefault(press.key)) event.preventDefault();
+      if (!event.repeat) queue.push(press);
+      return;
+    }
+
+    const handle = findHandler(press);
     if (handle === null) return;
     // Keep the default action of Esc, so that the browser can close its own popups.
-    if (key !== 'Esc') event.preventDefault();
+    if (press.key !== 'Esc') event.preventDefault();
     // In presentation mode, ignore auto-repeat from a clicker button that is held down.
     if (!event.repeat || !isPresentationMode(appStore.getState())) handle();
   };
   document.addEventListener('keydown', onKeyDown, { signal });
+
+  return (find) => {
+    findHandler = find;
+    for (const press of queue.splice(0)) find(press)?.();
+  };
+}
+
+/** Ctrl K would focus the browser's search field, and Space would also press the button that was clicked last. */
+function hasHarmfulDefault(key: string): boolean {
+  return key === 'Ctrl K' || (key === 'Space' && appStore.getState().route === null);
 }
 
 /** Tracks whether the pointer has placed the focus. `:focus-visible` cannot tell, since any key press turns it on. */
@@ -43,7 +68,7 @@ function trackFocusOrigin(signal: AbortSignal): () => boolean {
 
 const KEY_LABELS: { readonly [key: string]: string } = { ' ': 'Space', ArrowRight: '→', ArrowLeft: '←', Escape: 'Esc' };
 
-const isCharacter = (key: string): boolean => /^[!-~]$/.test(key);
+export const isCharacter = (key: string): boolean => /^[!-~]$/.test(key);
 
 function formatKey(event: KeyboardEvent): string {
   if (isSymbolTypedWithAlt(event)) return event.key;
@@ -56,7 +81,7 @@ function formatKey(event: KeyboardEvent): string {
   return `${ctrlKey || metaKey ? 'Ctrl ' : ''}${altKey ? 'Alt ' : ''}${isShifted ? 'Shift ' : ''}${key}`;
 }
 
-/** Returns whether the key belongs to a dialog (even one that is still loading), an input field or a button. */
+/** Returns whether the key belongs to a dialog, an input field or a button. */
 function isHandledByTarget(key: string, target: EventTarget | null, isFocusFromPointer: boolean): boolean {
   const isIn = (what: string): boolean => target instanceof Element && target.closest(what) !== null;
   // The target is outside the open dialog if the button that had the focus has just gone away.
@@ -71,40 +96,6 @@ function isHandledByTarget(key: string, target: EventTarget | null, isFocusFromP
     )
   )
     return true;
-  const { dialog, requestedField } = appStore.getState();
-  if ((isCharacter(key) || key === 'Space') && (dialog !== null || requestedField === 'eventSearch')) return true;
   if (key === 'Space' && isFocusFromPointer && !isIn('[role="menu"], [popover]')) return false;
   return (key === 'Space' || key === 'Enter') && isIn('button, [role="button"], a, summary, input');
-}
-
-function findHandler(key: string): (() => void) | null {
-  const state = appStore.getState();
-  const isPresenting = isPresentationMode(state);
-  // Single-character shortcuts can be disabled (WCAG 2.1.4).
-  if (isCharacter(key) && !state.preferences.singleKeys) return null;
-  if (state.route !== null) return findCommandHandler(key, state);
-  // A clicker's start button sends F5, which must not reload a full-screen presentation.
-  if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
-  if (isAudienceWindow(state) && state.overlay.frozen && key !== 'F') return null;
-  const answer = getAnswerKeyHandler(isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
-  return answer ?? findCommandHandler(key, state);
-}
-
-function findCommand(key: string, state: AppStore): UiCommand | undefined {
-  const context = createCommandContext(getWorldAtCursor(state), state);
-  const inactiveSection = isPresentationMode(state) ? 'panels' : 'presentation';
-  return listPageCommands(context).find(
-    ({ keys = [], keySection }) => keys.includes(key) && keySection !== inactiveSection,
-  );
-}
-
-/** The key of a disabled command says why it is disabled. */
-function findCommandHandler(key: string, state: AppStore): (() => void) | null {
-  const command = findCommand(key, state);
-  if (command === undefined || (state.route !== null && command.keepsRoute !== true)) return null;
-  const { run, reasonIfNot } = command;
-  if (reasonIfNot === null) return run;
-  const text = getTexts(state.language).actionBar.unavailable(reasonIfNot);
-  const holds = (): boolean => findCommand(key, appStore.getState())?.reasonIfNot === reasonIfNot;
-  return () => state.setNotice({ kind: 'info', text, holds });
 }

@@ -1,7 +1,7 @@
 import './claims.css';
 import { getTruthIntervals } from '#picture/layout/truth-strip.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
-import { describeClaimVerdict } from '#texts/describe/problems.ts';
+import { describeClaimVerdict } from '#texts/describe/query-problems.ts';
 import { type ClaimScan, getClaimScan } from '#timeline/query-scan.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';

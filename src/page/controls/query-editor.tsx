@@ -3,7 +3,7 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, us
 import type { QueryCompletion } from '#scenario/conditions/complete.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import { expectsFraction } from '#scenario/conditions/tokens.ts';
-import { describeQueryError } from '#texts/describe/problems.ts';
+import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { submitForm } from '../input/form-submission.ts';
 import { useTexts } from '../store/texts.ts';
 import { Button } from './button.tsx';

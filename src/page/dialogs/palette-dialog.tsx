@@ -1,5 +1,5 @@
 import { LIBRARY } from 'virtual:library';
-import { type KeyboardEvent, useId, useMemo, useState } from 'react';
+import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
 import { msToUs, parseDurationMs } from '#base/time.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
@@ -10,6 +10,7 @@ import { getKeywordTexts } from '#texts/keywords.ts';
 import type { Texts } from '#texts/texts.ts';
 import { describeMenuTarget, listCommands } from '../commands/commands.ts';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
+import { takeTypedAhead } from '../input/type-ahead.ts';
 import { openSceneAside } from '../scene/interrupt-lecture.ts';
 import { toSceneEntry } from '../search/scene-entries.ts';
 import { SearchIndex } from '../search/search-index.ts';
@@ -38,6 +39,7 @@ export default function CommandPaletteDialog() {
   const [query, setQuery] = useState('');
   const [index, setIndex] = useState(0);
   const list = useId();
+  useLayoutEffect(() => takeTypedAhead(setQuery), []);
 
   const items = useMemo(() => paletteItems(world, appStore.getState()), [world]);
   const [searchItems] = useState(createPaletteSearch);

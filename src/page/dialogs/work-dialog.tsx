@@ -48,7 +48,7 @@ function toListedScript(text: string): ListedPiece {
 
 /** Lists the programs, scripts and scenes that the user has written in this browser. */
 export default function WorkDialog() {
-  const { menus, dialogs } = useTexts();
+  const { menus, dialogs, missing } = useTexts();
   const programs = useSyncExternalStore(savedPrograms.subscribe, savedPrograms.get);
   const scripts = useSyncExternalStore(savedScripts.subscribe, savedScripts.get);
   const scenes = useSyncExternalStore(savedScenes.subscribe, savedScenes.get);
@@ -57,7 +57,7 @@ export default function WorkDialog() {
 
   return (
     <ModalDialog title={menus.work}>
-      <p className="window-note">{isUnsaved ? dialogs.work.notSaved : dialogs.work.about}</p>
+      <p className="window-note">{isUnsaved ? missing.notSaved : dialogs.work.about}</p>
       <PieceList kind="programs" pieces={programs} />
       <PieceList kind="scripts" pieces={scripts.map(toListedScript)} />
       <PieceList kind="scenes" pieces={scenes} />

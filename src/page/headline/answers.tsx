@@ -1,5 +1,6 @@
 import { type MouseEvent, useEffect, useState } from 'react';
-import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '#analysis/questions/answer.ts';
+import type { CorrectAnswer, QuestionGuess } from '#analysis/questions/answer.ts';
+import { isGuessCorrect } from '#analysis/questions/guess.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { getTermCssVariables } from '#picture/marks/term-pattern.ts';
 import { formatChoiceLabel, getChoiceLabels } from '#scenario/choice-labels.ts';

@@ -5,7 +5,7 @@ import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { askWhyNot, isPaneInView, openPane } from '../layout/panes.ts';
 import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
-import { lazyComponent, preload } from '../loading/lazy-component.ts';
+import { lazyComponent } from '../loading/lazy-component.ts';
 import { lazyModule } from '../loading/lazy-module.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { compareWith, getBesideBranch } from '../store/branches/comparison.ts';
@@ -22,6 +22,7 @@ import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts
 import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
+import { useSceneControls } from './use-scene-controls.ts';
 
 const CompareWithFix = lazyComponent(() => import('./compare-with-fix.tsx'));
 const ReturnHint = lazyComponent(
@@ -30,11 +31,11 @@ const ReturnHint = lazyComponent(
   () => null,
 );
 const interruption = lazyModule(() => import('../scene/interrupt-lecture.ts'));
-const NextButton = preload(lazyComponent(() => import('./next-button.tsx')));
 
 /** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
 export function HeadlineActions() {
   const { scenePlayback, narration } = useTexts();
+  const controls = useSceneControls();
   const { timeline, step } = useDisplayedStep();
   const broken = useAppState(findLatestViolation);
   const isScene = useAppState(hasStops);
@@ -59,7 +60,7 @@ export function HeadlineActions() {
 
   return (
     <div className="live-buttons headline-buttons">
-      {isScene && <NextButton />}
+      {isScene && controls !== null && <controls.NextButton />}
       <FeatureSlot at="nextQuestion" />
       <FeatureSlot at="event" timeline={timeline} step={step} />
       {broken !== null && (

@@ -1,6 +1,6 @@
 import { detectStallAt } from '#analysis/preconditions/stall.ts';
-import type { RunStop } from '#analysis/questions/answer.ts';
-import { isGuessCorrect, type QuestionGuess } from '#analysis/questions/answer.ts';
+import type { QuestionGuess, RunStop } from '#analysis/questions/answer.ts';
+import { isGuessCorrect } from '#analysis/questions/guess.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';

@@ -23,7 +23,7 @@ function ContinueLabel() {
  * Advances through a scene, and then to a feature's follow-up or the next scene. It is absent while a question is open or
  * the run plays towards the verdict, so that one press too many skips neither.
  */
-export default function NextButton() {
+export function NextButton() {
   const { scenePlayback } = useTexts();
   const followUp = useFollowUp();
   const { isStart, isEnd, stage, playing, source, view } = useAppStateShallow((state) => ({

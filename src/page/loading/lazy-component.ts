@@ -1,7 +1,7 @@
 import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
 import { whenIdle } from '#scheduler/busy.ts';
 import { pageState, unlessPageEnds } from '#scheduler/page-lifetime.ts';
-import { loadTexts, withTranslations } from '#texts/index.ts';
+import { withTranslations } from '#texts/index.ts';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../store/resource-loading.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boundary.tsx';
 
@@ -18,8 +18,7 @@ export function lazyComponent<P extends object>(
 ): LazyComponent<P> {
   let Loaded: ComponentType<P> | null = null;
   const loadAll = async (): Promise<void> => {
-    const [loaded] = await Promise.all([withTranslations(load()), loadTexts('en')]);
-    Loaded = loaded.default;
+    Loaded = (await withTranslations(load())).default;
   };
   const loadOnce = pageState(() => loadWithRetry(resource, loadAll));
 

@@ -1,5 +1,5 @@
+import { buildSpec } from '#scenario/build-spec.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { appStore } from '../store/store.ts';
@@ -19,7 +19,7 @@ const firstVisitScenario: Scenario = {
 
 export const FIRST_MOMENT_US = 461_000;
 
-const firstVisitSpec = scenarioToSpec(firstVisitScenario);
+const firstVisitSpec = buildSpec(firstVisitScenario);
 const scriptedActions = new Set(firstVisitSpec.actions.map((placed) => JSON.stringify(placed)));
 
 /**

@@ -1,4 +1,4 @@
-import { isGuessCorrect } from '#analysis/questions/answer.ts';
+import { isGuessCorrect } from '#analysis/questions/guess.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import type { AppState } from '../store/types.ts';
 import { REVEALED_WITHOUT_GUESS } from './quiz.ts';

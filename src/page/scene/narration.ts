@@ -1,6 +1,5 @@
 import type { Topic } from '#story/moment/subject.ts';
-import { loadTexts } from '#texts/index.ts';
-import { lazyModule } from '../loading/lazy-module.ts';
+import { linkModule } from '../loading/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { lateBindings } from '../store/late-bindings.ts';
 import { isPictureMoving } from '../store/playback/drawn-moment.ts';
@@ -13,8 +12,8 @@ import { isAtSceneEnd } from './presenting.ts';
 import { getDisplayedQuestion } from './quiz.ts';
 
 /** Until this has loaded, the headline describes the cluster's state, and the automatic pace is constant. */
-export const narrator = lazyModule(async () => {
-  const [module] = await Promise.all([import('./narrator.ts'), loadTexts('en')]);
+export const narrator = linkModule(async () => {
+  const module = await import('./narrator.ts');
   lateBindings.getAutomaticPace = module.getAutomaticPace;
   const { describeCodeAtStart, describeCurrentFact, describeRunEvent, describeViolationDetails } = module;
   const { countSceneTallyColumns, getRingLayer, getTableLayers } = module;

@@ -1,19 +1,20 @@
-import { type CorrectAnswer, evaluateQuestion, isGuessCorrect, type RunStop } from '#analysis/questions/answer.ts';
+import type { CorrectAnswer, RunStop } from '#analysis/questions/answer.ts';
+import { isGuessCorrect } from '#analysis/questions/guess.ts';
+import { assert } from '#base/assert.ts';
 import { runToCompletion } from '#base/work.ts';
-import { type ParsedQuestion, parseQuestionOfStop } from '#scenario/question.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
-import { type Scenario, type StopJson, withStops } from '#scenario/types.ts';
+import { type Scenario, withStops } from '#scenario/types.ts';
 import { compareCursors, type SceneStop } from '#timeline/stop-finder.ts';
-import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
 import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
+import { lateBindings } from '../store/late-bindings.ts';
 import { schedulePause, storeGuess, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { findStopList } from '../store/scene/stop-list.ts';
 import {
   appStore,
+  createTimeline,
   currentBranch,
   currentTimeline,
   isEmbedded,
@@ -123,11 +124,6 @@ export function findAllSceneStops(scene: AppState): readonly SceneStop[] {
   return finder.all();
 }
 
-/** Parses a stop's question, which was validated before the scenario was opened. */
-function parseStopQuestion(state: AppState, stop: StopJson): ParsedQuestion | null {
-  return parseQuestionOfStop(stop, currentTimeline(state).spec.servers);
-}
-
 /** Returns the correct answer to a stop's question in the current run, or null if this run does not determine it. */
 export function computeCorrectAnswer(state: AppState, stopIndex: number): CorrectAnswer | null {
   const json = getRunStops(state)[stopIndex];
@@ -136,9 +132,10 @@ export function computeCorrectAnswer(state: AppState, stopIndex: number): Correc
   const resolved = findRevealStop(state, stopIndex);
   // Must come after the reveal search, which extends the run far enough for this stop to be found.
   const asked = findStopByIndex(getStopFinder(state), stopIndex);
-  const question = json === undefined ? null : parseStopQuestion(state, json);
-  if (question === null || asked === null || resolved === null) return null;
-  return evaluateQuestion(currentTimeline(state), question, asked.step, resolved.step);
+  if (json === undefined || asked === null || resolved === null) return null;
+
+  assert(lateBindings.evaluateStop !== undefined, 'the page must have started before it opens a scene');
+  return lateBindings.evaluateStop(currentTimeline(state), json, asked.step, resolved.step);
 }
 
 /**
@@ -165,7 +162,7 @@ export function withReplacedScenario(state: AppState, scenario: Scenario): AppSt
   return {
     ...state,
     scenario,
-    branches: [{ ...currentBranch(state), timeline: Timeline.of(scenarioToSpec(scenario)) }],
+    branches: [{ ...currentBranch(state), timeline: createTimeline(scenario) }],
   };
 }
 

@@ -1,4 +1,5 @@
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
+import { withTranslations } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { serializeQueries } from '../store/breakpoints/debug-queries.ts';
 import { lineBreakpointsPort } from '../store/ports.ts';
@@ -30,7 +31,7 @@ export function loadQueryRestorer() {
   return loadWithRetry('rest', async () => {
     const lineBreakpoints = lineBreakpointsPort.isProvided() ? lineBreakpointsPort.load() : undefined;
     const [{ restoreDebugQueries, restoreLinkDebug }] = await Promise.all([
-      import('./restore-debug-queries.ts'),
+      withTranslations(import('./restore-debug-queries.ts')),
       lineBreakpoints,
     ]);
     return { restoreDebugQueries, restoreLinkDebug };

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { Button } from '../controls/button.tsx';
 import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
-import { openScenarioFile } from './share.ts';
+import { openScenarioFile } from './open-file.ts';
 
 /** Opens a scenario or playlist file that the user chooses. */
 export function OpenFileButton(props: { readonly className: string; readonly onProblem: (problem: string) => void }) {

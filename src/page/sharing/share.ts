@@ -1,14 +1,8 @@
-import { ok } from '#base/result.ts';
 import { US_PER_MS } from '#base/time.ts';
 import type { AsyncWork } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
-import { listCodeWarnings, prepareScenario } from '#scenario/checks/check-code.ts';
-import { findUnusedInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
 import { formatScenario } from '#scenario/format.ts';
-import { isScript } from '#scenario/is-script.ts';
-import { decodeFileText } from '#scenario/json/json-text.ts';
 import { formatPlaylist, hasOwnScenes, type Playlist } from '#scenario/library/playlist.ts';
-import { isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type {
   HandwrittenLink,
@@ -31,19 +25,17 @@ import {
 import type { LinkProblem } from '#scenario/links/mangled-link.ts';
 import { failWithLinkProblem } from '#scenario/links/mangled-link.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '#scenario/links/scene-link.ts';
-import { parseScenarioFile } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { listQuestionParseErrors } from '#scenario/question.ts';
 import { finalServerCount, getStops, type Scenario, withStops } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { describeQueryError, summarizeUnusedInput } from '#texts/describe/problems.ts';
-import { getTexts, loadTexts, matchLanguageTag } from '#texts/index.ts';
+import { getTexts, matchLanguageTag, withTranslations } from '#texts/index.ts';
 import { listLanguages } from '#texts/languages.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { resolveLinkVariant } from '#timeline/older-links/former-run.ts';
-import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from '../scene/playlist.ts';
+import { getPlaylistLinkView, getPlaylistPosition } from '../scene/playlist.ts';
 import { seekToStop } from '../scene/presenting.ts';
 import { loadScriptStops } from '../script/open.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
@@ -137,7 +129,7 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
 }
 
 function loadComparisonLinks() {
-  return loadWithRetry('rest', () => import('./link-beside.ts'));
+  return loadWithRetry('rest', () => withTranslations(import('./link-beside.ts')));
 }
 
 async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCursor, view: LinkViewOptions) {
@@ -219,9 +211,9 @@ export async function openUrlHash(hash: string, navigation = beginNavigation()):
   return navigation.isSuperseded() ? SUPERSEDED : result;
 }
 
-const SUPERSEDED = { kind: 'superseded' } as const;
+export const SUPERSEDED = { kind: 'superseded' } as const;
 
-function refuseScript(): OpenLinkResult | null {
+export function refuseScript(): OpenLinkResult | null {
   const message = findScriptRefusal(appStore.getState().language);
   return message === null ? null : { kind: 'problem', message };
 }
@@ -283,10 +275,11 @@ async function* openLinkScreen(
   return beside === 'differs' ? { kind: 'differs', step: appStore.getState().cursor.step } : opened;
 }
 
-/** Switches to the requested language if it is supported, and loads all texts of the resulting language. */
+/** Switches to the requested language if it is supported, once its texts have loaded. */
 export async function applyLinkLanguage(tag = ''): Promise<void> {
   const requested = matchLanguageTag(tag);
-  await loadTextsForLanguage(requested ?? appStore.getState().language);
+  const { language } = appStore.getState();
+  if (requested !== null && requested !== language) await loadTextsForLanguage(requested);
   if (requested !== null) appStore.getState().setLanguageFromLink(requested);
 }
 
@@ -438,71 +431,16 @@ export function titleToFileName(title: string): string {
 }
 
 /** Returns an error message that locates the scenario's first invalid question, or null if all are valid. */
-async function* validateQuestions(scenario: Scenario): AsyncWork<string | null> {
+export async function* validateQuestions(scenario: Scenario): AsyncWork<string | null> {
   const servers = finalServerCount(scenario);
   for (const [index, stop] of getStops(scenario).entries()) {
     const [found] = listQuestionParseErrors(withStops(scenario, [stop]), servers);
     if (found !== undefined) {
-      await loadTexts(appStore.getState().language);
+      const { describeQueryError } = await withTranslations(import('#texts/describe/query-problems.ts'));
       const texts = getTexts(appStore.getState().language);
       return `beats[${index}].${found.member}, “${found.source}”: ${describeQueryError(found.problem, texts)}`;
     }
     yield;
   }
   return null;
-}
-
-/** Larger files are rejected without being read. */
-const MAX_FILE_BYTES = 8_000_000;
-
-/** Opens a scenario, script or playlist. Errors give their location in the file, and warnings are shown as a notice. */
-export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
-  const navigation = beginNavigation();
-  await loadTexts(appStore.getState().language);
-  const texts = getTexts(appStore.getState().language);
-  const { links } = texts;
-  if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
-
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const { text } = decodeFileText(bytes);
-  if (isPlaylistFile(text)) {
-    const list = parsePlaylistFile(text);
-    if (!list.ok) return { kind: 'problem', message: list.error };
-    if (navigation.isSuperseded()) return SUPERSEDED;
-    await openPlaylist(list.value);
-    return { kind: 'fine' };
-  }
-
-  if (isScript(text, file.name)) {
-    const refusal = refuseScript();
-    if (refusal) return refusal;
-
-    const { openScript } = await loadWithRetry('file', scriptReaderPort.load);
-    return openScript(text, { kind: 'file', name: file.name }, navigation);
-  }
-
-  const read = parseScenarioFile(bytes);
-  if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
-  const { scenario } = read.value;
-
-  const refusal = scenario.script && refuseScript();
-  if (refusal) return refusal;
-
-  const prepared = await prepareScenario(ok(scenario));
-  if (!prepared.ok) return { kind: 'problem', message: prepared.error.map(formatScenarioProblem).join('\n') };
-  const ofCode = listCodeWarnings(scenario);
-  const warnings = [...read.value.warnings, ...ofCode.warnings, ...ofCode.notes, ...read.value.notes];
-
-  const problem = await runWork(validateQuestions(scenario));
-  if (problem !== null) return { kind: 'problem', message: problem };
-  if (!navigation.open(scenario, { kind: 'file', name: file.name })) return SUPERSEDED;
-
-  const notice = [
-    warnings.length === 0 ? '' : links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')),
-    summarizeUnusedInput(withoutSecrets(findUnusedInput(scenario), scenario), texts),
-  ]
-    .filter(Boolean)
-    .join(' ');
-  if (notice !== '') appStore.getState().setNotice({ kind: 'info', text: notice });
-  return { kind: 'fine' };
 }

@@ -2,20 +2,18 @@ import './print.css';
 import { getPageSignal } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
-import { openScenarioFile } from '../sharing/share.ts';
-import { getFeatures } from '../store/feature.ts';
-import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../store/resource-loading.ts';
+import { type LoadableResource, loadWithRetry, ResourceLoadError, withLoadError } from '../store/resource-loading.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import { reloadStoredView, showInLanguage } from '../store/view/page-actions.ts';
 
-/** The code that is loaded as one chunk after the first render. */
+/** The code that opening a link needs. It loads as one chunk after the first render. */
 
-export { installKeyboardShortcuts } from '../commands/keyboard-shortcuts.ts';
+export { evaluateStop } from '#analysis/questions/answer.ts';
+export { scenarioToSpec } from '#scenario/spec.ts';
 export { submitFormsByScript } from '../input/form-submission.ts';
 export { registerServiceWorker } from '../sharing/offline.ts';
 export { startUrlSync } from '../sharing/url-sync.ts';
 export { installConsoleApi } from './console.ts';
-export { listenToEmbeddingPage } from './embedding/embed-host.ts';
 
 /**
  * Shows a notice for unhandled load failures. A user action may need a scene, a language or a small protocol that is
@@ -53,22 +51,11 @@ export function listenToFileDrops(): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    void openDroppedFiles(files);
+    void withLoadError('file', import('../sharing/open-file.ts')).then(({ openDroppedFiles }) =>
+      openDroppedFiles(files),
+    );
   };
   document.addEventListener('drop', onDrop, { signal: getPageSignal() });
-}
-
-/**
- * Tries a single file as a scenario first, then offers the files to the features. Shows a notice if that file is
- * unreadable.
- */
-async function openDroppedFiles(files: readonly File[]): Promise<void> {
-  const [file, ...more] = files;
-  const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(file);
-  if (outcome !== null && outcome.kind !== 'problem') return;
-  for (const { openFiles } of getFeatures()) if ((await openFiles?.(files)) === true) return;
-  if (file === undefined || outcome === null) return;
-  appStore.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
 }
 
 /** Applies what other tabs have stored. */

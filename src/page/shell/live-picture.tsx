@@ -4,12 +4,11 @@ import './variants.css';
 import { type CSSProperties, Fragment, type ReactNode, type TouchEvent, useRef } from 'react';
 import { navigateByArrowKey } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
-import { GuessFeedback, QuestionAnswers } from '../headline/answers.tsx';
 import { AskedQuestion } from '../headline/asked-question.tsx';
 import { Headline, HeadlineAnnouncer, useHeadlineContent } from '../headline/headline.tsx';
 import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
-import { AnswersSpacer, HeadlineSpacer } from '../headline/spacers.tsx';
+import { useSceneControls } from '../headline/use-scene-controls.ts';
 import type { Layout } from '../layout/layout.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
@@ -68,11 +67,12 @@ function Run({ layout }: { readonly layout: Layout }) {
   const survey = useAppState(getSceneSurvey);
   const questionIndex = useAppState((state) => getDisplayedQuestion(state)?.stopIndex);
   const isWhatIf = !useAppState(hasStops);
+  const controls = useSceneControls();
 
   // The table of verdicts takes the place of the debugger's tabs too.
   const isFramed = column === 'reading' || (column === 'debugger' && verdicts === null);
   // On a phone in landscape, all text is beside the picture and cannot move it.
-  const hasSpacers = !isFramed && survey !== null && stage !== null && screen !== 'sideways';
+  const hasSpacers = controls !== null && !isFramed && survey !== null && stage !== null && screen !== 'sideways';
 
   const words = isWhatIf ? 'whatIf' : (questionIndex ?? 'stop');
   const panes = [main.active, beside[0]?.active, verdicts !== null].join();
@@ -83,8 +83,10 @@ function Run({ layout }: { readonly layout: Layout }) {
       <Footer layout={layout} />
       <ErrorBoundary>
         <HeadlineAnnouncer />
-        {hasSpacers && <HeadlineSpacer survey={survey} questionIndex={questionIndex} />}
-        {hasSpacers && stage.answers !== null && <AnswersSpacer survey={survey} questionIndex={questionIndex} />}
+        {hasSpacers && <controls.HeadlineSpacer survey={survey} questionIndex={questionIndex} />}
+        {hasSpacers && stage.answers !== null && (
+          <controls.AnswersSpacer survey={survey} questionIndex={questionIndex} />
+        )}
       </ErrorBoundary>
       <FrameMotion root={root} scene={stage && survey} frame={isOneFrame ? panes : words} />
     </div>
@@ -160,6 +162,8 @@ function FramedRun({ layout }: { readonly layout: Layout }) {
 
 /** Premise, question, choices, verdict, explanation and "Continue", from top to bottom. */
 function ReadingColumn() {
+  const controls = useSceneControls();
+
   return (
     <div className="reading-column">
       <ErrorBoundary>
@@ -169,7 +173,7 @@ function ReadingColumn() {
           <FeatureSlot at="head" />
         </div>
         <AnswerArea hasActions={false} />
-        <GuessFeedback />
+        {controls !== null && <controls.GuessFeedback />}
         <HeadlineActions />
       </ErrorBoundary>
     </div>
@@ -260,11 +264,8 @@ function SmallScreenActions() {
 
 function AnswersOrFeature() {
   const Wrapper = useFeatures().find(({ slots }) => slots?.answers)?.slots?.answers ?? Fragment;
-  return (
-    <Wrapper>
-      <QuestionAnswers />
-    </Wrapper>
-  );
+  const controls = useSceneControls();
+  return <Wrapper>{controls !== null && <controls.QuestionAnswers />}</Wrapper>;
 }
 
 /** Minimum horizontal distance of a swipe, in px. */

@@ -3,6 +3,10 @@ import { createRoot } from 'react-dom/client';
 import { whileBusy } from '#scheduler/busy.ts';
 import { beginPageLifetime, getPageSignal, onPageEnd } from '#scheduler/page-lifetime.ts';
 import { loadTexts } from '#texts/index.ts';
+import { rowStepping } from '../commands/arrow-keys.ts';
+import type { findKeyHandler } from '../commands/key-handlers.ts';
+import { installKeyboardShortcuts } from '../commands/keyboard-shortcuts.ts';
+import { sceneControls } from '../headline/use-scene-controls.ts';
 import { isInFrame } from '../hooks/host-page.ts';
 import { ignoreComposingKeys } from '../input/composition.ts';
 import { dismissPopovers } from '../input/light-dismiss.ts';
@@ -12,6 +16,7 @@ import { preloadAll } from '../loading/lazy-component.ts';
 import { openFirstVisitRun } from '../scene/first-run.ts';
 import { narrator } from '../scene/narration.ts';
 import { type Feature, registerFeatures } from '../store/feature.ts';
+import { lateBindings } from '../store/late-bindings.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import { followUrlRoute, showInLanguage, startOpeningLink } from '../store/view/page-actions.ts';
@@ -69,6 +74,8 @@ function clearRootAttributes(): void {
 }
 
 async function openPage({ loadFeatures, container, followsAddress }: PageOptions): Promise<void> {
+  const provideKeyHandlers = installKeyboardShortcuts();
+
   const { language } = appStore.getState();
   if (language !== 'en') await whileBusy(loadTexts(language)).catch(fallBackToEnglish);
 
@@ -95,6 +102,7 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
   const isFrame = location.hash.includes('m=embed');
   if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
   const deferred = await startDeferredModules(loadFeatures);
+  const commandsLoaded = loadKeyHandlers().then(provideKeyHandlers);
 
   if (followsAddress) {
     // Nothing has listened to the history so far, so catch up on a navigation in the meantime.
@@ -102,8 +110,34 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
     await deferred.startUrlSync(startFirstVisit, isHome && location.hash === hash);
   }
 
-  if (isFrame || isEmbedded(appStore.getState())) deferred.listenToEmbeddingPage();
-  else if (container !== null) void preloadAll().then(deferred.registerServiceWorker);
+  if (isFrame || isEmbedded(appStore.getState())) {
+    const { listenToEmbeddingPage } = await loadWithRetry('rest', () => import('./embedding/embed-host.ts'));
+    listenToEmbeddingPage();
+  } else if (container !== null) void preloadAll().then(deferred.registerServiceWorker);
+
+  await commandsLoaded;
+}
+
+/** Loads the commands and the remaining texts once the picture is there, so that they do not delay it. */
+async function loadKeyHandlers(): Promise<typeof findKeyHandler> {
+  await waitUntilLinkIsShown();
+
+  // With the rows loaded, queued keys take effect in the order in which they were pressed.
+  const load = () => Promise.all([import('../commands/key-handlers.ts'), rowStepping.load()]);
+  const [handlers] = await loadWithRetry('rest', load);
+  return handlers.findKeyHandler;
+}
+
+function waitUntilLinkIsShown(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      if (appStore.getState().isOpeningLink) return;
+      unsubscribe();
+      resolve();
+    };
+    const unsubscribe = onPageEnd(appStore.subscribe(check));
+    check();
+  });
 }
 
 /** Shows the page in English until the chosen language has loaded, so that a failed download does not block it. */
@@ -129,18 +163,20 @@ function renderApp(container: HTMLElement): void {
 }
 
 /**
- * Loads and installs what the first render does not need: the features, shortcuts, file handling, the console API, the
- * story and the remaining texts.
+ * Loads and installs what the first render does not need: the features, file handling, the console API, the story and
+ * the controls of scenes.
  */
 async function startDeferredModules(loadFeatures: PageOptions['loadFeatures']): Promise<typeof Deferred> {
   const [deferred, features] = await Promise.all([
     loadWithRetry('rest', () => import('./deferred.ts')),
     loadWithRetry('rest', loadFeatures),
     loadWithRetry('rest', narrator.load),
+    loadWithRetry('rest', sceneControls.load),
   ]);
 
+  lateBindings.scenarioToSpec = deferred.scenarioToSpec;
+  lateBindings.evaluateStop = deferred.evaluateStop;
   registerFeatures(features);
-  deferred.installKeyboardShortcuts();
   if (isInFrame()) deferred.submitFormsByScript();
   deferred.listenToFileDrops();
   deferred.installConsoleApi();

@@ -1,3 +1,5 @@
+import type { evaluateStop } from '#analysis/questions/answer.ts';
+import type { scenarioToSpec } from '#scenario/spec.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { RunCursor } from './types.ts';
@@ -9,6 +11,9 @@ import type { RunCursor } from './types.ts';
 export const lateBindings: {
   /** Set by scene/narration.ts. */
   getAutomaticPace?: (timeline: Timeline, position: RunCursor) => Pace;
+  /** Set by shell/start-page.tsx. These need the language of conditions, which a first visit does not. */
+  scenarioToSpec?: typeof scenarioToSpec;
+  evaluateStop?: typeof evaluateStop;
   /** Set by sharing/url-sync.ts. */
   saveBeforeReload?: () => void;
 } = {};

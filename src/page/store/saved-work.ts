@@ -104,8 +104,8 @@ export function reportUnsavedWork(): void {
   if (!hasUnsavedWork()) return;
 
   const { language, setNotice } = appStore.getState();
-  const { dialogs, menus } = getTexts(language);
+  const { menus, missing } = getTexts(language);
   const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
-  setNotice({ kind: 'problem', text: dialogs.work.notSaved, action, holds: hasUnsavedWork });
+  setNotice({ kind: 'problem', text: missing.notSaved, action, holds: hasUnsavedWork });
   addEventListener('beforeunload', confirmLeaving, { signal: getPageSignal() });
 }

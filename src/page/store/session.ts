@@ -1,10 +1,10 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { checkCode } from '#scenario/checks/check-code.ts';
 import { fromStoredMode, type LinkViewOptions, toStoredView } from '#scenario/links/scene-link.ts';
-import { parseScenario } from '#scenario/parse.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ScheduledActionJson, StopJson } from '#scenario/types.ts';
+import { validateScenario } from '#scenario/validate.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -103,7 +103,7 @@ function restoreBranches(session: SerializedSession): Branch[] | null {
   if (session.recorded !== undefined && !record) return null;
   for (const { actions = session.scenario.actions, ...branch } of session.branches) {
     const own = branch.id === session.branchId ? session : (branch.setup ?? session);
-    const parsed = checkCode(parseScenario({ ...own.scenario, actions }));
+    const parsed = checkCode(validateScenario({ ...own.scenario, actions }));
     if (!parsed.ok) return null;
     const parent = branches.find(({ id }) => id === branch.parent);
     const spec = shareActions(scenarioToSpec(parsed.value), parent?.timeline.spec.actions ?? []);

@@ -1,11 +1,12 @@
 import type { StoreApi } from 'zustand/vanilla';
+import { assert } from '#base/assert.ts';
 import { clamp } from '#base/clamp.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
+import { buildSpec } from '#scenario/build-spec.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { protocolTextsPort } from '#scenario/protocols.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
@@ -25,6 +26,7 @@ import {
 } from './branches/branching.ts';
 import { findCodeRefusal } from './code-refusals.ts';
 import { getCurrentRun, getRunRules, getSnapshotBranch } from './current-run.ts';
+import { lateBindings } from './late-bindings.ts';
 import { createPageStore, watchStore } from './page-store.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
 import { precomputeStepData } from './playback/step-data.ts';
@@ -224,11 +226,19 @@ function createInitialState(): AppState {
   };
 }
 
+/** The compiler of custom rules loads with the code that opens links and files, and so before any scenario that has some. */
+export function createTimeline(scenario: Scenario): Timeline {
+  if (scenario.rules === undefined) return Timeline.of(buildSpec(scenario));
+
+  assert(lateBindings.scenarioToSpec !== undefined, 'the page must have started before it opens custom rules');
+  return Timeline.of(lateBindings.scenarioToSpec(scenario));
+}
+
 export function createInitialSnapshot(
   scenario: Scenario,
   source: ScenarioOrigin,
   { mainBranch }: Texts['shell'],
-  timeline = Timeline.of(scenarioToSpec(scenario)),
+  timeline = createTimeline(scenario),
 ): UndoSnapshot {
   const cursor: RunCursor = { step: 0, atUs: 0 };
   const branch: Branch = { id: 1, name: mainBranch, timeline, parent: null, forkStep: 0, cursor };

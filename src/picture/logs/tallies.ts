@@ -252,7 +252,7 @@ function drawTally(columns: readonly Column[], position: number, context: Contex
   const spokenHalves = columns.flatMap((column, index) => [
     [at(counts, index).text, ...words.slice(Math.min(index, words.length - 1), index + 1)].join(part),
     ...listSeated(column, context).map(
-      (id) => name(id) + colon + texts.markKinds[`${getSeatState(column, id, context)}Seat`].name.toLowerCase(),
+      (id) => name(id) + colon + texts.tallies.seats[getSeatState(column, id, context)].toLowerCase(),
     ),
   ]);
   const attributes = { role: 'img', 'aria-label': subject + part + kind + colon + spokenHalves.join(saying) };

@@ -1,11 +1,12 @@
 import { fail } from '#base/result.ts';
 import { interpreterPort, NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { scheduledActionsFromJson } from '../json/action-json.ts';
-import type { ParsedScenario, ScenarioWithWarnings } from '../parse.ts';
+import type { ScenarioWithWarnings } from '../parse.ts';
 import { MAX_PROBLEMS, type ScenarioProblem } from '../problem.ts';
 import { loadProtocol } from '../protocols.ts';
 import { scenarioToSpec } from '../spec.ts';
 import type { Scenario } from '../types.ts';
+import type { ParsedScenario } from '../validate.ts';
 
 /** `parseScenario` checks only the size of `code`. The checks here need the interpreter. */
 

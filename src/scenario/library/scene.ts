@@ -1,7 +1,7 @@
 import { SCENES, type SceneEntry } from 'virtual:scenes';
 import { fail } from '#base/result.ts';
 import { prepareScenario } from '../checks/check-code.ts';
-import { type ParsedScenario, parseScenario } from '../parse.ts';
+import { type ParsedScenario, validateScenario } from '../validate.ts';
 import { findSceneByName, resolveMergedScene, type SceneRef } from './playlist.ts';
 
 /** A scene file of the library: a scenario plus the overrides of each variant. */
@@ -42,14 +42,14 @@ export async function loadSceneScenario(
   }
 
   const file = (await scene.load()).default as SceneFile;
-  const parsed = parseScenario(variant === null ? file : applyVariant(file, file.variants?.[variant]));
+  const parsed = validateScenario(variant === null ? file : applyVariant(file, file.variants?.[variant]));
   return prepareScenario(parsed);
 }
 
 /** Loads a scene of a playlist, which may be the user's own. */
 export async function loadPlaylistScene({ id, variant, own }: SceneRef): Promise<ParsedScenario> {
   if (own === undefined) return loadSceneScenario(id, variant);
-  const parsed = parseScenario(own.scenario);
+  const parsed = validateScenario(own.scenario);
   return prepareScenario(parsed);
 }
 

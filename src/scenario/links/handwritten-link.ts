@@ -4,9 +4,9 @@ import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES, type SwitchName } from '#raft/switches.ts';
 import { emptyClusterScenario } from '../defaults.ts';
 import { COURSE_PARTS } from '../library/course.ts';
-import { parseScenario } from '../parse.ts';
 import { PRESETS } from '../presets.ts';
 import { type Scenario, type ScheduledActionJson, serverCount } from '../types.ts';
+import { validateScenario } from '../validate.ts';
 import { parseActionShorthand, parseLinkTimeMs } from './action-shorthand.ts';
 import { cleanWrittenLink, isTrackingParameter } from './clean-handwritten-link.ts';
 import {
@@ -384,7 +384,7 @@ function buildScenario(params: LinkParams): Scenario {
 }
 
 function applyIfValid(scenario: Scenario, members: object, written: string, slips: LinkParamWarning[]): Scenario {
-  const parsed = parseScenario({ ...scenario, ...members });
+  const parsed = validateScenario({ ...scenario, ...members });
   if (!parsed.ok) slips.push({ kind: 'refused', written, reason: parsed.error[0]?.message ?? '' });
   return parsed.ok ? parsed.value : scenario;
 }

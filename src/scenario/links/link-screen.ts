@@ -2,7 +2,6 @@ import * as v from 'valibot';
 import { canonicalJson, type Json } from '#base/canonical.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { canonicalScenario } from '../format.ts';
-import { type ParsedScenario, parseScenario } from '../parse.ts';
 import {
   booleanSchema,
   eitherSchema,
@@ -14,6 +13,7 @@ import {
   textSchema,
 } from '../schema/schema-builders.ts';
 import type { Scenario } from '../types.ts';
+import { type ParsedScenario, validateScenario } from '../validate.ts';
 import { MAX_OFFSET_US, MAX_STEP } from './scene-link.ts';
 
 /** What a link says about the screen, beyond the run and the moment (docs/reference/links.md). */
@@ -165,7 +165,7 @@ export function applyScenarioPatch(first: Scenario, patch: ScenarioPatch): Parse
     return { ...action, at: item[1] };
   });
   const members = Object.entries<unknown>({ ...base, ...patch.members, ...(actions && { actions }) });
-  return parseScenario(Object.fromEntries(members.filter(([, value]) => value !== null)));
+  return validateScenario(Object.fromEntries(members.filter(([, value]) => value !== null)));
 }
 
 /** Returns whether the servers and clients that a link's question or selection names exist, in those roles. */

@@ -8,11 +8,11 @@ import { prepareScenario } from '../checks/check-code.ts';
 import { NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { canonicalScenario } from '../format.ts';
 import { formatPlaylist, type Playlist, playlistToJson } from '../library/playlist.ts';
-import { validatePlaylist } from '../library/playlist-file.ts';
-import { type ParsedScenario, parseScenario } from '../parse.ts';
+import { validatePlaylist } from '../library/validate-playlist.ts';
 import { formatScenarioProblem } from '../problem.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
 import type { Scenario, ScheduledActionJson } from '../types.ts';
+import { type ParsedScenario, validateScenario } from '../validate.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
 import {
   type LinkDebug,
@@ -436,7 +436,7 @@ async function* parsePayload(json: unknown, version: number): AsyncWork<Result<R
   const { step, offsetUs = 0, engine, fingerprint, branch = null, view = {}, choices } = payload.output;
   const excludedVersion = choices === undefined ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
   if (version === excludedVersion) return failWithLinkProblem('foreign');
-  const read = toLinkedScenario(await prepareScenario(parseScenario(payload.output.scenario)));
+  const read = toLinkedScenario(await prepareScenario(validateScenario(payload.output.scenario)));
   const restored = read.ok && choices !== undefined ? yield* restoreChoices(read.value, choices) : read;
   if (!restored.ok) return fail({ kind: 'scenario', message: restored.error });
   const { scenario, same } = restored.value;
@@ -461,7 +461,7 @@ function* restoreChoices(
 ): Work<LinkedScenario, number> {
   const unpacked = yield* unpackChoices(scenario, choices);
   if (!unpacked.ok) return unpacked;
-  const read = toLinkedScenario(parseScenario(unpacked.value.scenario));
+  const read = toLinkedScenario(validateScenario(unpacked.value.scenario));
   return read.ok ? ok({ scenario: read.value.scenario, same: unpacked.value.same }) : read;
 }
 

@@ -2,9 +2,9 @@ import { BROKEN_RULES, type BrokenRuleName } from '#engine/broken-rules/broken-r
 import type { Violation } from '#engine/safety/invariants.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../template.ts';
 import type { Texts } from '../texts.ts';
-import type { HostNamer, TextContext } from '../types.ts';
+import type { HostNamer } from '../types.ts';
 import { formatListWithAnd } from './events/event-context.ts';
-import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from './template-values.ts';
+import { formatLineOf, toTemplateValues } from './template-values.ts';
 
 /** Describes an invariant violation, with the order of its events where their times are equal. */
 export function describeViolationDetails(violation: Violation, name: HostNamer, texts: Texts): string {
@@ -16,7 +16,7 @@ export function describeViolationDetails(violation: Violation, name: HostNamer, 
 }
 
 /** Describes what violates the invariant. */
-function describeViolationFinding(violation: Violation, name: HostNamer, texts: Texts): string {
+export function describeViolationFinding(violation: Violation, name: HostNamer, texts: Texts): string {
   return fillTemplateUnchecked(texts.findings[getFindingKey(violation)], getValues(violation, name, texts));
 }
 
@@ -104,15 +104,4 @@ export function describeBrokenRuleCost(
     texts,
   );
   return fillTemplate(brokenFalls, { names, count: rule.falls.length });
-}
-
-/** Says which safety rule was violated, when and how. */
-export function describeFirstViolation(violation: Violation, { name, texts }: TextContext): string {
-  return fillTemplate(texts.whyAnswers.violated, {
-    rule: texts.invariants[violation.invariant].title,
-    ...getVariantValues(name),
-    time: formatDurationMs(violation.atUs),
-    line: formatLineOf(violation.step, name),
-    finding: describeViolationFinding(violation, name, texts),
-  });
 }

@@ -1,5 +1,3 @@
-import { departures } from './departures.ts';
-
 /** Explanations of rule decisions. The placeholders are the values that the rule compared, named as in the trace. */
 const whys = {
   newerTerm:
@@ -199,7 +197,6 @@ const whys = {
 
 export const decisions = {
   whys,
-  departures,
   /** Column headers for the values that were received or required, and for the server's own values. */
   none: 'none',
 } as const;

@@ -192,7 +192,6 @@ export const dialogs = {
 
   work: {
     about: 'The programs, scripts and scenes that you write are kept here, in this browser only.',
-    notSaved: 'Your work could not be saved: the browser’s storage is full or blocked. Save it as a file.',
     programs: 'Programs',
     scripts: 'Scripts',
     scenes: 'Scenes',

@@ -1,3 +1,5 @@
+import { tallies } from './tallies.ts';
+
 /**
  * Every kind of mark. The legend lists its `name`. A card shows its `title`, or else its name, and its `sentence`.
  * A title may use any value of `Meaning`. A sentence may use only `{server}`, which is "the server" where none is meant.
@@ -283,12 +285,12 @@ export const markKinds = {
       'This column counts the votes of an election that has not happened: in a new term, with all servers running and connected.',
   },
   countedSeat: {
-    name: 'Counted',
+    name: tallies.seats.counted,
     title: '{server} is counted ({value})',
     sentence: 'Filled: {server} counts towards the majority.',
   },
   uncountedSeat: {
-    name: 'Yes, but not counted',
+    name: tallies.seats.uncounted,
     title: '{server} is not counted ({value})',
     sentence: 'Pale: {server} has said yes, but is not counted, for example because its reply is late or lost.',
   },
@@ -298,7 +300,7 @@ export const markKinds = {
     sentence: 'Pale: {server} has the entry, but is not counted, for example because its reply is late or lost.',
   },
   openSeat: {
-    name: 'Not counted',
+    name: tallies.seats.open,
     title: '{server} is not counted ({value})',
     sentence: 'Hollow: no answer from {server} has been counted.',
   },
@@ -308,22 +310,22 @@ export const markKinds = {
     sentence: 'Hollow: {server} has no copy of the entry that counts here.',
   },
   refusedSeat: {
-    name: 'Refused',
+    name: tallies.seats.refused,
     title: '{server} says no ({value})',
     sentence: 'A cross: {server} does not give its vote.',
   },
   repeatedSeat: {
-    name: 'Counted more than once',
+    name: tallies.seats.repeated,
     title: '{server} is counted more than once ({value})',
     sentence: 'The number says how often. Raft counts each voter once.',
   },
   unfoundedSeat: {
-    name: 'Wrongly counted',
+    name: tallies.seats.unfounded,
     title: '{server} is wrongly counted ({value})',
     sentence: '{server} is not a voter, did not give this vote, or had not stored the entry.',
   },
   hiddenSeat: {
-    name: 'Voter',
+    name: tallies.seats.hidden,
     title: '{server} is a voter ({value})',
     sentence: 'The count is hidden while the question is open.',
   },

@@ -6,6 +6,16 @@ export const tallies = {
     read: 'read at {server}',
     entry: 'entry {index}',
   },
+
+  seats: {
+    counted: 'Counted',
+    repeated: 'Counted more than once',
+    unfounded: 'Wrongly counted',
+    uncounted: 'Yes, but not counted',
+    refused: 'Refused',
+    open: 'Not counted',
+    hidden: 'Voter',
+  },
   kinds: {
     votes: 'votes',
     preVotes: 'pre-votes',

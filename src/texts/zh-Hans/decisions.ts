@@ -1,5 +1,3 @@
-import { departures } from './departures.ts';
-
 /** 规则为什么这样决定。花括号中是规则所比较的值，名称与追踪记录中相同。 */
 const whys = {
   newerTerm:
@@ -172,6 +170,5 @@ const whys = {
 
 export const decisions = {
   whys,
-  departures,
   none: '无',
 } as const;

@@ -182,7 +182,6 @@ export const dialogs: Texts['dialogs'] = {
 
   work: {
     about: '您编写的程序、脚本和场景保存在这里，仅限当前浏览器。',
-    notSaved: '无法保存您的作品：浏览器的存储已满或被禁用。请保存为文件。',
     programs: '程序',
     scripts: '脚本',
     scenes: '场景',

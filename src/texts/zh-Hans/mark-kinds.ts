@@ -1,3 +1,5 @@
+import { tallies } from './tallies.ts';
+
 export const markKinds = {
   leader: {
     name: '领导者',
@@ -208,9 +210,13 @@ export const markKinds = {
     title: '假如 {server} 请求选票',
     sentence: '这一列统计一次尚未发生的选举：在新的任期，所有服务器都在运行且互相连通。',
   },
-  countedSeat: { name: '已计入', title: '{server} 已计入（{value}）', sentence: '实心：{server} 计入多数派。' },
+  countedSeat: {
+    name: tallies.seats.counted,
+    title: '{server} 已计入（{value}）',
+    sentence: '实心：{server} 计入多数派。',
+  },
   uncountedSeat: {
-    name: '已同意，但未计入',
+    name: tallies.seats.uncounted,
     title: '{server} 未计入（{value}）',
     sentence: '浅色：{server} 已同意，但未被计入，例如因为应答迟到或丢失。',
   },
@@ -220,7 +226,7 @@ export const markKinds = {
     sentence: '浅色：{server} 已有该条目，但未被计入，例如因为应答迟到或丢失。',
   },
   openSeat: {
-    name: '未计入',
+    name: tallies.seats.open,
     title: '{server} 未计入（{value}）',
     sentence: '空心：还没有计入 {server} 的应答。',
   },
@@ -229,18 +235,26 @@ export const markKinds = {
     title: '{server} 未计入（{value}）',
     sentence: '空心：{server} 没有可以在此计入的条目副本。',
   },
-  refusedSeat: { name: '已拒绝', title: '{server} 不同意（{value}）', sentence: '叉号：{server} 不投这一票。' },
+  refusedSeat: {
+    name: tallies.seats.refused,
+    title: '{server} 不同意（{value}）',
+    sentence: '叉号：{server} 不投这一票。',
+  },
   repeatedSeat: {
-    name: '重复计入',
+    name: tallies.seats.repeated,
     title: '{server} 被重复计入（{value}）',
     sentence: '数字是计入的次数。Raft 对每个投票者只计一次。',
   },
   unfoundedSeat: {
-    name: '误计入',
+    name: tallies.seats.unfounded,
     title: '{server} 被误计入（{value}）',
     sentence: '{server} 不是投票者，没有投这一票，或者当时没有存下该条目。',
   },
-  hiddenSeat: { name: '投票者', title: '{server} 是投票者（{value}）', sentence: '问题尚未回答时，计数是隐藏的。' },
+  hiddenSeat: {
+    name: tallies.seats.hidden,
+    title: '{server} 是投票者（{value}）',
+    sentence: '问题尚未回答时，计数是隐藏的。',
+  },
   decidingSeat: { name: '决定性的一票', sentence: '外圈标出凑成多数派的那个应答。' },
   tie: {
     name: '共同的服务器',

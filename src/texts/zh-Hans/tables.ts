@@ -4,6 +4,7 @@ export * from './action-bar.ts';
 export * from './actions.ts';
 export * from './branches.ts';
 export * from './decisions.ts';
+export * from './departures.ts';
 export * from './diagrams.ts';
 export * from './dialogs.ts';
 export * from './edits.ts';

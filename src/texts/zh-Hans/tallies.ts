@@ -4,6 +4,15 @@ export const tallies = {
     read: '{server} 处的读',
     entry: '条目 {index}',
   },
+  seats: {
+    counted: '已计入',
+    repeated: '重复计入',
+    unfounded: '误计入',
+    uncounted: '已同意，但未计入',
+    refused: '已拒绝',
+    open: '未计入',
+    hidden: '投票者',
+  },
   kinds: {
     votes: '选票',
     preVotes: '预投票',

@@ -3,10 +3,10 @@ import { fail, ok, type Result } from '#base/result.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
 import { checkCode } from '#scenario/checks/check-code.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '#scenario/json/action-json.ts';
-import { parseScenario } from '#scenario/parse.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { type Scenario, serverCount } from '#scenario/types.ts';
+import { validateScenario } from '#scenario/validate.ts';
 import { Timeline } from '../timeline.ts';
 import { anchorToTime, isSameStep } from './edit.ts';
 
@@ -48,7 +48,7 @@ export function createVariant(
   const removed = new Set([...own].filter(([json]) => !kept.has(json)).map(([, action]) => action));
   const added = written.filter((json) => !own.has(json));
   const settings = withoutNarration(changed, scenario);
-  const checked = checkCode(parseScenario({ ...settings, actions: added }));
+  const checked = checkCode(validateScenario({ ...settings, actions: added }));
   if (!checked.ok) return checked;
 
   const origin = origins.get(timeline) ?? { timeline, actions: timeline.spec.actions };
@@ -102,7 +102,7 @@ function selectFittingActions(
   actions: readonly ClusterPlacedAction[],
 ): Result<readonly ClusterPlacedAction[], readonly ScenarioProblem[]> {
   for (let fitting = actions; ; ) {
-    const parsed = checkCode(parseScenario({ ...settings, actions: fitting.map(scheduledActionToJson) }));
+    const parsed = checkCode(validateScenario({ ...settings, actions: fitting.map(scheduledActionToJson) }));
     if (parsed.ok) return ok(fitting);
     const refused = new Set(parsed.error.map(({ path }) => Number(/^actions\[(\d+)\]/.exec(path)?.[1])));
     if (refused.has(Number.NaN)) return fail(parsed.error);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateQuestion, isGuessCorrect } from '#analysis/questions/answer.ts';
+import { evaluateQuestion } from '#analysis/questions/answer.ts';
+import { isGuessCorrect } from '#analysis/questions/guess.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { listQuestionParseErrors, parseQuestionOfStop } from '#scenario/question.ts';

@@ -4,7 +4,7 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { explainEvent } from '#texts/describe/events/decisions.ts';
 import { en } from '#texts/en/index.ts';
 import { listOverruledSteps } from '#timeline/editing/edit.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -76,8 +76,8 @@ describe('the action decide', () => {
     const [step = 0] = listOverruledSteps(timeline, timeline.steps);
     expect([2, 3].map((id) => serverAt(timeline, timeline.steps, id).votedFor)).toEqual([null, 1]);
     const vote = timeline.eventsOf(step).find(({ fact }) => fact.type === 'VoteDecided');
-    expect(vote && describeEvent(vote, formatAddress, en, null).ruling?.why).toMatch(
-      anyOf(...Object.values(en.decisions.departures.behaviours)),
+    expect(vote && explainEvent(vote, formatAddress, en, null).ruling?.why).toMatch(
+      anyOf(...Object.values(en.departures.behaviours)),
     );
   });
 

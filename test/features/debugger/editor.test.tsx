@@ -106,7 +106,7 @@ it('says that the storage is full, and asks before the tab closes', () => {
   const mayLeave = () => dispatchEvent(new Event('beforeunload', { cancelable: true }));
 
   saveScript('S1 wins', '');
-  expect(app().notice?.text).toBe(en.dialogs.work.notSaved);
+  expect(app().notice?.text).toBe(en.missing.notSaved);
   expect(mayLeave()).toBe(false);
 
   write.mockRestore();

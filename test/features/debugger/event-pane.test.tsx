@@ -143,7 +143,7 @@ it('neither marks the check nor names the broken rule in a lab', async () => {
   expect(document.querySelector('.handler-wrong[data-rule]')).toBeNull();
   expect(document.body).not.toHaveTextContent(
     anyOf(
-      ...Object.values(en.decisions.departures.behaviours),
+      ...Object.values(en.departures.behaviours),
       en.story.deviations.oldTerm,
       en.story.deviations.fewCopies,
       en.story.deviations.commits,

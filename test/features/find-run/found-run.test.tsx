@@ -65,7 +65,7 @@ it('narrates the run when its file is opened, including what the next event viol
         patternOf(en.story.elections.starts, { term: 1 }),
         en.findRun.next.rules([en.invariants.termsAndVotes.title]),
         consecutive(en.eventTitles.voteGranted, /\./),
-        en.decisions.departures.behaviours.voteGiven,
+        en.departures.behaviours.voteGiven,
       ),
     ),
   );

@@ -15,7 +15,7 @@ import { createFigureInput } from '#picture/figure-input.ts';
 import { buildSpaceTimeFigure } from '#picture/space-time/diagram.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { buildStory } from '#story/story.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { explainEvent } from '#texts/describe/events/decisions.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { loadTexts } from '#texts/index.ts';
@@ -70,7 +70,7 @@ test.each(sampleSeeds([1, 2], 24))('every view of random script %i speaks its la
   for (let step = 1; step <= world.step; step++) {
     if (isScaffoldingStep(timeline.spec, step)) continue;
     for (const event of timeline.eventsOf(step)) {
-      const { title, sentence, ruling } = describeEvent(event, name, texts, null);
+      const { title, sentence, ruling } = explainEvent(event, name, texts, null);
       sentences.push(title, sentence, ruling?.why ?? '');
     }
   }

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { buildLinkHash, type OpenLinkResult, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
+import { openScenarioFile } from '#page/sharing/open-file.ts';
+import { buildLinkHash, type OpenLinkResult, openUrlHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { sampleSize } from '../../level.ts';
 import { openRun } from '../page.tsx';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { openScenarioFile } from '#page/sharing/share.ts';
+import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
 import { consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';

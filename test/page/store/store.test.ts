@@ -2,7 +2,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vite
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ClusterPlacedAction } from '#engine/cluster/types.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
-import { openScenarioFile } from '#page/sharing/share.ts';
+import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '#page/store/breakpoints/condition-trigger.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';

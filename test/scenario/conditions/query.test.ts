@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseCondition, parseQuery } from '#scenario/conditions/compile.ts';
-import { describeQueryError } from '#texts/describe/problems.ts';
+import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { en } from '#texts/en/index.ts';
 import { findHitsBetween } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';

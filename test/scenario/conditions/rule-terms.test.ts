@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest';
 import { parseRule } from '#scenario/conditions/rule.ts';
-import { describeQueryError } from '#texts/describe/problems.ts';
+import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 

@@ -4,7 +4,7 @@ import { parseQuery } from '#scenario/conditions/compile.ts';
 import { parseRule } from '#scenario/conditions/rule.ts';
 import { parseScenarioText } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { describeQueryError } from '#texts/describe/problems.ts';
+import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';

@@ -3,12 +3,12 @@ import { FACT_FIELDS } from '#engine/cluster/fact-fields.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
 import { type RuleId, rules } from '#raft/rules.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { explainEvent } from '#texts/describe/events/decisions.ts';
 import { HOST_FIELD_NAMES } from '#texts/describe/template-values.ts';
 import { en } from '#texts/en/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { fillTemplate } from '#texts/template.ts';
-import type { EventText } from '#texts/types.ts';
+import type { ExplainedEvent } from '#texts/types.ts';
 import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { ALL_SCENES } from '../../scenes/answer-keys.ts';
@@ -17,7 +17,7 @@ import { patternOf } from '../../text-patterns.ts';
 
 await loadProtocolTexts('en');
 
-const text = (event: TraceEvent): EventText => describeEvent(event, formatAddress, en, null);
+const text = (event: TraceEvent): ExplainedEvent => explainEvent(event, formatAddress, en, null);
 const event = (server: number, fact: Fact): TraceEvent => ({ step: 1, i: 0, atUs: 0, server, causes: [], fact });
 
 const vote = (values: Record<string, number | null>, granted: boolean): TraceEvent => {
@@ -171,7 +171,7 @@ it.each([
 ])('does not blame a silent leader for a timer that is fired by hand (preVote: %s)', (preVote, expected) => {
   const actions = [{ at: 1, do: 'fireTimer', server: 'S2', timer: 'election' }];
   const fired = runTimeline({ raftlight: 1, servers: 3, raft: { preVote }, actions }, { steps: 1 }).eventsOf(1);
-  const sentences = fired.map((each) => describeEvent(each, formatAddress, en, null, fired).sentence);
+  const sentences = fired.map((each) => explainEvent(each, formatAddress, en, null, fired).sentence);
   expect(sentences).toContain(fillTemplate(expected, { who: 'S2', term: preVote ? 0 : 1 }));
 });
 

@@ -11,10 +11,10 @@ import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
-import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { ConsistencyViolationNote } from '../inspector/client-panel.tsx';
 import { type DebuggerTextContext, getDebuggerTexts } from '../texts/index.ts';
 import { describeArrival, useCurrentEvent } from './current-event.ts';
+import { explainEventInRun } from './explain-event.ts';
 import { HandlerView } from './handler-view.tsx';
 
 function getEventTitle(step: number, { texts, name }: DebuggerTextContext): string {
@@ -60,7 +60,7 @@ export function EventDetails() {
   const { timeline, step, event, isSelected } = useCurrentEvent();
   if (event === null) return <p className="insp-note">{texts.inspector.startHint}</p>;
 
-  const { sentence, ruling } = describeEventInRun(timeline, event, name, texts);
+  const { sentence, ruling } = explainEventInRun(timeline, event, name, texts);
   const arrival = describeArrival({ timeline, step }, hidden, { texts, name });
   // The checks of a handler have their own links to their rules.
   const showsChecks = !hidden.outcomes && (ruling !== null || arrival !== null);

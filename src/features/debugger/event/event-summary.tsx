@@ -3,9 +3,9 @@ import { getHiddenValues } from '#page/scene/focus.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { describeArrival, useCurrentEvent } from './current-event.ts';
+import { explainEventInRun } from './explain-event.ts';
 
 /** Tells the current event in a few lines: what arrived, what happened, and why. */
 export default function EventSummary() {
@@ -18,7 +18,7 @@ export default function EventSummary() {
   if (event === null) return <p className="event-summary">{texts.inspector.startHint}</p>;
   if (hidesAnswer) return <p className="event-summary">{texts.workbench.checksHidden}</p>;
 
-  const { title, sentence, ruling } = describeEventInRun(timeline, event, name, texts);
+  const { title, sentence, ruling } = explainEventInRun(timeline, event, name, texts);
   return (
     <p className="event-summary">
       <b>{describeArrival({ timeline, step }, hidden, { texts, name }) ?? title}</b> {ruling?.why ?? sentence}

@@ -16,7 +16,7 @@ import type { QueryScope } from '#scenario/conditions/scope.ts';
 import type { QueryServers } from '#scenario/conditions/server-names.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
-import { describeQueryError } from '#texts/describe/problems.ts';
+import { describeQueryError } from '#texts/describe/query-problems.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { getHitScan, QueryScan } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';

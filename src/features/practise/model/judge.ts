@@ -2,9 +2,10 @@ import { US_PER_SECOND } from '#base/time.ts';
 import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '#engine/cluster/types.ts';
 import { parseCondition, type Query } from '#scenario/conditions/compile.ts';
 import { addShorthandActions, type LinkParamWarning } from '#scenario/links/handwritten-link.ts';
-import { type ParsedScenario, parseScenario } from '#scenario/parse.ts';
+import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import type { ParsedScenario } from '#scenario/validate.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { createTaskStartScenario, type ExtraMoveKind, type PractiseTask, type TaskMoveKind } from './tasks.ts';
 

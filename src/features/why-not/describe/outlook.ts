@@ -1,7 +1,6 @@
 import { formatHostList, formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import { describeLeaders, describeUnavailable } from '#texts/describe/leadership.ts';
 import { formatDurationMs, formatLineOf, getVariantValues, toTemplateValues } from '#texts/describe/template-values.ts';
-import { describeFirstViolation } from '#texts/describe/violations.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { ClusterFacts } from '../model/facts.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
@@ -9,6 +8,7 @@ import type { PredictedOutcome, WhyNotForecast } from '../model/forecast.ts';
 import type { EndedLeadership } from '../model/history.ts';
 import type { WhyNotTextContext } from '../texts/index.ts';
 import { describeCause, quoteActions } from './causes.ts';
+import { describeFirstViolation } from './first-violation.ts';
 
 /**
  * Gives the evidence in paragraphs: each violated safety rule, what is true now, the cause, and what will

@@ -8,7 +8,7 @@ import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useWork } from '#page/hooks/use-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { describeFirstViolation } from '#texts/describe/violations.ts';
+import { describeFirstViolation } from '../describe/first-violation.ts';
 import { createEndingTimeline } from '../model/ending-timeline.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
 import { AnswerFrame } from './answer-frame.tsx';

@@ -7,10 +7,10 @@ import { findVoteObjection } from '#raft/rules/votes.ts';
 import type { ScenarioWithWarnings } from '#scenario/parse.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
+import { explainEvent } from '#texts/describe/events/decisions.ts';
 import { isDecisionOverruled } from '#texts/describe/events/deviations.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
-import { describeQueryError } from '#texts/describe/problems.ts';
+import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { getTallyValues } from '#texts/describe/tally.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
@@ -130,7 +130,7 @@ function describeJointVotes(tally: Tally, { name, texts }: ScriptTextContext): s
 }
 
 function describeDecision(event: TraceEvent, { name, texts }: ScriptTextContext): string {
-  const { title, sentence, ruling } = describeEvent(event, name, texts, null);
+  const { title, sentence, ruling } = explainEvent(event, name, texts, null);
   return ruling === null ? sentence : title + texts.fullStop + texts.betweenSentences + ruling.why;
 }
 

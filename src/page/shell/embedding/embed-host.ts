@@ -12,7 +12,8 @@ import { describeEvent } from '#texts/describe/events/events.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts, loadTexts } from '#texts/index.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
-import { openScenarioFile, waitForSeekToFinish } from '../../sharing/share.ts';
+import { openScenarioFile } from '../../sharing/open-file.ts';
+import { waitForSeekToFinish } from '../../sharing/share.ts';
 import { appStore, currentTimeline, isEmbedded } from '../../store/store.ts';
 
 /** A message from the embedding page (docs/guides/embedding.md), sent by src/package/element.ts. */

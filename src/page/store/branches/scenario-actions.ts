@@ -1,6 +1,6 @@
 import { weakMemoize } from '#base/memoize.ts';
+import { buildSpec } from '#scenario/build-spec.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
@@ -20,5 +20,5 @@ export function toScenarioWithActions(scenario: Scenario, timeline: Timeline): S
 
 /** Compares the expanded actions, because a file can express the same thing differently, such as one two-way cut. */
 export function hasOnlyOwnActions(scenario: Scenario, timeline: Timeline): boolean {
-  return JSON.stringify(scenarioToSpec(scenario).actions) === JSON.stringify(timeline.spec.actions);
+  return JSON.stringify(buildSpec(scenario).actions) === JSON.stringify(timeline.spec.actions);
 }

@@ -1,20 +1,20 @@
 import type { RaftGuaranteeCaveats } from '#analysis/broken-rules/deviations.ts';
-import type { Fact } from '#engine/cluster/types.ts';
+import type { Fact, TraceEvent } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { type ComparisonName, explainComparisons } from '#raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValues } from '#raft/rules.ts';
 import { fillTemplateUnchecked, type PlaceholderNames } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
-import type { DecisionExplanation } from '../../types.ts';
+import type { ExplainedEvent, HostNamer } from '../../types.ts';
 import { toTemplateValues } from '../template-values.ts';
 import {
   describeEndangeredInvariant,
   getCautiousExplanation,
-  getDeviationTemplate,
   getOverruledValuesTemplate,
-  isDecisionOverruled,
-} from './deviations.ts';
+} from './cautious-explanations.ts';
+import { getDeviationTemplate, isDecisionOverruled } from './deviations.ts';
 import type { EventTextContext } from './event-context.ts';
+import { describeEvent } from './events.ts';
 
 type Explanations = Texts['decisions']['whys'];
 
@@ -171,21 +171,28 @@ function explainVote({ outcome, decisive, values, self }: EvaluatedRule<'voteRul
   return values.candidateLastLogIndex === values.lastLogIndex ? 'logsEndAlike' : 'lengthDecides';
 }
 
-/** Explains what a decision compared and why that led to its outcome. Null for an event that no rule decided. */
-export function explainDecision(
-  fact: Fact,
-  context: EventTextContext,
+/** Like `describeEvent`, and adds what a rule compared and why that led to its outcome. */
+export function explainEvent(
+  event: Pick<TraceEvent, 'server' | 'fact'>,
+  name: HostNamer,
+  texts: Texts,
   doubts: RaftGuaranteeCaveats | null,
-): DecisionExplanation | null {
+  stepEvents: readonly TraceEvent[] = [],
+): ExplainedEvent {
+  const { server, fact } = event;
+  const text = describeEvent(event, name, texts, doubts, stepEvents);
+
   const decision = 'decision' in fact ? fact.decision : undefined;
-  if (decision === undefined) return null;
-  return { rule: decision.rule, why: formatExplanation(fact, decision, context, doubts) };
+  if (decision === undefined) return { ...text, ruling: null };
+
+  const context = { self: server, who: server === null ? '' : name(server), name, texts };
+  return { ...text, ruling: { rule: decision.rule, why: formatExplanation(fact, decision, context, doubts) } };
 }
 
 function formatExplanation(
   fact: Fact,
   decision: Decision,
-  context: EventTextContext,
+  context: Pick<EventTextContext, 'self' | 'who' | 'name' | 'texts'>,
   doubts: RaftGuaranteeCaveats | null,
 ): string {
   const { rule, values } = decision;

@@ -7,7 +7,6 @@ import type { EventText, HostNamer } from '../../types.ts';
 import { editEventDescribers } from '../edits.ts';
 import { getVariantValues, toTemplateValues } from '../template-values.ts';
 import { clientEventDescribers } from './client-events.ts';
-import { explainDecision } from './decisions.ts';
 import { getDeviationTemplate, isDecisionOverruled } from './deviations.ts';
 import {
   chooseEventText,
@@ -57,7 +56,7 @@ function isInDoubt(sentence: string, doubts: RaftGuaranteeCaveats | null): boole
 }
 
 /**
- * Describes what happened in an event and, if a rule decided it, why. `doubts` is set if the run is not correct Raft.
+ * Describes what happened in an event. `doubts` is set if the run is not correct Raft.
  * The sentences about timeouts and accepted AppendEntries also need `stepEvents`, the trace events of the same step.
  */
 export function describeEvent(
@@ -78,7 +77,7 @@ export function describeEvent(
     fact.type === 'Did'
       ? getProtocolFormatters().describeProtocolEvent(fact, context)
       : describeFact(fact, context, doubts);
-  return { title, sentence, ruling: explainDecision(fact, context, doubts) };
+  return { title, sentence };
 }
 
 function describeFact(

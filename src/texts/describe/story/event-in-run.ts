@@ -2,7 +2,7 @@ import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import { listStepFacts } from '#story/facts/step-facts.ts';
 import { findStoryStep } from '#story/rows.ts';
-import { findFault } from '#story/story-step.ts';
+import { findFault, type StoryStep } from '#story/story-step.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { pickPrincipalEvent } from '../../principal.ts';
 import type { Texts } from '../../texts.ts';
@@ -18,19 +18,25 @@ import { describeFact } from './facts.ts';
 export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: HostNamer, texts: Texts): EventText {
   const events = timeline.eventsOf(event.step);
   const text = describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event), events);
-  if (timeline.spec.code === undefined || event.i !== pickPrincipalEvent(events)?.i) return text;
-
-  const step = findStoryStep(timeline, event.step);
-  if (step === undefined || step.host === null) return text;
-  const isOnlyTrigger = event.fact.type === 'MessageReceived' || event.fact.type === 'TimerFired';
-  // Raft's reason for a new role is about earlier steps too, such as those that did not reset the timer.
-  if (step.difference === null && !isOnlyTrigger)
-    return event.fact.type === 'RoleChanged' ? { ...text, ruling: null } : text;
+  const step = findEditedStep(timeline, event);
+  if (step === null || step.host === null || !isToldByItsStep(event, step)) return text;
 
   const context = { timeline, name, texts };
   const facts = findFault(step) === undefined ? listStepFacts(step, timeline) : [];
   const sentences = facts.length === 0 ? [text.sentence] : facts.map((fact) => describeFact(fact, context));
-  if (step.difference !== null && !timeline.spec.code.isOwn)
+  if (step.difference !== null && timeline.spec.code?.isOwn === false)
     sentences.push(describeDifference(step.difference, name(step.host), context));
-  return { title: text.title, sentence: sentences.join(texts.betweenSentences), ruling: null };
+  return { title: text.title, sentence: sentences.join(texts.betweenSentences) };
+}
+
+/** Returns the event's step if it is the principal event of a server that runs edited code. */
+export function findEditedStep(timeline: Timeline, event: TraceEvent): StoryStep | null {
+  if (timeline.spec.code === undefined || event.i !== pickPrincipalEvent(timeline.eventsOf(event.step))?.i) return null;
+
+  const step = findStoryStep(timeline, event.step);
+  return step === undefined || step.host === null ? null : step;
+}
+
+export function isToldByItsStep({ fact }: TraceEvent, { difference }: StoryStep): boolean {
+  return difference !== null || fact.type === 'MessageReceived' || fact.type === 'TimerFired';
 }

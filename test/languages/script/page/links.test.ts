@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { buildLinkHash, openScenarioFile, openUrlHash } from '#page/sharing/share.ts';
+import { openScenarioFile } from '#page/sharing/open-file.ts';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { openRun } from '../../../page/page.tsx';

@@ -11,7 +11,7 @@ import type { Decision } from '#raft/rules.ts';
 import { getValuesByName } from '#raft/rules.ts';
 import type { Switches } from '#raft/switches.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { explainEvent } from '#texts/describe/events/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { evaluateReferenceRule } from '../../../engine/cluster/trace/reference-rules.ts';
 import { en } from '../../../english.ts';
@@ -76,7 +76,7 @@ export function sampleBrokenRuleRun(seed: number): Timeline {
 
 const SERVERS = /^(candidateId|votedFor|transferTo)$/;
 
-const { behaviours, endangered, endangeredSomehow } = en.decisions.departures;
+const { behaviours, endangered, endangeredSomehow } = en.departures;
 const AGAINST_RAFT = anyOf(...Object.values(behaviours));
 const DOUBT = anyOf(endangered, endangeredSomehow);
 const BLAMED_RULES = patternOf(endangered, { labels: /(?<labels>.+)/ });
@@ -158,7 +158,7 @@ export function checkDecisionReasons(timeline: Timeline): ReasonCheckResult {
       const decided = decision === undefined ? null : buildDecisionContext(run, event, decision);
       if (decided === null) continue;
       decisions++;
-      const why = describeEvent(event, formatAddress, en, getGuaranteeCaveatsAt(timeline, event)).ruling?.why ?? '';
+      const why = explainEvent(event, formatAddress, en, getGuaranteeCaveatsAt(timeline, event)).ruling?.why ?? '';
       const explanation = why.slice(0, DOUBT.exec(why)?.index).trimEnd();
       if (!isTrue(explanation, decided)) note(explanation, run.step);
       const blamed = BLAMED_RULES.exec(why)?.groups?.['labels'];

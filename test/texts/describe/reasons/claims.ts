@@ -27,7 +27,7 @@ export interface DecisionContext {
 type Claim = readonly [messages: readonly string[], holds: (decided: DecisionContext) => boolean];
 
 const { whys } = en.decisions;
-const { uncertain, values, behaviours } = en.decisions.departures;
+const { uncertain, values, behaviours } = en.departures;
 
 const against = (outcome: boolean) => (d: DecisionContext) => d.yes === outcome && d.raft !== outcome;
 const agreed = (outcome: boolean) => (d: DecisionContext) => d.yes === outcome && d.raft === outcome;

@@ -3,7 +3,7 @@ import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import { listFaults } from '#features/debugger/event/handler-steps.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
+import { explainEvent } from '#texts/describe/events/decisions.ts';
 import { en } from '../../../english.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { anyOf, patternOf } from '../../../text-patterns.ts';
@@ -18,7 +18,7 @@ function reasons(members: object, matches: (fact: Fact) => boolean) {
   return events
     .filter(({ fact }) => matches(fact))
     .map((event) => ({
-      why: describeEvent(event, formatAddress, en, getGuaranteeCaveatsAt(timeline, event)).ruling?.why,
+      why: explainEvent(event, formatAddress, en, getGuaranteeCaveatsAt(timeline, event)).ruling?.why,
       broken: listFaults(timeline, event.step, [], en, formatAddress),
     }));
 }

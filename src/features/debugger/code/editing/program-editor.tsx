@@ -74,7 +74,7 @@ export default function ProgramEditor({ programId, verdict }: Props) {
       <section ref={box} className="program-editor" tabIndex={-1} />
       {view !== null && <RunInEditor view={view} />}
       <div aria-live="polite" className="program-problem">
-        {!isStored && <p className="code-fault">{texts.dialogs.work.notSaved}</p>}
+        {!isStored && <p className="code-fault">{texts.missing.notSaved}</p>}
         {view !== null && problem !== undefined && (
           <Problem view={view} problem={problem} onSolved={() => setProblem(undefined)} />
         )}

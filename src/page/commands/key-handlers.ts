@@ -1,0 +1,50 @@
+import { getTexts } from '#texts/index.ts';
+import { typeAhead } from '../input/type-ahead.ts';
+import { getAnswerKeyHandler } from '../scene/quiz.ts';
+import { createCommandContext, type UiCommand } from '../store/command.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
+import { appStore, isAudienceWindow, isPresentationMode } from '../store/store.ts';
+import type { AppStore } from '../store/types.ts';
+import { isCharacter, type KeyPress } from './keyboard-shortcuts.ts';
+import { listPageCommands } from './page-commands.ts';
+
+/** Returns what a key does at present, or null if it is left to the browser. */
+export function findKeyHandler({ key, typed }: KeyPress): (() => void) | null {
+  const state = appStore.getState();
+
+  // Text belongs to a dialog or field that has been requested, even while that is still loading.
+  if (typed.length === 1 && !/^(Ctrl|Alt) /.test(key)) {
+    const isSearchLoading = state.dialog?.kind === 'palette' || state.requestedField === 'eventSearch';
+    if (isSearchLoading) return () => typeAhead(typed);
+    if (state.dialog !== null) return null;
+  }
+
+  const isPresenting = isPresentationMode(state);
+  // Single-character shortcuts can be disabled (WCAG 2.1.4).
+  if (isCharacter(key) && !state.preferences.singleKeys) return null;
+  if (state.route !== null) return findCommandHandler(key, state);
+  // A clicker's start button sends F5, which must not reload a full-screen presentation.
+  if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
+  if (isAudienceWindow(state) && state.overlay.frozen && key !== 'F') return null;
+  const answer = getAnswerKeyHandler(isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
+  return answer ?? findCommandHandler(key, state);
+}
+
+function findCommand(key: string, state: AppStore): UiCommand | undefined {
+  const context = createCommandContext(getWorldAtCursor(state), state);
+  const inactiveSection = isPresentationMode(state) ? 'panels' : 'presentation';
+  return listPageCommands(context).find(
+    ({ keys = [], keySection }) => keys.includes(key) && keySection !== inactiveSection,
+  );
+}
+
+/** The key of a disabled command says why it is disabled. */
+function findCommandHandler(key: string, state: AppStore): (() => void) | null {
+  const command = findCommand(key, state);
+  if (command === undefined || (state.route !== null && command.keepsRoute !== true)) return null;
+  const { run, reasonIfNot } = command;
+  if (reasonIfNot === null) return run;
+  const text = getTexts(state.language).actionBar.unavailable(reasonIfNot);
+  const holds = (): boolean => findCommand(key, appStore.getState())?.reasonIfNot === reasonIfNot;
+  return () => state.setNotice({ kind: 'info', text, holds });
+}

@@ -1,0 +1,10 @@
+import { linkModule } from '../loading/lazy-module.ts';
+import { useAppState } from '../store/hooks.ts';
+import type * as SceneControls from './scene-controls.ts';
+
+export const sceneControls = linkModule(() => import('./scene-controls.ts'));
+
+/** Null until the page has started. */
+export function useSceneControls(): typeof SceneControls | null {
+  return useAppState(sceneControls.peek);
+}

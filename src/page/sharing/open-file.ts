@@ -1,0 +1,87 @@
+import { ok } from '#base/result.ts';
+import { listCodeWarnings, prepareScenario } from '#scenario/checks/check-code.ts';
+import { findUnusedInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
+import { isScript } from '#scenario/is-script.ts';
+import { decodeFileText } from '#scenario/json/json-text.ts';
+import { isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
+import { parseScenarioFile } from '#scenario/parse.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { summarizeUnusedInput } from '#texts/describe/problems.ts';
+import { getTexts, loadTexts } from '#texts/index.ts';
+import { openPlaylist } from '../scene/playlist.ts';
+import { scriptReaderPort } from '../script/reader-port.ts';
+import { getFeatures } from '../store/feature.ts';
+import { beginNavigation } from '../store/navigation.ts';
+import { loadWithRetry } from '../store/resource-loading.ts';
+import { appStore } from '../store/store.ts';
+
+import { type OpenLinkResult, refuseScript, SUPERSEDED, validateQuestions } from './share.ts';
+
+/** Larger files are rejected without being read. */
+const MAX_FILE_BYTES = 8_000_000;
+
+/** Opens a scenario, script or playlist. Errors give their location in the file, and warnings are shown as a notice. */
+export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
+  const navigation = beginNavigation();
+  await loadTexts(appStore.getState().language);
+  const texts = getTexts(appStore.getState().language);
+  const { links } = texts;
+  if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
+
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const { text } = decodeFileText(bytes);
+  if (isPlaylistFile(text)) {
+    const list = parsePlaylistFile(text);
+    if (!list.ok) return { kind: 'problem', message: list.error };
+    if (navigation.isSuperseded()) return SUPERSEDED;
+    await openPlaylist(list.value);
+    return { kind: 'fine' };
+  }
+
+  if (isScript(text, file.name)) {
+    const refusal = refuseScript();
+    if (refusal) return refusal;
+
+    const { openScript } = await loadWithRetry('file', scriptReaderPort.load);
+    return openScript(text, { kind: 'file', name: file.name }, navigation);
+  }
+
+  const read = parseScenarioFile(bytes);
+  if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
+  const { scenario } = read.value;
+
+  const refusal = scenario.script && refuseScript();
+  if (refusal) return refusal;
+
+  const prepared = await prepareScenario(ok(scenario));
+  if (!prepared.ok) return { kind: 'problem', message: prepared.error.map(formatScenarioProblem).join('\n') };
+  const ofCode = listCodeWarnings(scenario);
+  const warnings = [...read.value.warnings, ...ofCode.warnings, ...ofCode.notes, ...read.value.notes];
+
+  const problem = await runWork(validateQuestions(scenario));
+  if (problem !== null) return { kind: 'problem', message: problem };
+  if (!navigation.open(scenario, { kind: 'file', name: file.name })) return SUPERSEDED;
+
+  const notice = [
+    warnings.length === 0 ? '' : links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')),
+    summarizeUnusedInput(withoutSecrets(findUnusedInput(scenario), scenario), texts),
+  ]
+    .filter(Boolean)
+    .join(' ');
+  if (notice !== '') appStore.getState().setNotice({ kind: 'info', text: notice });
+  return { kind: 'fine' };
+}
+
+/**
+ * Tries a single file as a scenario first, then offers the files to the features. Shows a notice if that file is
+ * unreadable.
+ */
+export async function openDroppedFiles(files: readonly File[]): Promise<void> {
+  const [file, ...more] = files;
+  const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(file);
+  if (outcome !== null && outcome.kind !== 'problem') return;
+  for (const { openFiles } of getFeatures()) if ((await openFiles?.(files)) === true) return;
+  if (file === undefined || outcome === null) return;
+  appStore.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
+}
