@@ -31,7 +31,9 @@ export function findRecentSteps(timeline: Timeline, stops: readonly StopJson[], 
   const { spec } = timeline;
   const positions = stops.length === 0 ? [] : getFinder(timeline, stops).all();
   const here = positions.filter((position) => position.step === step).map(({ stopIndex }) => stopIndex);
-  const stopIndex = Math.max(-1, ...here.map((triggerIndex) => triggerIndex % stops.length));
+  // A stop with a figure has no live picture.
+  const indexes = here.map((triggerIndex) => triggerIndex % stops.length);
+  const stopIndex = Math.max(-1, ...indexes.filter((index) => stops[index]?.figure === undefined));
   const stop = stops[stopIndex];
   const isAnswer = stop?.question !== undefined && here.includes(stops.length + stopIndex);
 

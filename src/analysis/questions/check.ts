@@ -3,13 +3,14 @@ import { listQuestionParseErrors, parseQuestionOfStop } from '#scenario/question
 import { getStops, type Scenario } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { evaluateQuestion } from './answer.ts';
-import { locateStops } from './locate-stops.ts';
+import { listUnreachedFrames, locateStops, type UnreachedFrame } from './locate-stops.ts';
 
 /** A problem that makes a scene unfit to be shown. */
 export type SceneProblem =
   /** An action had no effect, with its step and the reason. */
   | { readonly kind: 'ignoredAction'; readonly step: number; readonly action: string; readonly reason: string }
   | { readonly kind: 'unreached'; readonly stopIndex: number }
+  | ({ readonly kind: 'unreachedFrame' } & UnreachedFrame)
   | { readonly kind: 'undecided'; readonly stopIndex: number; readonly holding: number }
   | { readonly kind: 'unreadable'; readonly stopIndex: number; readonly member: string }
   | { readonly kind: 'silent'; readonly stopIndex: number }
@@ -53,6 +54,7 @@ export function validateScene(timeline: Timeline, scenario: Scenario): SceneProb
     }
   });
 
+  for (const frame of listUnreachedFrames(timeline, stops)) found.push({ kind: 'unreachedFrame', ...frame });
   return found;
 }
 

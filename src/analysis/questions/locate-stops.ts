@@ -1,7 +1,7 @@
 import { US_PER_SECOND } from '#base/time.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
-import type { StopJson } from '#scenario/types.ts';
-import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
+import type { FrameJson, StopJson } from '#scenario/types.ts';
+import { compareCursors, type RunCursor, type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
 /** Where a stop lies in a run, and where its question is decided. Undefined if the run does not get there. */
@@ -25,6 +25,36 @@ export function locateStops(timeline: Timeline, stops: readonly StopJson[]): Sto
     asked: asked.find((stop) => stop.stopIndex === stopIndex),
     decided: decided.find((stop) => stop.stopIndex === stopIndex),
   }));
+}
+
+/** Locates the frames of a stop's figure, as stops are located. Undefined for one that is not reached by `stop`. */
+export function locateFrames(
+  timeline: Timeline,
+  frames: readonly FrameJson[],
+  stop: RunCursor,
+): (RunCursor | undefined)[] {
+  const found = new StopFinder(timeline, frames.map(triggerFromJson), () => true).all();
+  return frames.map((_, frameIndex) => {
+    const position = found.find(({ stopIndex }) => stopIndex === frameIndex);
+    const moment = position && { step: position.step, atUs: position.atUs };
+    return moment !== undefined && compareCursors(moment, stop) <= 0 ? moment : undefined;
+  });
+}
+
+export interface UnreachedFrame {
+  readonly stopIndex: number;
+  readonly frameIndex: number;
+}
+
+/** Lists the frames that are missing from the figures of the stops that the run has reached. */
+export function listUnreachedFrames(timeline: Timeline, stops: readonly StopJson[]): UnreachedFrame[] {
+  return locateStops(timeline, stops).flatMap(({ asked }, stopIndex) => {
+    const frames = stops[stopIndex]?.figure?.frames;
+    if (asked === undefined || frames === undefined) return [];
+    return locateFrames(timeline, frames, asked).flatMap((moment, frameIndex) =>
+      moment === undefined ? { stopIndex, frameIndex } : [],
+    );
+  });
 }
 
 /** Every scene ends within this time. */

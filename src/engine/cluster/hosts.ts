@@ -30,3 +30,10 @@ export function listServerHosts({ hosts }: Cluster): ServerHost[] {
 export function listRaftStates(cluster: Cluster): Server[] {
   return listServerHosts(cluster).map((host) => host.state.raft);
 }
+
+/** Lists the clients that have never been given anything to do. */
+export function listIdleClients({ hosts }: World): Address[] {
+  return hosts
+    .filter(({ state }) => state.kind === 'client' && state.requestCount + state.errandCount === 0)
+    .map(({ address }) => address);
+}

@@ -103,6 +103,7 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
       <PrintHeader {...paper} />
       {paper.kind === 'strip' && <StopStrip stops={paper.scenes.flatMap(({ stops }) => stops)} />}
       {paper.kind === 'key' && parts.flat().map((question) => <PrintedAnswer key={question.number} {...question} />)}
+      {paper.kind === 'key' && paper.scenes.map((scene) => <SceneFigures key={scene.title} {...scene} />)}
       {paper.kind === 'key' && paper.scenes.map((scene) => <SceneStory key={scene.title} {...scene} />)}
       {paper.kind === 'handout' &&
         parts.map((part, index) => (
@@ -156,16 +157,41 @@ function Pictures({ pictures }: Pick<PrintedStop, 'pictures'>) {
   );
 }
 
+function Frames({ frames }: Pick<PrintedStop, 'frames'>) {
+  return (
+    <div className="printed-frames">
+      {frames.map(({ caption, svg }) => (
+        <figure key={caption}>
+          <figcaption>{caption}</figcaption>
+          <InlineSvg className="printed-frame" svg={svg} />
+        </figure>
+      ))}
+    </div>
+  );
+}
+
+/** A figure gives answers away, so the key has it, and the students' handout does not. */
+function SceneFigures({ stops }: PrintedScene) {
+  return stops
+    .filter(({ frames }) => frames.length > 0)
+    .map(({ stopIndex, text, frames }) => (
+      <section key={stopIndex} className="printed-story">
+        <h2>{text}</h2>
+        <Frames frames={frames} />
+      </section>
+    ));
+}
+
 function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
   const { spacetime } = useFeatureTexts(getPicturesTexts);
   return (
     <ol className="printed-stops">
-      {stops.map(({ stopIndex, time, text, pictures }, index) => (
-        <li key={stopIndex}>
+      {stops.map(({ stopIndex, time, text, pictures, frames }, index) => (
+        <li key={stopIndex} data-wide={frames.length > 0 || undefined}>
           <p className="printed-text">
             <b>{index + 1}.</b> <small>{spacetime.now(time)}</small> {text}
           </p>
-          <Pictures pictures={pictures} />
+          {frames.length > 0 ? <Frames frames={frames} /> : <Pictures pictures={pictures} />}
         </li>
       ))}
     </ol>

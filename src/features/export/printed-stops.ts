@@ -11,11 +11,12 @@ import type { PageTextContext } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { listKnownPeers } from '#picture/cluster/connections.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
+import { prepareStopFigure } from '#picture/frames/stop-figure.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
 import { hasClocks } from '#picture/protocols/clock-chart.ts';
 import { buildStoryPages } from '#picture/story/export.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
-import type { StopJson } from '#scenario/types.ts';
+import type { Scenario, StopJson } from '#scenario/types.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from './formats/picture.ts';
 import type { QuizItem } from './quiz/quiz-item.ts';
@@ -28,6 +29,8 @@ export interface PrintedStop {
   readonly text: string;
   /** The pictures, printed side by side. */
   readonly pictures: readonly { readonly view: FigureName; readonly svg: string }[];
+  /** The frames of the stop's figure, which it has in place of pictures. */
+  readonly frames: readonly { readonly caption: string; readonly svg: string }[];
   readonly item: QuizItem | null;
 }
 
@@ -76,13 +79,34 @@ export async function buildPrintedStops(
       hidden: isStrip ? NOTHING_HIDDEN : findHiddenValues(json, timeline.worldAt(step)),
       ...(isStrip && { room: STRIP_PICTURE_WIDTH }),
     };
-    const views = viewsAt(json, subject);
+    const views = json.figure === undefined ? viewsAt(json, subject) : [];
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
     const item = items.find((candidate) => candidate.stopIndex === stopIndex) ?? null;
     const text = describeStop(json, context);
-    printed.push({ stopIndex, time: formatFixedMs(atUs), text, pictures, item });
+    const frames = printFrames(json, scene.scenario, subject, context);
+    printed.push({ stopIndex, time: formatFixedMs(atUs), text, pictures, frames, item });
   }
   return printed;
+}
+
+/** The size in pixels that the frames of a figure share, across the page. */
+const PRINTED_FIGURE_SIZE = { width: 900, height: 290 };
+
+function printFrames(
+  { figure }: StopJson,
+  scenario: Scenario,
+  { timeline, step, atUs, texts }: FigureInput,
+  { localize }: PageTextContext,
+): PrintedStop['frames'] {
+  if (figure === undefined) return [];
+
+  const { frames } = prepareStopFigure({ scenario, timeline, stop: { step, atUs }, figure, texts, localize });
+  const size = { ...PRINTED_FIGURE_SIZE, width: PRINTED_FIGURE_SIZE.width / frames.length };
+  return frames.map(({ caption, picture }) =>
+    picture === null
+      ? { caption: caption + texts.common.signs.colon + texts.scenePlayback.figure.unreached, svg: '' }
+      : { caption, svg: figureToSvg(picture.draw(size), 'light') },
+  );
 }
 
 /** On paper, a `say:` adds to its line and does not replace it. */

@@ -68,10 +68,14 @@ export function StopEditor({ stop, index, onChange }: Props & { readonly index: 
       {required('text', asks ? author.situation : author.text, !asks)}
       {optional('notes')}
       {asks && <RevealField stop={stop} index={index} onChange={onChange} />}
-      <HighlightField stop={stop} onChange={onChange} />
-      <Button variant="quiet" onClick={toggleQuestion}>
-        {asks ? author.removeQuestion : author.addQuestion}
-      </Button>
+      {stop.figure === undefined && (
+        <>
+          <HighlightField stop={stop} onChange={onChange} />
+          <Button variant="quiet" onClick={toggleQuestion}>
+            {asks ? author.removeQuestion : author.addQuestion}
+          </Button>
+        </>
+      )}
     </div>
   );
 }

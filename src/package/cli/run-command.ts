@@ -1,4 +1,6 @@
+import { listUnreachedFrames } from '#analysis/questions/locate-stops.ts';
 import type { Json } from '#base/canonical.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { joinLines } from '#base/escape-controls.ts';
 import { formatFixedMs } from '#base/time.ts';
 import type { DecideOrder } from '#engine/broken-rules/forced-answer.ts';
@@ -152,7 +154,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
     undone: actions.listRefusals(lines),
     unreachedActions: actions.listUnreached(),
     unusedDecisions: actions.listUnusedDecisions(),
-    unreachedStops: findUnreachedStops(scenario, { atUs: run.nowUs, steps: run.step }, io),
+    ...findUnreachedMoments(scenario, { atUs: run.nowUs, steps: run.step }, io),
   };
 
   const output = args.json
@@ -172,7 +174,8 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
 
   if (violations.length + codeFailures.length > 0) return ExitCode.unsafe;
   if (isRefused(lines)) return ExitCode.refused;
-  return args.strict && undone.undone.length + undone.unreachedStops.length > 0 ? ExitCode.undone : ExitCode.ok;
+  const isIncomplete = undone.undone.length + undone.unreachedStops.length > 0 || undone.unreachedFrames !== undefined;
+  return args.strict && isIncomplete ? ExitCode.undone : ExitCode.ok;
 }
 
 function isRefused(lines: readonly DescribedLine[] = []): boolean {
@@ -185,7 +188,9 @@ interface UnfinishedItems {
   readonly unreachedActions: readonly number[];
   /** Those of the `decide` actions that were given, and changed no decision. */
   readonly unusedDecisions: readonly number[];
+  /** Stops and frames are numbered from 1. */
   readonly unreachedStops: readonly number[];
+  readonly unreachedFrames?: readonly { readonly stop: number; readonly frame: number }[];
 }
 
 function formatUnfinished({
@@ -193,6 +198,7 @@ function formatUnfinished({
   unreachedActions,
   unusedDecisions,
   unreachedStops: stops,
+  unreachedFrames = [],
 }: UnfinishedItems): string[] {
   const [first, ...later] = unreachedActions;
   const more = later.length === 0 ? '' : ` and ${later.length} more`;
@@ -201,6 +207,7 @@ function formatUnfinished({
     ...(first === undefined ? [] : [`NOT REACHED the run does not reach actions[${first}]${more}`]),
     ...unusedDecisions.map((index) => `NOT REACHED the run does not reach a decision that actions[${index}] changes`),
     ...stops.map((stop) => `NOT REACHED the run does not reach stop ${stop}`),
+    ...unreachedFrames.map(({ stop, frame }) => `NOT REACHED the run does not reach frame ${frame} by stop ${stop}`),
   ];
 }
 
@@ -373,16 +380,30 @@ function listForced(host: ClusterHost | null): readonly DecideOrder[] {
   return host?.state.kind === 'server' ? (host.state.forced ?? []) : [];
 }
 
-/** Returns the 1-based numbers of the scene's stops that the run does not reach within the limit. */
-function findUnreachedStops(
+/** Finds the scene's stops, and the frames of their figures, that the run does not reach within the limit. */
+function findUnreachedMoments(
   scenario: Scenario,
   until: { readonly atUs: number; readonly steps: number },
   io: CliIo,
-): number[] {
+): Pick<UnfinishedItems, 'unreachedStops' | 'unreachedFrames'> {
   const stops = getStops(scenario);
-  if (stops.length === 0) return [];
+  if (stops.length === 0) return { unreachedStops: [] };
+
   const timeline = Timeline.of(scenarioToSpec(scenario));
   extendWithProgress(timeline, until, io);
-  const reached = new Set(new StopFinder(timeline, stops.map(triggerFromJson)).all().map(({ stopIndex }) => stopIndex));
-  return stops.flatMap((_, stopIndex) => (reached.has(stopIndex) ? [] : [stopIndex + 1]));
+  const triggers = stops.map(triggerFromJson);
+  const reached = new Set(new StopFinder(timeline, triggers).all().map(({ stopIndex }) => stopIndex));
+
+  // A figure at the moment of the previous stop is no further moment that the run could miss.
+  const isTiedFigure = (stopIndex: number): boolean =>
+    stops[stopIndex]?.figure !== undefined && isDeepEqual(triggers[stopIndex], triggers[stopIndex - 1]);
+  const unreachedStops = stops.flatMap((_, stopIndex) =>
+    reached.has(stopIndex) || isTiedFigure(stopIndex) ? [] : stopIndex + 1,
+  );
+
+  const unreachedFrames = listUnreachedFrames(timeline, stops).map(({ stopIndex, frameIndex }) => ({
+    stop: stopIndex + 1,
+    frame: frameIndex + 1,
+  }));
+  return { unreachedStops, ...(unreachedFrames.length > 0 && { unreachedFrames }) };
 }

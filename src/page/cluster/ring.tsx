@@ -1,5 +1,6 @@
 import './cluster.css';
 import { useLayoutEffect, useMemo, useState } from 'react';
+import { listIdleClients } from '#engine/cluster/hosts.ts';
 import {
   type ClusterLayout,
   findHostByAddress,
@@ -12,7 +13,7 @@ import type { RenderedStep } from '../hooks/displayed-step.ts';
 import { findSelectionForElement } from '../input/pointing.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { getHiddenValues, type StopFocus } from '../scene/focus.ts';
-import { getSceneSurvey, listIdleClients } from '../scene/survey.ts';
+import { getSceneSurvey } from '../scene/survey.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';

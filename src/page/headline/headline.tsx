@@ -138,7 +138,9 @@ export function HeadlineAnnouncer() {
   const { kind, tag, above, main, below } = useHeadlineContent();
   const context = useTextContext();
   const answers = useAppState((state) => describeAnswers(state, context));
-  const parts = kind === 'answer' ? [tag, answers, main] : [tag, above, main, below, answers];
+  const frames = useAppState((state) => getStopAtCursor(state)?.figure?.frames) ?? [];
+  const captions = frames.map(({ caption }) => context.localize(caption));
+  const parts = kind === 'answer' ? [tag, answers, main] : [tag, above, main, below, answers, ...captions];
   const announced = useAnnouncement(parts.filter(Boolean).join(' '), kind === 'row' || kind === 'whatIf' ? main : null);
   return (
     <p className="visually-hidden" role={kind === 'broken' ? 'alert' : 'status'} aria-atomic="true">

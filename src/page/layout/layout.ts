@@ -21,6 +21,8 @@ export interface SceneFacts {
   readonly isOnlyAboutLogs: boolean;
   /** Whether a question is open, or its answer is being played or read. */
   readonly showsQuestion: boolean;
+  /** Whether the stop at the cursor has a figure, which takes the picture's place. */
+  readonly showsFigure?: boolean;
   /** Whether the question is answered by tapping something in the primary pane. */
   readonly asksForTap: boolean;
   /** What the displayed question rests on. Null without a question about Raft. */
@@ -224,7 +226,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     ...describeFoot(inputs),
     foldsActions: !hasDebugger && shouldFoldActions(inputs),
     hasLowTimeline: isTimelineLow(hasDebugger && !hasHeadline, inputs),
-    table: describeTable(toolColumn !== null || open.includes('logs'), inputs),
+    table: describeTable(toolColumn !== null || open.includes('logs') || mainSlot.active === 'figure', inputs),
   };
 }
 
@@ -415,6 +417,7 @@ function isPaneOpen(pane: PaneId, { view, isPresenting, choice, wanted }: Inputs
 function arrangePicture(open: readonly PaneId[], inputs: Inputs): readonly (readonly PaneId[])[] {
   const { scene, isSmall, given } = inputs;
   if (inputs.isPresenting && inputs.view.overlay.showsStory) return [['story']];
+  if (scene.showsFigure === true && !inputs.choice.isDebuggerOpen) return [['figure']];
   if (scene.isSmallProtocol && given.length === 0) return arrangeProtocol(open, inputs);
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((pane) => pane !== main);

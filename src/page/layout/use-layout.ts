@@ -16,6 +16,7 @@ import { hasStops, isStandaloneRun } from '../store/current-run.ts';
 import { getFeatures, type LayoutNeeds } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
+import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { isScriptPresented } from '../store/script/script.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
@@ -94,6 +95,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs,
     isOnlyAboutLogs: state.scenario.view?.table === 'alone',
     showsQuestion: question !== null,
+    showsFigure: question === null && getStopAtCursor(state)?.figure !== undefined,
     asksForTap: question?.json.tap !== undefined,
     premises: survey === null || protocolPanes !== null ? null : getPremises(state, survey),
     isFreePlay: !hasStops(state) && isStandaloneRun(state),

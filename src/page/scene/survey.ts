@@ -2,7 +2,7 @@ import type { RunStop } from '#analysis/questions/answer.ts';
 import { locateStops, type StopPositions } from '#analysis/questions/locate-stops.ts';
 import { at } from '#base/assert.ts';
 import { createWeakCache } from '#base/memoize.ts';
-import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { listIdleClients, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -40,12 +40,6 @@ const STEPS_PER_CHECK = 100;
 
 function countEntries(world: World): number {
   return Math.max(0, ...listRaftStates(world).map(({ log }) => log.lastIndex));
-}
-
-export function listIdleClients({ hosts }: World): Address[] {
-  return hosts
-    .filter(({ state }) => state.kind === 'client' && state.requestCount + state.errandCount === 0)
-    .map(({ address }) => address);
 }
 
 /** `lengths` has the length of the longest log at each moment of the scene. */

@@ -36,12 +36,16 @@ function ScenePicture() {
 
 const SpaceTimeView = preload(lazyComponent(() => import('../diagrams/space-time-view.tsx')));
 
+const StopFigure = lazyComponent(() => import('../diagrams/stop-figure.tsx'));
+
 function PaneContent({ id }: { readonly id: PaneId }) {
   switch (id) {
     case 'cluster':
       return <ClusterView />;
     case 'picture':
       return <ScenePicture />;
+    case 'figure':
+      return <StopFigure />;
     case 'logs':
       return <LogsOrProcesses />;
     case 'spaceTime':
@@ -52,11 +56,12 @@ function PaneContent({ id }: { readonly id: PaneId }) {
 }
 
 export function usePaneTitles(areShort = false): { readonly [P in PaneId]: string } {
-  const { shell, protocols, pictures, branches } = useTexts();
+  const { shell, protocols, pictures, branches, scenePlayback } = useTexts();
   const picture = useAppState(getSceneDiagram);
   const drawing = useAppState(getProtocolPanes)?.drawing;
   return {
     ...shell,
+    figure: scenePlayback.figure.title,
     'list-breakpoints': shell.breakpoints,
     'list-watches': shell.watches,
     'list-whatIfs': branches.title,

@@ -1,5 +1,6 @@
 import { clamp } from '#base/clamp.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { ORIGIN, type Size } from '../layout/point.ts';
@@ -15,7 +16,7 @@ import {
 } from '../messages/message-names.ts';
 import { formatFigureTitle } from '../svg/title.ts';
 import { buildClusterAnnotations, type Highlights, listViolatingServers } from './cluster.ts';
-import { getHostPosition, layOutCluster } from './cluster-layout.ts';
+import { getHostPosition, layOutCluster, simplifyForScene } from './cluster-layout.ts';
 import { buildNetworkFigure } from './connections.ts';
 import { buildHostFigure, getGaugeDashArray, type TimeGauge } from './hosts.ts';
 import { buildProcessFigure } from './process-figure.ts';
@@ -23,16 +24,22 @@ import { buildProcessFigure } from './process-figure.ts';
 const FADE_MS = 120;
 const DEFAULT_SIZE = { width: 520, height: 476 };
 
+interface ClusterFigureOptions extends Pick<Highlights, 'addMarks' | 'layer' | 'majorities' | 'omitsConfigurations'> {
+  /** If set, the ring is simplified as in a scene, and these clients are left out. */
+  readonly idleClients?: readonly Address[];
+}
+
 /** Draws the cluster at a moment. The live view draws the same layers in the same order, but updates each alone. */
 export function buildClusterFigure(
   { timeline, step, atUs, pace, name, texts, hidden, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
-  overlays: Pick<Highlights, 'addMarks' | 'layer'> = {},
+  { idleClients, ...overlays }: ClusterFigureOptions = {},
 ): Figure {
   const world = timeline.worldAt(step);
   const { spec } = timeline;
   const addresses = world.hosts.map(({ address }) => address);
-  const layout = layOutCluster(addresses, world.links, size);
+  const whole = layOutCluster(addresses, world.links, size);
+  const layout = idleClients === undefined ? whole : simplifyForScene(whole, idleClients);
   const context = { layout, spec, name, texts, hidden, omits };
 
   const network = buildNetworkFigure(world.links, context);
@@ -47,7 +54,8 @@ export function buildClusterFigure(
   const messages = layOutMessages(moment, context);
 
   const drawGauge = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
-  const hosts = world.hosts.map((host) => {
+  const shownHosts = world.hosts.filter(({ address }) => idleClients?.includes(address) !== true);
+  const hosts = shownHosts.map((host) => {
     const { timer, marks } = (host.state.kind === 'process' ? buildProcessFigure : buildHostFigure)(host, context);
     return groupAt(getHostPosition(layout, host.address), [...(timer ? [drawGauge(timer)] : []), ...marks]);
   });

@@ -1,7 +1,7 @@
 import type { Address } from '#engine/simulation/types.ts';
-import { interpolatePoint, type Point } from '../layout/point.ts';
+import { interpolatePoint, ORIGIN, type Point } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
-import { buildPolylinePath, type FigureMark } from '../marks/mark.ts';
+import { buildPolylinePath, type FigureMark, groupAt } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import type { ClusterLayout } from './cluster-layout.ts';
 import { buildOutlineAround } from './partition-shapes.ts';
@@ -13,19 +13,18 @@ export interface LabelledMajority {
   readonly label: string;
 }
 
+const FILL_OPACITY = 0.09;
+
 /** Outlines each majority. The outlines differ in radius and dash, so that both show around a shared server. */
 export function drawMajorityOutlines(layout: ClusterLayout, majorities: readonly LabelledMajority[]): FigureMark[] {
   return majorities.map(({ servers, label }, index) => {
     const radius = OUTER_RADIUS * layout.ring.scale + 1 + 4 * index;
-    const outline = buildOutlineAround(layout, servers, radius);
-    const style = { fill: 'accent', stroke: 'accent', thickness: 1.5, ...(index > 0 && { dash: [6, 4] }) } as const;
-    return {
-      kind: 'path',
-      d: `${buildPolylinePath(outline, false)}Z`,
-      className: 'majority',
-      meaning: { kind: 'majority', value: label },
-      ...style,
-    };
+    const d = `${buildPolylinePath(buildOutlineAround(layout, servers, radius), false)}Z`;
+    const marks: FigureMark[] = [
+      groupAt(ORIGIN, [{ kind: 'path', d, fill: 'accent' }], { opacity: FILL_OPACITY }),
+      { kind: 'path', d, stroke: 'accent', thickness: 1.5, ...(index > 0 && { dash: [6, 4] }) },
+    ];
+    return groupAt(ORIGIN, marks, { className: 'majority', meaning: { kind: 'majority', value: label } });
   });
 }
 

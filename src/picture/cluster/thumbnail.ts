@@ -34,7 +34,7 @@ interface Moment {
 /** Lists the stops of a scene, or the ends of its script's lines. */
 function listMoments(scenario: Scenario, texts: Texts): Moment[] {
   const timeline = Timeline.of(scenarioToSpec(scenario));
-  const stops = getStops(scenario);
+  const stops = getStops(scenario).filter(({ figure }) => figure === undefined);
   const toMoment = (step: number, atUs: number, stop?: StopJson): Moment => ({
     input: createFigureInput(scenario, timeline, { step, atUs }, 0, texts),
     majorities: findMajorities(timeline, step, { sinceStep: Math.max(0, step - 1), requested: stop?.focus?.tally }),

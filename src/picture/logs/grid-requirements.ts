@@ -118,6 +118,7 @@ export function computeGridRequirements(
       chosen.state ??= false;
   }
 
+  const captionLines = options.omitsKey ? 2 : 3;
   return {
     rows: rows.length,
     lastIndex,
@@ -133,7 +134,7 @@ export function computeGridRequirements(
     hasProgress: columns.progress === true,
     hasTallies: tallies.reserved > 0,
     needsCountLine: tallies.shown + tallies.reserved > 0 || (isFixed ? lastIndex > 0 : !context.hidden.commitment),
-    maxCaptionLines: options.omitsKey ? 2 : 3,
+    maxCaptionLines: options.isBare ? 0 : captionLines,
     measureColumns: (fontSize) => measureSideColumns([...allRows, ...reservedRows], chosen, fontSize, context),
     addTallies: (measured) => {
       const unfolded = options.isWhole === true && lastIndex <= MAX_UNFOLDED_ENTRIES ? lastIndex : MIN_VISIBLE_ENTRIES;

@@ -46,7 +46,8 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     })),
   );
   const tallies = options.tallies?.draw(grid) ?? null;
-  const counts = hidden.commitment || options.isNeutral ? [] : countStoredEntries(options, committed, indexes);
+  const hasCounts = !hidden.commitment && !options.isNeutral && !options.isBare;
+  const counts = hasCounts ? countStoredEntries(options, committed, indexes) : [];
   const table = { ...options, grid, rows, counts, leader: context.leader, tallyDrawing: tallies, width: size.width };
   const drawnRows = rows.map((rowData, row) => ({
     ...rowData,

@@ -81,6 +81,8 @@ export interface LogViewOptions
   readonly isCommitFinal?: boolean;
   /** Omits the key that explains tinted cells and locks, as a presentation does. */
   readonly omitsKey?: boolean;
+  /** Omits the counts and the lines for captions, for a frame that has its own. */
+  readonly isBare?: boolean;
   readonly columns?: ColumnChoices;
   /** Shows the role column, unless commands longer than `x=1` need the space. */
   readonly prefersRoles?: boolean;

@@ -5,7 +5,7 @@ import { editsFromJson } from '../json/action-json.ts';
 import type { JsonPath, ProblemCollector } from '../problem.ts';
 import { scenarioSchema } from '../schema/schema.ts';
 import { visitHostReferences } from '../schema/schema-walk.ts';
-import type { EmphasisJson } from '../types.ts';
+import type { EmphasisJson, FigureJson } from '../types.ts';
 import {
   clientCount,
   finalServerCount,
@@ -265,6 +265,9 @@ function checkStops(scenario: Scenario, known: KnownNames, problems: ProblemColl
       checkEmphasis(stop[member] ?? {}, [...path, member], known, problems);
     checkQuestion(stop, path, problems);
     checkFocus(stop, path, known, problems);
+    checkFigure(stop, path, known, problems);
+    if (stop.figure !== undefined && scenario.lesson !== undefined)
+      problems.add([...path, 'figure'], 'a figure shows Raft servers; remove it from this small protocol');
     if (stop.at === undefined) return;
     const atUs = msToUs(stop.at) ?? 0;
     if (atUs < previousUs) problems.add([...path, 'at'], 'beats must be in chronological order');
@@ -316,6 +319,43 @@ function checkEmphasis(
     problems.add([...path, 'tally'], 'expected only one of "candidate", "possible" and "term"');
   else if (index !== undefined && hasSeveralElections)
     problems.add([...path, 'tally', 'index'], 'copies are paired with the election of one server; remove "index"');
+}
+
+/** The members of a figure, and of a frame's focus, that only one view can show. */
+const FIGURE_MEMBER_VIEWS: Readonly<Partial<Record<string, FigureJson['view']>>> = {
+  columns: 'logs',
+  cells: 'logs',
+  entries: 'logs',
+  servers: 'logs',
+  compare: 'logs',
+  ranges: 'logs',
+  event: 'cluster',
+  majorities: 'cluster',
+};
+
+function checkFigure(stop: StopJson, stopPath: JsonPath, known: KnownNames, problems: ProblemCollector): void {
+  const { figure, question } = stop;
+  if (figure === undefined) return;
+
+  const path = [...stopPath, 'figure'];
+  if (question !== undefined)
+    problems.add(path, 'a stop has a "figure" or a "question", not both; add a second stop at the same moment');
+
+  const checkView = (members: object, at: JsonPath): void => {
+    for (const member of Object.keys(members)) {
+      const view = FIGURE_MEMBER_VIEWS[member] ?? figure.view;
+      if (view !== figure.view) problems.add([...at, member], `this needs a figure with "view": "${view}"`);
+    }
+  };
+  checkView(figure, path);
+
+  for (const [index, frame] of figure.frames.entries()) {
+    const { focus = {} } = frame;
+    const framePath = [...path, 'frames', index];
+    checkTrigger(frame, framePath, known, problems);
+    checkEmphasis(focus, [...framePath, 'focus'], known, problems);
+    checkView(focus, [...framePath, 'focus']);
+  }
 }
 
 function checkFocus({ focus }: StopJson, path: JsonPath, known: KnownNames, problems: ProblemCollector): void {

@@ -27,6 +27,8 @@ export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProbl
   stops.forEach((stop, index) => {
     checkWhen(stop, ['beats', index], scenario, problems);
     if (stop.reveal !== undefined) checkWhen(stop.reveal, ['beats', index, 'reveal'], scenario, problems);
+    for (const [position, frame] of stop.figure?.frames.entries() ?? [])
+      checkWhen(frame, ['beats', index, 'figure', 'frames', position], scenario, problems);
     for (const member of ['focus', 'answerFocus'] as const) {
       const event = stop[member]?.event;
       if (event !== undefined) checkWhen(event, ['beats', index, member, 'event'], scenario, problems);

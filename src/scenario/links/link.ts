@@ -11,7 +11,7 @@ import { formatPlaylist, type Playlist, playlistToJson } from '../library/playli
 import { validatePlaylist } from '../library/validate-playlist.ts';
 import { formatScenarioProblem } from '../problem.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
-import type { Scenario, ScheduledActionJson } from '../types.ts';
+import type { Scenario, ScheduledActionJson, StopJson } from '../types.ts';
 import { type ParsedScenario, validateScenario } from '../validate.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
 import {
@@ -22,7 +22,7 @@ import {
   linkOriginalSchema,
   linkScreenSchema,
 } from './link-screen.ts';
-import { hasCode, unpackLinkedCode, withPackedCode } from './linked-code.ts';
+import { findScenarios, hasCode, unpackLinkedCode, withPackedCode } from './linked-code.ts';
 import {
   decodeMangledLink,
   extractLinkPath,
@@ -63,6 +63,8 @@ const LINK_VERSION_WITH_CHOICES = 2;
 const LINK_VERSION_WITH_NARRATION = 3;
 /** A link with edited code in any of its parts. An older page must not open it, since it might show plain Raft. */
 const LINK_VERSION_WITH_CODE = 4;
+/** A link in which a stop has a figure. An older page would refuse that member, instead of updating itself. */
+const LINK_VERSION_WITH_FIGURE = 5;
 
 /**
  * The maximum length of a whole URL in characters. A longer link may not survive being sent, so a file is offered
@@ -141,8 +143,14 @@ export async function* encodeRunLinkIncrementally(
   return `#/run/v${version}.${packed}.${computeChecksum(packed)}`;
 }
 
+/** Also takes the members of a patch, in which null stands for no stops. */
+function hasFigure({ beats }: { readonly beats?: unknown }): boolean {
+  return Array.isArray(beats) && beats.some((stop: StopJson) => stop.figure !== undefined);
+}
+
 /** Returns the oldest version that can hold the link. */
 function chooseVersion(scenarios: readonly Scenario[], hasChoices: boolean): number {
+  if (scenarios.some(hasFigure)) return LINK_VERSION_WITH_FIGURE;
   if (scenarios.some(({ code }) => code !== undefined)) return LINK_VERSION_WITH_CODE;
 
   const mayHaveNarration = ({ script }: Scenario): boolean => /\b(?:say|note) *[:：]/i.test(script?.text ?? '');
@@ -200,8 +208,18 @@ type PartName = 'debug' | 'original' | 'show';
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
   const json = canonicalJson((await withPackedCode(value)) as Json);
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
-  const versioned = hasCode(value) ? hash.replace(/^(#\/\w+\/v)\d+\./, `$1${LINK_VERSION_WITH_CODE}.`) : hash;
+
+  let versioned = hash;
+  if (hasCode(value)) versioned = raiseVersion(versioned, LINK_VERSION_WITH_CODE);
+  if (findScenarios(value).some(hasFigure)) versioned = raiseVersion(versioned, LINK_VERSION_WITH_FIGURE);
   return `${versioned}${hash.includes('?') ? '&' : '?'}${name}=${packed}${computeChecksum(packed)}`;
+}
+
+function raiseVersion(hash: string, minVersion: number): string {
+  return hash.replace(
+    /^(#\/\w+\/v)(\d+)(?=\.)/,
+    (_, start: string, version: string) => `${start}${Math.max(Number(version), minVersion)}`,
+  );
 }
 
 /** Splits a link at a parameter. The value keeps its `=`, which mail programs write as `=3D`. */

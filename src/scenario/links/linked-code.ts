@@ -12,14 +12,19 @@ function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null;
 }
 
-/** Finds the scenarios with code in JSON that may not be validated yet. In a patch, null stands for no code. */
-function findCodeHolders(part: unknown): JsonObject[] {
+/** Finds the scenarios and their patches in JSON that may not be validated yet. */
+export function findScenarios(part: unknown): JsonObject[] {
   return SCENARIO_PATHS.flatMap((path) => {
     let values = [part];
     for (const key of path.split('.'))
       values = values.filter(isObject).flatMap((value) => (key === '*' ? Object.values(value) : [value[key]]));
-    return values.filter(isObject).filter(({ code }) => code !== undefined && code !== null);
+    return values.filter(isObject);
   });
+}
+
+/** In a patch, null stands for no code. */
+function findCodeHolders(part: unknown): JsonObject[] {
+  return findScenarios(part).filter(({ code }) => code !== undefined && code !== null);
 }
 
 export function hasCode(part: object): boolean {

@@ -176,6 +176,30 @@ const emphasisFields = {
     ),
   ),
 };
+/** A captioned moment of the run, at or before its stop. */
+const frame = objectSchema({
+  ...triggerFields,
+  caption: translated,
+  focus: optionalSchema(
+    objectSchema({
+      servers: emphasisFields.servers,
+      compare: emphasisFields.compare,
+      ranges: emphasisFields.ranges,
+      event: emphasisFields.event,
+      majorities: emphasisFields.majorities,
+    }),
+  ),
+});
+/** Two or three moments that a stop shows side by side, in place of the live picture. */
+const figure = objectSchema({
+  view: enumSchema('logs', 'cluster'),
+  /** The columns beside the logs, besides the name and the role. */
+  columns: tableFields.columns,
+  cells: tableFields.cells,
+  /** The indexes that every frame highlights. With a `term`, every frame also counts that entry's copies. */
+  entries: emphasisFields.entries,
+  frames: listSchema(3, frame, 2),
+});
 /**
  * A stop of a scene. The correct answer is computed from the run, at `reveal` or else at the stop itself. `answer`, the
  * zero-based index of the correct choice, is for questions that the run does not decide.
@@ -193,6 +217,7 @@ const stopSchema = objectSchema({
       hides: optionalSchema(enumSchema('commitment', 'votedFor', 'logs', 'nothing')),
     }),
   ),
+  figure: optionalSchema(figure),
   question: optionalSchema(translated),
   choices: optionalSchema(listSchema(9, choice, 2)),
   answer: optionalSchema(integerSchema(0, 8)),

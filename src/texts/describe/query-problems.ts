@@ -17,6 +17,9 @@ export function describeSceneProblem(problem: SceneProblem, texts: Texts): strin
       reason: translateIgnoredReason(reason, texts),
     });
   }
+  if (problem.kind === 'unreachedFrame')
+    return fillTemplate(sceneProblems.unreachedFrame, { stop, frame: problem.frameIndex + 1 });
+
   const isWithoutAnswer = problem.kind === 'undecided' && problem.holding === 0;
   return fillTemplateUnchecked(sceneProblems[isWithoutAnswer ? 'noChoiceHolds' : problem.kind], { ...problem, stop });
 }

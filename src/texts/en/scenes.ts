@@ -108,6 +108,12 @@ function nameQuestions(numbers: readonly number[]): string {
 export const scenePlayback = {
   start: 'Start',
   nextScene: (title: string) => `Next scene: ${title}`,
+  figure: {
+    title: 'Key moments',
+    order: { first: 'First', middle: 'Then', last: 'In the end' },
+    goThere: 'Go to this moment',
+    unreached: 'The run has not reached this moment.',
+  },
   whatIf: 'What if',
   toRecord: 'Back to the recorded run',
   toScene: 'Back to the scene',

@@ -89,6 +89,12 @@ export const quiz: Texts['quiz'] = {
 export const scenePlayback: Texts['scenePlayback'] = {
   start: '开始',
   nextScene: (title) => `下一个场景：${title}`,
+  figure: {
+    title: '关键时刻',
+    order: { first: '起初', middle: '接着', last: '最后' },
+    goThere: '转到这一时刻',
+    unreached: '运行还没有到达这一时刻。',
+  },
   whatIf: '假如',
   toRecord: '回到所记录的运行',
   toScene: '回到场景',

@@ -39,7 +39,7 @@ const STAGES = [
 
 interface Moment {
   readonly headline: string;
-  /** What may move things: the members, their order around a partition, and a stop's view. */
+  /** What may move things: the members, their order around a partition, and a stop's view or figure. */
   readonly causes: string;
   readonly hasQuestion: boolean;
   readonly places: Readonly<Record<string, readonly number[]>>;
@@ -73,7 +73,11 @@ async function observe(): Promise<Moment> {
   const hasQuestion = isAsking || document.querySelector('.answers, .asked-question, [data-answers]') !== null;
   return {
     headline: document.querySelector('.headline')?.textContent ?? '',
-    causes: [shown, servers.map(({ dataset }) => dataset['server'])].join(),
+    causes: [
+      shown,
+      document.querySelector('.region-figure') !== null,
+      servers.map(({ dataset }) => dataset['server']),
+    ].join(),
     hasQuestion,
     places,
     isAsking,

@@ -1,4 +1,6 @@
+import { render } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { PrintJobView } from '#features/export/handout.tsx';
 import { buildPrintedStops, type PrintedStop, splitQuestionsIntoSheets } from '#features/export/printed-stops.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
@@ -23,6 +25,21 @@ it.each([
   ['vector-clocks', ['diagram', 'diagram', 'diagram', 'diagram', 'diagram']],
 ])('prints the subject of each stop of %s', async (id, views) => {
   expect((await stripOf(id)).map(({ view }) => view)).toEqual(views);
+});
+
+it('prints a closing figure in the strip and the key, and not in the students’ handout', async () => {
+  const stops = await handoutOf('old-term-trap');
+  const captions = stops.flatMap(({ frames }) => frames.map(({ caption }) => caption));
+  expect(captions).toHaveLength(3);
+
+  const scenes = [{ title: 'trap', stops, story: [] }];
+  for (const kind of ['strip', 'key', 'handout'] as const) {
+    const { unmount } = render(<PrintJobView paper={{ kind, title: 'trap', hash: null, scenes }} />);
+    const printed = [...document.querySelectorAll('.printed-frames figure:has(svg) figcaption')];
+    expect(printed.map(({ textContent }) => textContent)).toEqual(kind === 'handout' ? [] : captions);
+    expect(document.body.textContent.includes(stops.at(-1)?.text ?? '')).toBe(kind !== 'handout');
+    unmount();
+  }
 });
 
 it('does not repeat a long narration at each stop', async () => {

@@ -148,6 +148,20 @@ it('reports which step of the run is impossible', async () => {
   ).toBeInTheDocument();
 });
 
+it('keeps the figure of a stop whose text is edited, and reports a frame that comes too late', async () => {
+  const figure = { view: 'logs', frames: [10, 700].map((at) => ({ at, caption: { en: 'A frame' } })) } as const;
+  openDefaultRun({ beats: [{ at: 500, text: { en: 'Moral' }, figure }] });
+  goToNextStop();
+  act(() => addStopAtCursor(false));
+  render(<SceneEditorPane />);
+
+  await userEvent.type(screen.getByRole('textbox', { name: lectureTexts.author.text }), '!');
+  expect(app().scenario.beats).toEqual([{ at: 500, text: { en: 'Moral!' }, figure }]);
+
+  await click(lectureTexts.author.check);
+  expect(screen.getByText(fillTemplate(en.sceneProblems.unreachedFrame, { stop: 1, frame: 2 }))).toBeInTheDocument();
+});
+
 it('keeps the stops in the order of the run', async () => {
   render(<SceneEditorPane />);
   await userEvent.click(screen.getByRole('button', { name: lectureTexts.author.addHere }));

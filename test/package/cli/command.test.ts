@@ -280,6 +280,19 @@ describe('a scenario with stops', () => {
     expect(exit).toBe(0);
   });
 
+  it('reports an unreached frame, but no figure that shares the moment of an unreached stop', async () => {
+    const frames = [10, 700].map((at) => ({ at, caption: { en: 'A frame' } }));
+    const stop = { at: 500, text: { en: 'The end.' } };
+    const scene = { raftlight: 1, servers: 3, beats: [stop, { ...stop, figure: { view: 'logs', frames } }] };
+
+    const early = await runCliInMemory('run a.json --until 100ms --json', { 'a.json': scene });
+    expect(JSON.parse(early.output)).toMatchObject({ unreachedStops: [1] });
+
+    const { output, exit } = await runCliInMemory('run a.json --until 1s --strict', { 'a.json': scene });
+    expect(output).toContain('NOT REACHED the run does not reach frame 2 by stop 2');
+    expect(exit).not.toBe(0);
+  });
+
   it('prints its title first', async () => {
     const { output } = await runCliInMemory('run a.json --until 1s', {
       'a.json': { ...files['a.json'], title: 'Mine' },

@@ -61,11 +61,14 @@ export function getStopAtCursor(state: AppState): RunStop | null {
   return stopIndex === null ? null : (stops[stopIndex] ?? null);
 }
 
-/** Returns the last stop at or before the cursor, even during playback. Null before the first stop. */
+/**
+ * Returns the last stop with a live picture at or before the cursor, even during playback. Null before the first one.
+ */
 export function getLastReachedStop(state: AppState): RunStop | null {
   const finder = getStopFinder(state);
   const stopIndex = finder.at(state.cursor) ?? finder.nearest(state.cursor, -1)?.stopIndex;
-  return stopIndex === undefined ? null : (getRunStops(state)[stopIndex] ?? null);
+  if (stopIndex === undefined) return null;
+  return getRunStops(state).findLast(({ figure }, index) => index <= stopIndex && figure === undefined) ?? null;
 }
 
 /** Returns the stop of the script line that is running at the cursor, between two stops. Null at a stop. */

@@ -4,10 +4,14 @@ import { persistedValue } from '../persisted.ts';
 export const STRIP_PANES = ['list-breakpoints', 'list-watches'] as const;
 export const LIST_PANES = [...STRIP_PANES, 'list-whatIfs'] as const;
 
-/** What a region of the page can show. `picture` is the diagram that some scenes bring. These names appear in links. */
+/**
+ * What a region of the page can show. `picture` is the diagram that some scenes bring, and `figure` a stop's frames.
+ * These names appear in links.
+ */
 export type PaneId =
   | 'cluster'
   | 'picture'
+  | 'figure'
   | 'logs'
   | 'spaceTime'
   | 'story'
