@@ -22,6 +22,7 @@ export const DEVIATION_KINDS = {
   startsBadly: ['election', '5.2'],
   staysFollower: ['election', '5.2'],
   neverAsks: ['election', '5.2'],
+  asksInOtherTerm: ['election', '5.2'],
   claimsNewerLog: ['election', '5.4.1'],
   claimsOlderLog: ['election', '5.4.1'],
   votesTwice: ['election', '5.2'],
@@ -75,6 +76,7 @@ export const DEVIATION_KINDS = {
   commitsUnsaved: ['commit', '5.3'],
   commitsUnchecked: ['commit', '5.3'],
   neverCommits: ['commit', '5.3'],
+  commitIndexFalls: ['commit', '5.3'],
   sendsOtherCommit: ['commit', '5.3'],
   hidesCommit: ['commit', '5.3'],
 
@@ -95,6 +97,9 @@ export const DEVIATION_KINDS = {
 
 export type DeviationKind = keyof typeof DEVIATION_KINDS;
 
+/** Allowed, and harmless in itself: never the cause of a finding, but worth a warning to a student. */
+export const WARNING_KINDS: readonly DeviationKind[] = ['commitIndexFalls'];
+
 type ValueName =
   | 'peer'
   | 'votedFor'
@@ -106,6 +111,8 @@ type ValueName =
   | 'votes'
   | 'voters'
   | 'index'
+  | 'lastLogIndex'
+  | 'lastLogTerm'
   | 'prevLogIndex'
   | 'prevLogTerm'
   | 'leaderCommit'

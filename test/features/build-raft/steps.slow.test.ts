@@ -7,9 +7,13 @@ import {
   findTeachingStep,
   getBuildStep,
   getStepSubject,
+  getStepSuite,
   LAST_STEP,
+  runStepTests,
 } from '#features/build-raft/model/steps.ts';
+import { describeFlaw } from '#features/find-run/command-line/judge-code.ts';
 import { isFlawless, judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
+import { listCodeTests } from '#features/find-run/model/code/tests.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { DESIGNS } from '../../languages/code/designs.ts';
 import { compileOrThrow, RAFT_CODE } from '../../languages/code/programs.ts';
@@ -40,8 +44,10 @@ it.each([
 });
 
 it.each([['the listing', RAFT_CODE], ...DESIGNS])(
-  'passes %s in the last step, which includes all others',
+  'passes %s in the last step, and in the early tests of the others',
   (_, code) => {
+    expect(isFlawless(judge(LAST_STEP - 1, code))).toBe(true);
+
     const run = atLevel('release') ? judgeCode : tryStoredRuns;
     const { finding, observations } = runToCompletion(run(getStepSubject(LAST_STEP, code)));
     expect(finding).toBeNull();
@@ -54,6 +60,87 @@ it('fails a step for a forbidden step that it teaches, even without harm', () =>
   const judgement = judge(1, code);
   expect(judgement).toMatchObject({ finding: null, observations: { deviations: [{ kind: 'startsBadly' }] } });
   expect(isFlawless(judgement)).toBe(false);
+});
+
+/** Returns a step's solution with a mistake. */
+function change(step: number, text: string | RegExp, replacement: string): string {
+  const code = getSolution(step).replace(text, replacement);
+  expect(code).not.toBe(getSolution(step));
+  return code;
+}
+
+it.each([
+  {
+    step: 1,
+    edit: ['log.lastIndex, log.lastTerm', 'log.lastTerm, log.lastIndex'],
+    says: 'lastLogIndex 1 and lastLogTerm 3, but its log ends at index 3 with term 1',
+    at: 'RequestVote(',
+  },
+  { step: 1, edit: ['(currentTerm, me', '(currentTerm - 1, me'], says: 'votes with term 0', at: 'RequestVote(' },
+  { step: 2, edit: ['  votedFor = candidateId\n', ''], says: 'not remember its vote', at: 'reply(currentTerm, true)' },
+  { step: 2, edit: ['votes = [me]', 'votes.append(me)'], says: 'Votes from an earlier election', at: 'role = leader' },
+  {
+    step: 3,
+    edit: ['return reply(currentTerm, false, p', 'reply(currentTerm, false, p'],
+    says: 'accepts a request from term 1',
+    at: 'reply(currentTerm, true, 0)',
+  },
+  {
+    step: 3,
+    edit: [/( {2}resetElectionTimer\(\)\n)( {2}if role == leader:\n {4}return\n)/, '$2$1'],
+    says: 'without a running election timer',
+    at: 'on AppendEntriesReply',
+  },
+  {
+    step: 5,
+    edit: [
+      /(if role == leader:\n) {4}broadcast\(\)/,
+      `$1    heartbeatTimer.start(heartbeatInterval)
+    for peer in peers:
+      send(peer, AppendEntries(currentTerm, me, 0, 0, [], 0))`,
+    ],
+    says: 'does not send',
+    at: '0, 0, [], 0',
+  },
+  {
+    step: 7,
+    edit: ['min(leaderCommit, lastNew)', 'min(leaderCommit, log.lastIndex)'],
+    says: 'further than the request allows',
+    at: 'commitIndex =',
+  },
+  {
+    step: 7,
+    edit: ['max(1, nextIndex[sender] - 1)', 'nextIndex[sender] - 1'],
+    says: 'must be at least 1',
+    at: 'nextIndex[sender] - 1',
+  },
+] as const)('step $step says “$says” at the faulty line', ({ step, edit: [text, replacement], says, at }) => {
+  const code = change(step, text, replacement);
+  const flaw = describeFlaw(judge(step, code)).join('\n');
+  expect(flaw).toContain(says);
+
+  const line = Number(/line (\d+)/i.exec(flaw)?.[1]);
+  expect(code.split('\n')[line - 1]).toContain(at);
+});
+
+it('gives the last step no test that the whole judge lacks', () => {
+  const known = listCodeTests({ code: getSolution(LAST_STEP) });
+  expect(getStepSuite(LAST_STEP).tests.filter(({ name }) => !known.includes(name))).toEqual([]);
+});
+
+it('passes a commit index that falls, with a warning', () => {
+  const judgement = judge(7, change(7, 'max(commitIndex, index)', 'index'));
+  expect(isFlawless(judgement)).toBe(true);
+  expect(judgement.observations.warnings).toMatchObject([{ kind: 'commitIndexFalls' }]);
+  expect(judge(7, getSolution(7)).observations.warnings).toEqual([]);
+});
+
+it.each([2, 9])('step %i lets a server ignore vote requests just after its start', (step) => {
+  const code = change(LAST_STEP, '  votes = []', '  isNew = true\n  votes = []')
+    .replace('on start():\n', '$&  heartbeatTimer.start(100)\n')
+    .replace('on heartbeatTimeout():\n', '$&  isNew = false\n')
+    .replace(/on RequestVote\(.*\n/, '$&  if isNew and role == follower:\n    return\n');
+  expect(isFlawless(runToCompletion(runStepTests(step, code)))).toBe(true);
 });
 
 it('links each step to a section of the article', () => {

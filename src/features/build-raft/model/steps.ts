@@ -1,10 +1,16 @@
 import { at } from '#base/assert.ts';
 import type { TestGoal } from '#features/find-run/model/code/expectations.ts';
 import { type Judging, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
-import type { CodeSubject, TestSuite } from '#features/find-run/model/code/subject.ts';
+import type { CodeSubject, PlannedTest, TestSuite } from '#features/find-run/model/code/subject.ts';
 import type { CodeTestName } from '#features/find-run/model/code/tests.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import { DEVIATION_KINDS, type DeviationKind } from '#story/deviation-kinds.ts';
+
+/** The part of a test that is played once a step passes. It ends at a fixed time, or shortly after the test's goal. */
+export type SuccessClip = { readonly test: CodeTestName; readonly fromMs: number } & (
+  | { readonly untilMs: number }
+  | { readonly afterGoalMs: number }
+);
 
 interface BuildStep {
   /** The key of its texts. */
@@ -15,6 +21,9 @@ interface BuildStep {
   readonly goal: TestGoal;
   /** The first is the one that a program fails if it has only the earlier steps. */
   readonly tests: readonly [CodeTestName, ...CodeTestName[]];
+  /** Tests for faults that the last step finds anyway. That step leaves them out, so they never fail a finished program. */
+  readonly earlyTests?: readonly PlannedTest[];
+  readonly success: SuccessClip;
   /** The mistakes that it teaches to avoid. No earlier step blames them. */
   readonly teaches: readonly DeviationKind[];
 }
@@ -25,12 +34,15 @@ export const BUILD_STEPS = [
     article: 'is-anybody-there',
     goal: 'elections',
     tests: ['firstElection'],
+    earlyTests: [{ name: 'candidateWithLog', goal: 'elections' }],
+    success: { test: 'firstElection', fromMs: 130, afterGoalMs: 6 },
     teaches: [
       'noTimer',
       'ignoresTimeout',
       'startsBadly',
       'staysFollower',
       'neverAsks',
+      'asksInOtherTerm',
       'termFalls',
       'claimsNewerLog',
       'claimsOlderLog',
@@ -41,6 +53,8 @@ export const BUILD_STEPS = [
     article: 'votes',
     goal: 'leader',
     tests: ['firstElection', 'splitVote', 'evenSplit', 'leaderCrash', 'lateVoteRequest'],
+    earlyTests: [{ name: 'secondElection', goal: 'leader' }],
+    success: { test: 'firstElection', fromMs: 130, afterGoalMs: 5 },
     teaches: [
       'ignoresTerm',
       'keepsRole',
@@ -61,6 +75,8 @@ export const BUILD_STEPS = [
     article: 'terms',
     goal: 'steadyLeader',
     tests: ['steadyLeader', 'twoCandidates', 'splitVote', 'evenSplit', 'leaderCrash', 'leaderReturns'],
+    earlyTests: [{ name: 'onlyOldLeaderTimesOut', goal: 'leader' }],
+    success: { test: 'steadyLeader', fromMs: 0, afterGoalMs: 140 },
     teaches: [
       'noHeartbeats',
       'keepsTimer',
@@ -77,6 +93,7 @@ export const BUILD_STEPS = [
     article: 'why-a-majority',
     goal: 'steadyLeader',
     tests: ['voteAfterRestart', 'restarts', 'oldLeaderAfterRestart', 'slowDisk', 'savedLogs'],
+    success: { test: 'voteAfterRestart', fromMs: 10, untilMs: 115 },
     teaches: [
       'voteUnsaved',
       'ownVoteUnsaved',
@@ -92,6 +109,7 @@ export const BUILD_STEPS = [
     article: 'the-log',
     goal: 'stored',
     tests: ['oneCommand', 'manyCommands', 'commandAtFollower', 'slowNetwork', 'leaderCrash', 'smallBatches'],
+    success: { test: 'oneCommand', fromMs: 120, afterGoalMs: 15 },
     teaches: [
       'neverAppends',
       'neverRedirects',
@@ -113,8 +131,10 @@ export const BUILD_STEPS = [
     article: 'when-is-it-done',
     goal: 'allDone',
     tests: ['oneCommand', 'manyCommands', 'commandAtFollower', 'leaderCrash', 'smallBatches', 'restarts'],
+    success: { test: 'oneCommand', fromMs: 120, afterGoalMs: 15 },
     teaches: [
       'neverCommits',
+      'commitIndexFalls',
       'matchesTooMuch',
       'commitsMinority',
       'commitsUnsaved',
@@ -137,6 +157,11 @@ export const BUILD_STEPS = [
     article: 'repairing-logs',
     goal: 'allDone',
     tests: ['logRepair', 'catchUp', 'newerConflict', 'lateRequests', 'lateRejection'],
+    earlyTests: [
+      { name: 'shortRequest', goal: 'allDone' },
+      { name: 'repeatedRejection', goal: 'allDone' },
+    ],
+    success: { test: 'logRepair', fromMs: 260, untilMs: 400 },
     teaches: ['acceptsMismatch', 'keepsConflict', 'cutsLog', 'neverGoesBack'],
   },
   {
@@ -144,6 +169,7 @@ export const BUILD_STEPS = [
     article: 'the-stale-candidate',
     goal: 'allDone',
     tests: ['staleCandidate', 'shorterLog', 'longOldLog', 'deposedLeader'],
+    success: { test: 'shorterLog', fromMs: 370, afterGoalMs: 15 },
     teaches: ['votesForOlderLog', 'resetsTimerOnRefusal'],
   },
   {
@@ -151,6 +177,7 @@ export const BUILD_STEPS = [
     article: 'the-last-trap',
     goal: 'allDone',
     tests: ['olderTermEntry'],
+    success: { test: 'olderTermEntry', fromMs: 10, untilMs: 180 },
     teaches: ['commitsOlderTerm'],
   },
   {
@@ -158,6 +185,7 @@ export const BUILD_STEPS = [
     article: 'all-of-it-on-one-page',
     goal: 'allDone',
     tests: ['duplicateVotes', 'lateVote'],
+    success: { test: 'manyCommands', fromMs: 0, afterGoalMs: 15 },
     teaches: ['countsOldAnswer'],
   },
 ] as const satisfies readonly BuildStep[];
@@ -186,11 +214,16 @@ export function findTeachingStep(kind: DeviationKind): number {
 export function getStepSuite(step: number): TestSuite {
   const steps: readonly BuildStep[] = BUILD_STEPS.slice(0, step);
   const kinds = Object.keys(DEVIATION_KINDS) as DeviationKind[];
+  const isComplete = step === LAST_STEP;
 
+  const tests = steps.flatMap(({ tests: names, goal, earlyTests = [] }) => [
+    ...names.map((name) => ({ name, goal })),
+    ...(isComplete ? [] : earlyTests),
+  ]);
   return {
-    tests: steps.flatMap(({ tests, goal }) => tests.map((name) => ({ name, goal }))),
+    tests,
     excused: kinds.filter((kind) => findTeachingStep(kind) > step),
-    isComplete: step === LAST_STEP,
+    isComplete,
   };
 }
 

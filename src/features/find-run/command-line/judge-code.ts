@@ -136,6 +136,11 @@ export function describeFlaw(judgement: Judgement): string[] {
   return lines;
 }
 
+/** Tells the harmless steps that an exercise warns of. */
+export function describeWarnings({ observations }: Judgement): string[] {
+  return observations.warnings.map(formatDeviation);
+}
+
 function formatJudgement(judgement: Judgement): string[] {
   const { finding, observations } = judgement;
   const label = words.kinds[finding?.kind ?? 'nothingFound'].toUpperCase();

@@ -19,7 +19,10 @@ const dangers = {
   votesTwice: { did: did.votesTwice, raft: 'denies the second vote' },
   forgetsVote: { did: did.forgetsVote, raft: 'keeps its vote until the term changes' },
   votesForOlderLog: { did: did.votesForOlderLog, raft: 'denies the vote' },
-  claimsNewerLog: { did: did.claimsNewerLog, raft: 'sends the index and term of its last entry' },
+  claimsNewerLog: {
+    did: 'overstates how up to date its log is when requesting votes',
+    raft: 'sends the index and term of its last entry',
+  },
   leadsUnelected: { did: did.leadsUnelected, raft: 'waits for votes from a majority, and counts each voter once' },
   sendsUnelected: { did: did.sendsUnelected, raft: 'checks that it is still the leader when it builds a request' },
   restartsTimer: {

@@ -13,7 +13,7 @@ const dangers = {
   votesTwice: { did: did.votesTwice, raft: '拒绝第二次投票' },
   forgetsVote: { did: did.forgetsVote, raft: '保留投票，直到任期改变' },
   votesForOlderLog: { did: did.votesForOlderLog, raft: '拒绝投票' },
-  claimsNewerLog: { did: did.claimsNewerLog, raft: '写明最后一个条目的索引和任期' },
+  claimsNewerLog: { did: '请求投票时声称的日志比实际的新', raft: '写明最后一个条目的索引和任期' },
   leadsUnelected: { did: did.leadsUnelected, raft: '等待多数票，每个投票者只计一次' },
   sendsUnelected: { did: did.sendsUnelected, raft: '构造请求时确认自己仍是领导者' },
   restartsTimer: { did: '拒绝了 {peer} 的请求，却重置了选举定时器', raft: '让定时器继续运行' },

@@ -3,7 +3,7 @@ import type { Program } from '#languages/code/model/listing.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
+import { type Deviation, type DeviationKind, WARNING_KINDS } from '#story/deviation-kinds.ts';
 import type { CodeSubject } from './subject.ts';
 
 /** A forbidden step, with a run that has it. */
@@ -16,6 +16,8 @@ export interface Observations {
   readonly excused: readonly DeviationKind[];
   /** The first forbidden step of each kind that is not excused. */
   readonly deviations: ObservedDeviation[];
+  /** The same for `WARNING_KINDS`. Only an exercise tells them. */
+  readonly warnings: ObservedDeviation[];
   /** The rows of the lines that an edit has added, and that have not run. No verdict says anything about those. */
   readonly unreachedRows: Set<number>;
 }
@@ -28,7 +30,7 @@ export function createObservations(subject: CodeSubject): Observations {
     if (addedBy?.kind === 'edit' && statement.kind !== 'declaration' && origin !== undefined)
       unreachedRows.add(origin.firstRow);
   }
-  return { excused: subject.suite?.excused ?? [], deviations: [], unreachedRows };
+  return { excused: subject.suite?.excused ?? [], deviations: [], warnings: [], unreachedRows };
 }
 
 /** Returns a scenario's spec, whose program crosses each line that it runs off the unreached ones. */
@@ -43,9 +45,10 @@ export function toObservedSpec(scenario: Scenario, observations: Observations | 
   return { ...spec, code };
 }
 
-export function recordDeviation({ deviations, excused }: Observations, deviation: Deviation, scenario: Scenario): void {
-  if (!deviation.isForbidden || excused.includes(deviation.kind)) return;
+export function recordDeviation(observations: Observations, deviation: Deviation, scenario: Scenario): void {
+  const isWarning = WARNING_KINDS.includes(deviation.kind);
+  if (!(deviation.isForbidden || isWarning) || observations.excused.includes(deviation.kind)) return;
 
-  const isNewKind = !deviations.some(({ kind }) => kind === deviation.kind);
-  if (isNewKind) deviations.push({ ...deviation, scenario });
+  const recorded = isWarning ? observations.warnings : observations.deviations;
+  if (!recorded.some(({ kind }) => kind === deviation.kind)) recorded.push({ ...deviation, scenario });
 }

@@ -25,6 +25,8 @@ export interface CodeTestResult {
   readonly name: CodeTestName;
   /** The run as it was played under the code. */
   readonly scenario: Scenario;
+  /** The step from which the test's goal held, or else the last one. */
+  readonly settledStep: number;
   readonly finding: CodeFinding | null;
 }
 
@@ -39,7 +41,7 @@ export function* runCodeTest(
 
   const own = yield* playTest(yield* fitTimeouts(scenario), expectation, observations);
   const finding = own.failure ?? (yield* compareWithRaft(own, scenario, expectation));
-  return { name, scenario: own.scenario, finding: finding && { ...finding, test: name } };
+  return { name, scenario: own.scenario, settledStep: own.settledStep, finding: finding && { ...finding, test: name } };
 }
 
 function* compareWithRaft(own: TestOutcome, scenario: Scenario, expectation: Expectation): Work<CodeFinding | null> {

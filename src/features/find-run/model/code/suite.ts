@@ -7,16 +7,16 @@ import type { Observations } from './observations.ts';
 import { explainStall, playTest } from './play-test.ts';
 import type { CodeTestResult } from './run-test.ts';
 import type { CodeSubject, PlannedTest } from './subject.ts';
-import { createTestRun, isSingleServerTest, listCodeTests } from './tests.ts';
+import { createTestRun, isSingleServerTest, listCodeTests, listSuitableTests } from './tests.ts';
 
 /** Lists the tests that a subject gets, in order. A suite may have a test several times, with growing goals. */
 export function planTests(subject: CodeSubject): readonly PlannedTest[] {
   const { suite } = subject;
-  const names = listCodeTests(subject);
-  const all = names.map((name): PlannedTest => ({ name, goal: 'allDone' }));
+  const all = listCodeTests(subject).map((name): PlannedTest => ({ name, goal: 'allDone' }));
   if (suite === undefined) return all;
 
-  const own = suite.tests.filter(({ name }) => names.includes(name));
+  const suitable = listSuitableTests(subject);
+  const own = suite.tests.filter(({ name }) => suitable.includes(name));
   if (!suite.isComplete) return own;
 
   const isPlanned = ({ name, goal }: PlannedTest): boolean =>
@@ -44,5 +44,5 @@ export function* runSuiteTest(
   else if (finding === null && own.stall !== null)
     finding = explainStall(own, yield* playTest(omit(scenario, 'code'), expectation), excused);
 
-  return { name, scenario: own.scenario, finding: finding && { ...finding, test: name } };
+  return { name, scenario: own.scenario, settledStep: own.settledStep, finding: finding && { ...finding, test: name } };
 }

@@ -18,6 +18,8 @@ interface CodeTest extends Pick<Partial<Scenario>, 'servers' | 'raft' | 'network
   readonly waitsForTimeout?: true;
   /** The logs that the servers find on their disks, as terms. All servers are in the highest of these. */
   readonly logs?: readonly (readonly number[])[];
+  /** Unless this is set, the servers restart in order to read `logs` from their disks. */
+  readonly hasLogsInMemory?: true;
   /** For how long the leader must stay, if not for the usual time. */
   readonly calmMs?: number;
 }
@@ -442,7 +444,65 @@ const LAST_TESTS = {
   },
 } satisfies Record<string, CodeTest>;
 
-const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS, ...LAST_TESTS };
+/** Only for exercises. Each shows, in an unfinished Raft, a fault that the whole judge finds by other means. */
+const EXERCISE_TESTS = {
+  /** S1's last index differs from its last term. The program need not read its disk yet. */
+  candidateWithLog: { logs: [[1, 1, 1], [], []], hasLogsInMemory: true },
+
+  /** S1 gets S2's vote in term 1, and S3's in term 2, which S4 wins. */
+  secondElection: {
+    servers: 5,
+    actions: [
+      partition(5, ['S1', 'S2'], ['S3'], ['S4'], ['S5']),
+      timeOut(10, 'S4'),
+      partition(60, ['S1', 'S3'], ['S2', 'S4', 'S5']),
+      timeOut(70, 'S1'),
+      timeOut(70, 'S4'),
+      heal(130),
+    ],
+  },
+
+  /** S2's vote request is lost, and only its rejection deposes S1. Then nobody but S1 can start an election in time. */
+  onlyOldLeaderTimesOut: {
+    timers: { scriptMs: { S2: new Array<number>(20).fill(20_000) } },
+    actions: [
+      crash(5, 'S3'),
+      { at: 500, do: 'cut', from: 'S2', to: 'S1' },
+      timeOut(510, 'S2'),
+      { at: 540, do: 'heal', from: 'S2', to: 'S1' },
+      heal(700),
+    ],
+  },
+
+  /** S3 rejects three requests before S1 hears of the first, although S1 need back up by only one entry. */
+  repeatedRejection: {
+    logs: [[1], [1], []],
+    network: { latencyMs: 2, links: [{ from: 'S3', to: 'S1', scriptMs: [2, 130, 82, 34] }] },
+    actions: [send(250, 'set x 1', 'S1')],
+  },
+
+  /** Late rejections make S1 back up too far, so its next request ends before S3's conflicting entry. */
+  shortRequest: {
+    logs: [
+      [1, 1, 1, 1, 1, 2],
+      [1, 1, 1, 1, 1, 2],
+      [1, 1, 1, 1, 1, 1],
+    ],
+    raft: { maxEntriesPerAppend: 1 },
+    timers: { scriptMs: { S3: new Array<number>(12).fill(1000) } },
+    actions: [
+      crash(5, 'S3'),
+      send(100, 'set x 1', 'S1'),
+      { at: 200, do: 'setLink', from: 'S3', to: 'S1', latencyMs: 150 },
+      restart(200, 'S3'),
+      { at: 340, do: 'cut', from: 'S1', to: 'S3' },
+      { at: 360, do: 'setLink', from: 'S3', to: 'S1', latencyMs: 10 },
+      heal(520),
+    ],
+  },
+} satisfies Record<string, CodeTest>;
+
+const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS, ...LAST_TESTS, ...EXERCISE_TESTS };
 
 export type CodeTestName = keyof typeof TESTS;
 
@@ -453,7 +513,8 @@ export function isSingleServerTest(name: CodeTestName): boolean {
 
 const GIVEN_NAMES = ['currentTerm', 'votedFor', 'log', 'snapshot', 'commitIndex', 'lastApplied'];
 
-export function listCodeTests(subject: Pick<Scenario, 'code' | 'raft'>): readonly CodeTestName[] {
+/** Lists the tests that suit a program, including those that only an exercise asks for. */
+export function listSuitableTests(subject: Pick<Scenario, 'code' | 'raft'>): readonly CodeTestName[] {
   const { hasSnapshots, listing } = toServerProgram(subject).code as Program;
   // A given disk would not fit what else a program saves, such as the term of its last entry.
   const canStartFromLogs = listing.persistentNames.every((name) => GIVEN_NAMES.includes(name));
@@ -462,6 +523,11 @@ export function listCodeTests(subject: Pick<Scenario, 'code' | 'raft'>): readonl
     if (name in SNAPSHOT_TESTS) return hasSnapshots;
     return canStartFromLogs || !('logs' in TESTS[name]);
   });
+}
+
+/** Lists the tests of the whole judge. */
+export function listCodeTests(subject: Pick<Scenario, 'code' | 'raft'>): readonly CodeTestName[] {
+  return listSuitableTests(subject).filter((name) => !(name in EXERCISE_TESTS));
 }
 
 /** Longer than an election timeout. */
@@ -474,10 +540,18 @@ export function createTestRun(
   { code, raft }: Required<Pick<Scenario, 'code' | 'raft'>>,
   goal: TestGoal = 'allDone',
 ): { scenario: Scenario; calmMs: number } {
-  const { calmMs = USUAL_CALM_MS, waitsForTimeout, logs, actions = [], ...test }: CodeTest = TESTS[name];
+  const {
+    calmMs = USUAL_CALM_MS,
+    waitsForTimeout,
+    logs,
+    hasLogsInMemory,
+    actions = [],
+    ...test
+  }: CodeTest = TESTS[name];
 
   // A given state overrides `start()`, so the servers restart in order to read it as the program does.
-  const opening = (logs ?? []).flatMap((_, index) => [crash(0, `S${index + 1}`), restart(0, `S${index + 1}`)]);
+  const restarted = hasLogsInMemory === true ? [] : (logs ?? []);
+  const opening = restarted.flatMap((_, index) => [crash(0, `S${index + 1}`), restart(0, `S${index + 1}`)]);
   if (waitsForTimeout !== true) opening.push(timeOut(10, 'S1'));
 
   const needed = needsCommands(goal) ? actions : actions.filter((action) => action.do !== 'submit');

@@ -1,5 +1,12 @@
 import type { ServerId } from '#raft/configuration.ts';
-import { DEVIATION_KINDS, type Deviation, type DeviationKind, STAGES, type Stage } from '#story/deviation-kinds.ts';
+import {
+  DEVIATION_KINDS,
+  type Deviation,
+  type DeviationKind,
+  STAGES,
+  type Stage,
+  WARNING_KINDS,
+} from '#story/deviation-kinds.ts';
 import type { DeviationChecker } from './checker.ts';
 
 /** What went wrong in a run, as far as it helps to tell the cause from unrelated deviations. */
@@ -100,7 +107,7 @@ function sortByStep(deviations: readonly Deviation[]): Deviation[] {
 }
 
 function canCause({ kind, server, step }: Deviation, harm: Harm, { crashes }: DeviationChecker): boolean {
-  if (harm.excused?.includes(kind) === true) return false;
+  if (harm.excused?.includes(kind) === true || WARNING_KINDS.includes(kind)) return false;
 
   const [stage] = DEVIATION_KINDS[kind];
   if (STAGES.indexOf(stage) > STAGES.indexOf(harm.stage)) return false;

@@ -11,6 +11,8 @@ export interface Report {
   note(kind: DeviationKind, values?: DeviationValues, step?: number): void;
   /** Opens a duty, unless one of this kind is already open towards `values.peer`. */
   owe(kind: DeviationKind, values?: DeviationValues): void;
+  /** Blames the current step for an open duty, if this is the first chance that the server misses. */
+  miss(kind: DeviationKind, peer: number): void;
   /** Closes a duty as done. With `isDone`, only if that accepts the values with which it was opened. */
   settle(kind: DeviationKind, peer?: number, isDone?: (values: DeviationValues) => boolean): void;
 }

@@ -40,6 +40,8 @@ const LASTING_DUTIES: readonly DeviationKind[] = ['noTimer', 'neverApplies'];
 interface Duty {
   readonly deviation: Deviation;
   readonly sinceUs: number;
+  /** Whether the deviation's step is a missed chance, and not the step that opened the duty. */
+  readonly isMissed?: true;
 }
 
 /** Checks each step of a run against Figures 2 and 13 of the Raft paper. It knows no membership changes or transfers. */
@@ -151,6 +153,13 @@ export class DeviationChecker {
       owe: (kind, values) => {
         if (this.findDuty(server, kind, values?.peer) !== undefined) return;
         this.duties.push({ deviation: create(kind, false, values), sinceUs: run.nowUs });
+      },
+      miss: (kind, peer) => {
+        const duty = this.findDuty(server, kind, peer);
+        if (duty === undefined || duty.isMissed === true) return;
+
+        const deviation = { ...duty.deviation, step: run.step };
+        this.duties[this.duties.indexOf(duty)] = { ...duty, deviation, isMissed: true };
       },
       settle: (kind, peer, isDone) => {
         const duty = this.findDuty(server, kind, peer);

@@ -48,6 +48,8 @@ interface ServerHistory {
   grantedVote: TimerReset | null;
   /** When the server last had a reason to reset its election timer. */
   waitingSinceUs: number;
+  /** The time of its latest start. */
+  startedAtUs: number;
 }
 
 /** The circumstances of a reply, which are needed when it leaves and when it arrives. */
@@ -85,6 +87,7 @@ export class RunHistory {
       leaderContact: null,
       grantedVote: null,
       waitingSinceUs: 0,
+      startedAtUs: 0,
     };
     this.servers[server.id] = history;
     return history;
@@ -100,6 +103,8 @@ export class RunHistory {
     if (received !== null && reply !== null)
       this.exchanges.set(reply, { request: received, step: run.step, log: is.log });
     if (received?.type === 'ClientRequest') this.operations.set(getRequestKey(peer, received), received.operation);
+
+    if (step.isRestart) history.startedAtUs = run.nowUs;
 
     const hasNewRole = step.isRestart || is.role !== was.role || startsElection(step);
     if (hasNewRole || hearsLeader(step) || isAccepted(step)) history.waitingSinceUs = run.nowUs;

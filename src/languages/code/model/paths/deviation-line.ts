@@ -21,6 +21,9 @@ const becomesLeader: Matcher = (visit, deviation) =>
   assigns('role')(visit, deviation) &&
   visit.details.some((detail) => detail.kind === 'change' && detail.after === 'leader');
 
+const grantsOrChangesVote: Matcher = (visit, deviation) =>
+  sends(visit, deviation) || assigns('votedFor')(visit, deviation);
+
 function calls(...names: readonly string[]): Matcher {
   return ({ block }) => names.some((name) => block.code.includes(`${name}(`));
 }
@@ -31,17 +34,33 @@ const removes: Matcher = (visit, deviation) =>
 /** The kinds that are not listed leave something undone, so no line carries them out. */
 const KINDS_BY_MATCHER: readonly (readonly [Matcher, ...DeviationKind[]])[] = [
   [sends, 'obeysOldTerm', 'answersOldTerm', 'claimsNewerLog', 'claimsOlderLog', 'sendsUnelected'],
-  [sends, 'votesTwice', 'votesForOlderLog', 'refusesVote', 'refusesPreVote', 'voteUnsaved'],
+  [sends, 'asksInOtherTerm', 'votesTwice', 'votesForOlderLog', 'refusesVote', 'refusesPreVote', 'voteUnsaved'],
   [sends, 'acceptsMismatch', 'refusesEntries', 'confirmsTooMuch', 'confirmsTooLittle', 'termUnsaved', 'entriesUnsaved'],
-  [sends, 'sendsOtherLog', 'sendsOtherCommit', 'hidesCommit', 'answersEarly', 'answersOther', 'refusesAppended'],
+  [
+    sends,
+    'sendsNoEntries',
+    'sendsOtherLog',
+    'sendsOtherCommit',
+    'hidesCommit',
+    'answersEarly',
+    'answersOther',
+    'refusesAppended',
+  ],
   [appends, 'appendsUnelected', 'appendsOtherTerm', 'storesOther'],
   [removes, 'cutsLog', 'overwrites', 'dropsEntries'],
   [assigns('currentTerm'), 'termFalls', 'leaderTimesOut'],
-  [assigns('votedFor'), 'forgetsVote'],
+  [grantsOrChangesVote, 'forgetsVote'],
   [becomesLeader, 'leadsUnelected', 'leadsUnsaved'],
   [assigns('role'), 'stepsDown'],
   [assigns('matchIndex'), 'matchesTooMuch'],
-  [assigns('commitIndex'), 'commitsMinority', 'commitsOlderTerm', 'commitsUnsaved', 'commitsUnchecked'],
+  [
+    assigns('commitIndex'),
+    'commitsMinority',
+    'commitsOlderTerm',
+    'commitsUnsaved',
+    'commitsUnchecked',
+    'commitIndexFalls',
+  ],
   [assigns('lastApplied'), 'appliesUncommitted', 'lastAppliedFalls', 'startsEmpty'],
   [assigns('snapshot'), 'snapshotsUncommitted', 'snapshotsOtherTerm', 'snapshotsOtherState', 'installsOldSnapshot'],
   [calls('log.discardTo', 'log.reset'), 'retainsOther'],

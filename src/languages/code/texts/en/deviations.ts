@@ -18,8 +18,11 @@ export const did = {
   startsBadly: 'starts an election without incrementing its term, or without voting for itself',
   staysFollower: 'starts term {newTerm} but does not become a candidate',
   neverAsks: 'becomes a candidate in term {newTerm} but does not ask for votes',
-  claimsNewerLog: 'overstates how up to date its log is when requesting votes',
-  claimsOlderLog: 'understates how up to date its log is when requesting votes',
+  asksInOtherTerm: 'starts an election for term {newTerm}, but requests votes with term {messageTerm}',
+  claimsNewerLog:
+    'overstates its log: it requests votes with lastLogIndex {lastLogIndex} and lastLogTerm {lastLogTerm}, but its log ends at index {index} with term {entryTerm}',
+  claimsOlderLog:
+    'understates its log: it requests votes with lastLogIndex {lastLogIndex} and lastLogTerm {lastLogTerm}, but its log ends at index {index} with term {entryTerm}',
   votesTwice: 'votes for {peer} although it has already voted for {votedFor} in this term',
   forgetsVote: 'does not remember its vote in term {newTerm}',
   votesForOlderLog: 'votes for {peer}, whose log is less up to date than its own',
@@ -70,6 +73,7 @@ export const did = {
   commitsUnsaved: 'counts its own copy of the entry at index {newCommitIndex}, which it has not saved',
   commitsUnchecked: 'commits up to index {newCommitIndex}, further than the request allows',
   neverCommits: 'could commit up to index {index}, but does not',
+  commitIndexFalls: 'lowers commitIndex from {index} to {newCommitIndex}, although committed entries stay committed',
   sendsOtherCommit: 'tells {peer} that index {leaderCommit} is committed, although it has not committed it',
   hidesCommit: 'has committed index {index}, but sends {peer} leaderCommit {leaderCommit}',
   appliesUncommitted: 'applies the entry at index {index}, which it has not committed',

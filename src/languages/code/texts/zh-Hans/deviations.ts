@@ -18,8 +18,11 @@ export const did = {
   startsBadly: '发起选举时没有增加任期，或没有投票给自己',
   staysFollower: '进入了任期 {newTerm}，却没有成为候选人',
   neverAsks: '成为任期 {newTerm} 的候选人，却不请求投票',
-  claimsNewerLog: '请求投票时声称的日志比实际的新',
-  claimsOlderLog: '请求投票时声称的日志比实际的旧',
+  asksInOtherTerm: '发起任期 {newTerm} 的选举，投票请求中的任期却是 {messageTerm}',
+  claimsNewerLog:
+    '声称的日志比实际的新：投票请求中 lastLogIndex 是 {lastLogIndex}，lastLogTerm 是 {lastLogTerm}，但日志末尾的索引是 {index}，任期是 {entryTerm}',
+  claimsOlderLog:
+    '声称的日志比实际的旧：投票请求中 lastLogIndex 是 {lastLogIndex}，lastLogTerm 是 {lastLogTerm}，但日志末尾的索引是 {index}，任期是 {entryTerm}',
   votesTwice: '本任期已投票给 {votedFor}，却又投给 {peer}',
   forgetsVote: '没有记住任期 {newTerm} 的投票',
   votesForOlderLog: '投票给了日志比自己旧的 {peer}',
@@ -69,6 +72,7 @@ export const did = {
   commitsUnsaved: '计入了自己尚未保存的索引 {newCommitIndex} 处的条目',
   commitsUnchecked: '提交到索引 {newCommitIndex}，超出了请求允许的范围',
   neverCommits: '可以提交到索引 {index}，却没有提交',
+  commitIndexFalls: '把 commitIndex 从 {index} 降到 {newCommitIndex}，但已提交的条目永远是已提交的',
   sendsOtherCommit: '告诉 {peer} 索引 {leaderCommit} 已提交，但自己并未提交',
   hidesCommit: '已提交索引 {index}，却向 {peer} 发送 leaderCommit {leaderCommit}',
   appliesUncommitted: '应用了尚未提交的索引 {index} 处的条目',

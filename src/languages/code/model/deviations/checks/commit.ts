@@ -10,6 +10,7 @@ export const COMMIT_CHECKS: readonly Check[] = [
   { reads: ['currentTerm', 'role', 'log', 'commitIndex'], run: checkCommit },
   { reads: ['currentTerm', 'role', 'log', 'commitIndex'], run: checkCommitsInTime },
   { reads: ['currentTerm', 'role', 'log', 'commitIndex'], run: checkSentCommit },
+  { reads: ['commitIndex'], run: checkCommitIndexRises },
 ];
 
 /** `matchIndex` is bookkeeping, so a value that is too high only explains a later commit. */
@@ -43,6 +44,12 @@ function checkCommit(step: ServerStep, history: RunHistory, report: Report): voi
 
   const entryTerm = is.log.termAt(newCommitIndex) ?? 0;
   report.forbid('commitsOlderTerm', { newCommitIndex, entryTerm, currentTerm: is.currentTerm });
+}
+
+/** Figure 2 calls `commitIndex` monotonic, but its own formula can lower it, so that is not forbidden. */
+function checkCommitIndexRises({ was, is, isRestart }: ServerStep, _: RunHistory, report: Report): void {
+  if (is.commitIndex < was.commitIndex && !isRestart)
+    report.note('commitIndexFalls', { index: was.commitIndex, newCommitIndex: is.commitIndex });
 }
 
 /** A server commits what Figure 2 tells it to. */

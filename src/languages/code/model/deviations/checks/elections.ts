@@ -33,6 +33,12 @@ function checkElectionStart(step: ServerStep, _: RunHistory, report: Report): vo
     if (was.role === 'leader') report.note('leaderTimesOut');
     if (is.role === 'follower' || is.role === 'pre-candidate') report.note('staysFollower', values);
     if (is.role === 'candidate' && is.configuration.voters.length > 1) report.owe('neverAsks', values);
+
+    for (const { to: peer, message } of step.created) {
+      if (message.type !== 'RequestVoteRequest' || message.term === is.currentTerm) continue;
+      report.forbid('asksInOtherTerm', { ...values, peer, messageTerm: message.term });
+      break;
+    }
   }
   if (createsMessage(step, 'RequestVoteRequest')) report.settle('neverAsks');
 }
@@ -42,9 +48,11 @@ function checkVoteRequests({ is, created }: ServerStep, _: RunHistory, report: R
   for (const { to: peer, message } of created) {
     if (message.type !== 'RequestVoteRequest') continue;
 
-    const claimed = { lastIndex: message.lastLogIndex, lastTerm: message.lastLogTerm };
-    if (!isAtLeastAsUpToDate(is.log, claimed)) return report.forbid('claimsNewerLog', { peer });
-    if (!isAtLeastAsUpToDate(claimed, is.log)) return report.note('claimsOlderLog', { peer });
+    const { lastLogIndex, lastLogTerm } = message;
+    const claimed = { lastIndex: lastLogIndex, lastTerm: lastLogTerm };
+    const values = { peer, lastLogIndex, lastLogTerm, index: is.log.lastIndex, entryTerm: is.log.lastTerm };
+    if (!isAtLeastAsUpToDate(is.log, claimed)) return report.forbid('claimsNewerLog', values);
+    if (!isAtLeastAsUpToDate(claimed, is.log)) return report.note('claimsOlderLog', values);
   }
 }
 
@@ -88,8 +96,9 @@ function checkVoteIsKept(step: ServerStep, history: RunHistory, report: Report):
   // A second vote has its own kind, and noting the term's leader as the vote lets nobody else win.
   if (is.votedFor === peer && (isAccepted(step) || hearsLeader(step))) return;
 
-  const isForgottenHere = vote.step === run.step || was.votedFor === vote.candidate;
-  if (isForgottenHere) report.forbid('forgetsVote', { newTerm: is.currentTerm });
+  // With `peer`, the line to blame can be the reply that grants the vote.
+  if (vote.step === run.step) report.forbid('forgetsVote', { peer, newTerm: is.currentTerm });
+  else if (was.votedFor === vote.candidate) report.forbid('forgetsVote', { newTerm: is.currentTerm });
 }
 
 /** A candidate becomes leader when a majority has voted for it, and not before. */

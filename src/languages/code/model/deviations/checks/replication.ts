@@ -138,6 +138,7 @@ function checkLeaderSendsEntries(step: ServerStep, history: RunHistory, report: 
 
     const lastSent = getLastCoveredIndex(message);
     report.settle('sendsNoEntries', to, ({ index = 0 }) => lastSent >= index);
+    report.miss('sendsNoEntries', to);
   }
 }
 

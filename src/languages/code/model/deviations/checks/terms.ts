@@ -1,7 +1,14 @@
 import { isQuorum } from '#raft/configuration.ts';
 import type { Check, Report } from '../check.ts';
 import type { RunHistory } from '../history.ts';
-import { hearsLeader, isAccepted, isRequest, leadsBriefly, type ServerStep } from '../server-step.ts';
+import {
+  hearsLeader,
+  isAccepted,
+  isRequest,
+  leadsBriefly,
+  type ServerStep,
+  startsElectionTimer,
+} from '../server-step.ts';
 
 /** Figure 2: the rules for all servers, and the first rule of each RPC (§5.1). */
 export const TERM_CHECKS: readonly Check[] = [
@@ -37,11 +44,17 @@ function checkNewerTerm(step: ServerStep, history: RunHistory, report: Report): 
   }
 }
 
-/** A server may disregard a vote request while it believes that there is a leader (§6). */
+/**
+ * A server may disregard a vote request while it believes that there is a leader (§6). One that has just started may
+ * assume so, since it cannot know what it heard before its crash.
+ */
 function mayIgnoreCandidate(step: ServerStep, history: RunHistory): boolean {
-  const { is, received } = step;
+  const { spec, run, is, received } = step;
   if (received?.type !== 'RequestVoteRequest' || isAccepted(step)) return false;
-  return is.role === 'leader' || history.of(is).term.hasLeader;
+
+  const { term, startedAtUs } = history.of(is);
+  const hasJustStarted = run.nowUs - startedAtUs <= spec.electionTimeout.lowUs;
+  return is.role === 'leader' || term.hasLeader || hasJustStarted;
 }
 
 /** A message from an older term has no effect. */
@@ -53,10 +66,16 @@ function checkOlderTerm(step: ServerStep, _: RunHistory, report: Report): void {
   const values = { peer, messageTerm: received.term, currentTerm: was.currentTerm };
   if (isRequest(received)) {
     const hasOtherLog = is.log.lastIndex !== was.log.lastIndex || is.log.lastTerm !== was.log.lastTerm;
-    if (isAccepted(step) || hasOtherLog) report.forbid('obeysOldTerm', values);
+    if (isAccepted(step) || followsAfterRejecting(step) || hasOtherLog) report.forbid('obeysOldTerm', values);
   } else if (countsReply(step)) {
     report.note('countsOldAnswer', values);
   }
+}
+
+/** A handler that does not return after its rejection goes on to follow the sender, and replies again. */
+function followsAfterRejecting(step: ServerStep): boolean {
+  const accepts = step.created.some(({ message }) => message.type === 'AppendEntriesResponse' && message.success);
+  return accepts && startsElectionTimer(step);
 }
 
 function countsReply({ was, is, peer }: ServerStep): boolean {
