@@ -1,13 +1,14 @@
-import { joinLines } from '#base/escape-controls.ts';
-import { fail, ok } from '#base/result.ts';
-import { runToCompletion } from '#base/work.ts';
-import { describeFlaw } from '#features/find-run/command-line/judge-code.ts';
-import { isFlawless, isTooCostly, judgeCode } from '#features/find-run/model/code/judge.ts';
-import { type CliIo, ExitCode, printDiagnostics } from '#package/cli/io.ts';
-import type { TaskLoader } from '#package/cli/link-argument.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { runToCompletion, withProgress } from '#base/work.ts';
+import { describeFlaw, describeWarnings } from '#features/find-run/command-line/judge-code.ts';
+import { isTooCostly } from '#features/find-run/model/code/judge.ts';
+import type { ProgressIo } from '#package/cli/io.ts';
+import type { TaskAttempt, TaskGrade, TaskLoader } from '#package/cli/link-argument.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { BUILD_STEPS, getStepSubject, LAST_STEP, parseStepNumber } from './model/steps.ts';
+import { scoreProgram } from './model/score.ts';
+import { BUILD_STEPS, LAST_STEP, parseStepNumber } from './model/steps.ts';
 import { messages } from './texts/en/index.ts';
+import { labels } from './texts/en/labels.ts';
 
 const EMPTY_CLUSTER: Scenario = { raftlight: 1, servers: 3 };
 
@@ -20,51 +21,41 @@ export const buildTaskLoader: TaskLoader = (link) => {
   if (step === undefined) return fail(messages.build.noStep(written, LAST_STEP));
 
   const scenario = link.kind === 'run' ? link.scenario : EMPTY_CLUSTER;
-  return ok({
-    scenario,
-    slips: [],
-    takesCode: true,
-    check: ({ code }, _, json, io) => checkSteps(code, step, json, io),
-  });
+  return ok({ scenario, slips: [], takesCode: true, grade: (attempt, io) => gradeSteps(attempt, step, io) });
 };
 
-/** Stops at the first failing step, since every later step includes its tests. */
-function checkSteps(code: string | undefined, requiredStep: number, json: boolean, io: CliIo): ExitCode {
-  if (code === undefined) {
-    printDiagnostics(['this link has no code; pass the link from Share in Build Raft, or add --code FILE'], io);
-    return ExitCode.badInput;
-  }
+function gradeSteps(
+  { scenario: { code }, dueStep }: TaskAttempt,
+  linkStep: number,
+  io: ProgressIo,
+): Result<TaskGrade, readonly string[]> {
+  const maxScore = typeof dueStep === 'number' ? dueStep : LAST_STEP;
+  const requiredStep = dueStep === null ? linkStep : maxScore;
+  if (maxScore > LAST_STEP) return fail([`--step: ${messages.build.noStep(String(maxScore), LAST_STEP)}`]);
+  if (code === undefined)
+    return fail(['This link has no code. Use the link from Hand in, or add --code FILE to a single link.']);
 
-  let passedStep = 0;
-  let flaw: readonly string[] = [];
-  while (passedStep < LAST_STEP && flaw.length === 0) {
-    io.progress?.(messages.build.stepList(passedStep + 1, LAST_STEP));
-    const judgement = runToCompletion(judgeCode(getStepSubject(passedStep + 1, code)));
-    if (isFlawless(judgement)) passedStep++;
-    else flaw = describeFlaw(judgement);
+  const showStep = (step: number): void => io.progress?.(messages.build.stepList(step, maxScore));
+  const { passedStep: score, judgement } = runToCompletion(withProgress(scoreProgram(code, maxScore), showStep));
+  const solved = score >= requiredStep;
+  const flaw = score < maxScore ? describeFlaw(judgement) : [];
+  if (isTooCostly(judgement) && !solved) return fail(flaw.map((line) => `Step ${score + 1}: ${line}`));
 
-    if (isTooCostly(judgement) && passedStep < requiredStep) {
-      printDiagnostics(
-        flaw.map((line) => `Step ${passedStep + 1}: ${line}`),
-        io,
-      );
-      return ExitCode.badInput;
-    }
-  }
-
-  const solved = passedStep >= requiredStep;
-  const steps = BUILD_STEPS.map(({ name }, index) => ({
+  const steps = BUILD_STEPS.slice(0, maxScore).map(({ name }, index) => ({
     step: index + 1,
     title: messages.build.steps[name].title,
-    passed: index < passedStep,
+    passed: index < score,
   }));
+  const failed = steps[score];
+  const warnings = describeWarnings(judgement);
 
   const text = [
-    `${solved ? 'SOLVED' : 'NOT SOLVED'} Build Raft up to step ${requiredStep}: ${passedStep} of ${LAST_STEP} steps pass`,
+    `${solved ? 'SOLVED' : 'NOT SOLVED'} ${labels.title} up to step ${requiredStep}: ${score} of ${maxScore} steps pass`,
   ];
-  const failed = steps[passedStep];
   if (failed !== undefined) text.push(`Step ${failed.step} fails: ${failed.title}`, ...flaw.map((line) => `  ${line}`));
+  text.push(...warnings.map((warning) => `Warning, ${warning}`));
 
-  io.out(`${json ? JSON.stringify({ step: requiredStep, solved, steps, text }, null, 2) : joinLines(text)}\n`);
-  return solved ? ExitCode.ok : ExitCode.unsolved;
+  const failure = failed === undefined ? null : `Step ${failed.step} fails. ${flaw.join(' ')}`;
+  const report = { step: requiredStep, solved, steps, text };
+  return ok({ task: labels.title, solved, score, maxScore, failure, warnings, text, report });
 }

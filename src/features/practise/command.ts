@@ -1,6 +1,6 @@
 import { fail, ok } from '#base/result.ts';
-import { type CliIo, ExitCode, extendWithProgress } from '#package/cli/io.ts';
-import type { RunLimit, TaskLoader } from '#package/cli/link-argument.ts';
+import { extendWithProgress, type ProgressIo } from '#package/cli/io.ts';
+import type { RunLimit, TaskGrade, TaskLoader } from '#package/cli/link-argument.ts';
 import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -41,16 +41,10 @@ function loadTask(name: string, moves: string | Scenario): ReturnType<TaskLoader
       `The actions in this link are not valid for its task: ${read.error.map(formatScenarioProblem).join('; ')}`,
     );
   const scenario = read.value;
-  return ok({ scenario, slips, check: (_, moment, json, io) => checkAttempt(task, scenario, moment, json, io) });
+  return ok({ scenario, slips, grade: ({ moment }, io) => ok(gradeAttempt(task, scenario, moment, io)) });
 }
 
-function checkAttempt(
-  task: PractiseTask,
-  scenario: Scenario,
-  moment: RunLimit | null,
-  json: boolean,
-  io: CliIo,
-): ExitCode {
+function gradeAttempt(task: PractiseTask, scenario: Scenario, moment: RunLimit | null, io: ProgressIo): TaskGrade {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const { actions } = timeline.spec;
   // The time of a move that follows an event is known only once that event has been played.
@@ -59,21 +53,17 @@ function checkAttempt(
   extendWithProgress(timeline, { atUs: Math.max(getWaitingLimitUs(timeline, actions), moment?.atUs ?? 0) }, io);
 
   const { state, acts, reachedAt } = judgeTaskAttempt(task, timeline, timeline.steps);
-  const text = {
-    solved: `SOLVED ${task.name} in ${messages.acts(acts.length)}, at event ${reachedAt}`,
-    open: `NOT SOLVED ${task.name}: the goal is not reached`,
-    tooMany: `NOT SOLVED ${task.name}: ${messages.acts(acts.length)} were used, and the task allows ${task.acts}`,
-    forbidden: `NOT SOLVED ${task.name}: the task does not allow one of the moves`,
+  const failure = {
+    solved: null,
+    open: 'the goal is not reached',
+    tooMany: `${messages.acts(acts.length)} were used, and the task allows ${task.acts}`,
+    forbidden: 'the task does not allow one of the moves',
   }[state];
-  const report = {
-    task: task.name,
-    solved: state === 'solved',
-    state,
-    acts: acts.length,
-    allowedActs: task.acts,
-    reachedAt,
-  };
+  const solved = failure === null;
 
-  io.out(`${json ? JSON.stringify(report, null, 2) : text}\n`);
-  return state === 'solved' ? ExitCode.ok : ExitCode.unsolved;
+  const text = solved
+    ? `SOLVED ${task.name} in ${messages.acts(acts.length)}, at event ${reachedAt}`
+    : `NOT SOLVED ${task.name}: ${failure}`;
+  const report = { task: task.name, solved, state, acts: acts.length, allowedActs: task.acts, reachedAt };
+  return { task: task.name, solved, score: Number(solved), maxScore: 1, failure, warnings: [], text: [text], report };
 }

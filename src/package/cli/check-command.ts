@@ -10,12 +10,16 @@ import { MIN_FAULTY_TIMEOUTS, runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { getLastActionUs } from '#engine/simulation/plan.ts';
 import { formatScenario } from '#scenario/format.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
+import { decodeFileText } from '#scenario/json/json-text.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { type ClassOptions, checkClass, gradeInWorker } from './check-class.ts';
+import { parseClassList } from './class-list.ts';
 import { type CodeFailure, formatCodeFailure, listCodeFailures } from './code-failures.ts';
 import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
-import { isLink, type LinkArgument } from './link-argument.ts';
+import { isLink, type LinkArgument, TASK_LINK_PARTS, type TaskLoader } from './link-argument.ts';
+import { describeReadError } from './source.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from './subcommand.ts';
 import { formatViolation } from './violations.ts';
 
@@ -35,7 +39,10 @@ export const checkSubcommand: Subcommand = {
     ${CODE_OPTION_HELP}
     --json           prints one JSON object instead of text
     With a link to a task and without --seeds, it says whether the link solves the task.
-    That includes Build Raft: a student's link, or '#/build' with --code.`,
+    That includes Build Raft: a student's link, or '#/build' with --code.
+    FILE can also be a text or CSV file with a name and such a link on each line. Each gets a row.
+    --step N         tests Build Raft up to this step, and no further; for a file, the default is all steps`,
+  runInWorker: gradeInWorker,
   parse: (argv, note) => {
     const { values, positionals } = parseArguments(
       argv,
@@ -44,6 +51,7 @@ export const checkSubcommand: Subcommand = {
         'no-faults': { type: 'boolean' },
         out: { type: 'string' },
         code: { type: 'string' },
+        step: { type: 'string' },
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
@@ -52,43 +60,100 @@ export const checkSubcommand: Subcommand = {
 
     const file = getFileArgument(positionals);
     const { 'no-faults': noFaults = false, out = null, json = false, strict = false, code: codeFile } = values;
-    if (values.seeds === undefined && isLink(file)) {
-      if (noFaults || out !== null) note('--no-faults and --out are not used without --seeds');
-      return {
-        file,
-        strict,
-        codeFile,
-        linkParts: ['task', 'moment'],
-        execute: (io, scenario, link) => checkTask(scenario, link, { codeFile, json }, io),
-      };
+    const dueStep = parseStep(values.step);
+    if (values.seeds !== undefined) {
+      if (dueStep !== null) note('--step is not used with --seeds');
+
+      const args = { ...parseSeeds(values.seeds), faults: !noFaults, out, json };
+      return { file, strict, codeFile, execute: (io, scenario) => executeCheck(scenario, args, io) };
     }
 
-    const args = { ...parseSeeds(values.seeds), faults: !noFaults, out, json };
-    return { file, strict, codeFile, execute: (io, scenario) => executeCheck(scenario, args, io) };
+    if (noFaults || out !== null) note('--no-faults and --out are not used without --seeds');
+    if (isLink(file)) {
+      const execute = (io: CliIo, scenario: Scenario, link: LinkArgument | null): ExitCode =>
+        checkTask(scenario, link, { codeFile, dueStep, json }, io);
+      return { file, strict, codeFile, linkParts: TASK_LINK_PARTS, execute };
+    }
+
+    if (codeFile !== undefined || NAMES_SCENARIO.test(file)) throw new UsageError(MISSING_SEEDS);
+    return { file: null, execute: (io, taskLoaders) => checkFile(file, { dueStep, strict, json }, io, taskLoaders) };
   },
 };
 
+/** A scenario's own texts may contain links, too. */
+const NAMES_SCENARIO = /^(?:scene|bug):|\.(?:json|raft)$/i;
+
 const EXPECTED_SEEDS = '--seeds: expected A..B with A <= B <= 4294967295, such as 1..100';
 
-function parseSeeds(text: string | undefined): Pick<CheckArguments, 'firstSeed' | 'lastSeed'> {
-  const [, first, last = first] = /^(\d{1,10})(?:\.\.(\d{1,10}))?$/.exec(text ?? '') ?? [];
+const MISSING_SEEDS = `${EXPECTED_SEEDS}, found nothing; it is optional only for a link to a task, or a file of such links`;
+
+/** The lab that the links belong to knows which steps there are. */
+function parseStep(text: string | undefined): number | null {
+  if (text === undefined) return null;
+  if (/^[1-9]\d{0,2}$/.test(text)) return Number(text);
+  throw new UsageError(`--step: expected the number of a step, such as 6, found "${text}"`);
+}
+
+function parseSeeds(text: string): Pick<CheckArguments, 'firstSeed' | 'lastSeed'> {
+  const [, first, last = first] = /^(\d{1,10})(?:\.\.(\d{1,10}))?$/.exec(text) ?? [];
   if (first === undefined || Number(first) > Number(last) || Number(last) > 0xffffffff)
-    throw new UsageError(`${EXPECTED_SEEDS}, found ${text === undefined ? 'nothing' : `"${text}"`}`);
+    throw new UsageError(`${EXPECTED_SEEDS}, found "${text}"`);
   return { firstSeed: Number(first), lastSeed: Number(last) };
 }
 
-function checkTask(
-  scenario: Scenario,
-  link: LinkArgument | null,
-  { codeFile, json }: { readonly codeFile: string | undefined; readonly json: boolean },
-  io: CliIo,
-): ExitCode {
-  if (link?.task && (codeFile === undefined || link.task.takesCode === true))
-    return link.task.check(scenario, link.moment, json, io);
-
-  printDiagnostics([`${EXPECTED_SEEDS}, found nothing; it is optional only for a link to a task`], io);
-  return ExitCode.badInput;
+interface TaskOptions {
+  readonly codeFile: string | undefined;
+  readonly dueStep: number | null;
+  readonly json: boolean;
 }
+
+function checkTask(scenario: Scenario, link: LinkArgument | null, options: TaskOptions, io: CliIo): ExitCode {
+  const { codeFile, dueStep, json } = options;
+  if (!link?.task || (codeFile !== undefined && link.task.takesCode !== true)) {
+    printDiagnostics([MISSING_SEEDS], io);
+    return ExitCode.badInput;
+  }
+  if (dueStep !== null && link.task.takesCode !== true)
+    printDiagnostics(['--step is not used, because this task has no steps'], io, 'note');
+
+  const grade = link.task.grade({ scenario, moment: link.moment, dueStep }, io);
+  if (!grade.ok) {
+    printDiagnostics(grade.error, io);
+    return ExitCode.badInput;
+  }
+
+  const { solved, text, report } = grade.value;
+  io.out(`${json ? JSON.stringify(report, null, 2) : joinLines(text)}\n`);
+  return solved ? ExitCode.ok : ExitCode.unsolved;
+}
+
+async function checkFile(
+  file: string,
+  options: ClassOptions,
+  io: CliIo,
+  taskLoaders: readonly TaskLoader[],
+): Promise<ExitCode> {
+  const refuse = (...lines: readonly string[]): ExitCode => {
+    printDiagnostics(lines, io);
+    return ExitCode.badInput;
+  };
+
+  let text: string;
+  try {
+    text = decodeFileText(io.read(file)).text;
+  } catch (error) {
+    return refuse(`${file}: ${describeReadError(error)}`, MISSING_SEEDS);
+  }
+
+  if (text.startsWith(ZIP_SIGNATURE)) return refuse(`${file}: this is a workbook or an archive; save the links as CSV`);
+  if (text.trimStart().startsWith('{')) return refuse(MISSING_SEEDS);
+
+  const list = parseClassList(text);
+  if (list.rows.every(({ link }) => link === null)) return refuse(`${file}: this file contains no link`, MISSING_SEEDS);
+  return checkClass(file, list, options, io, taskLoaders);
+}
+
+const ZIP_SIGNATURE = 'PK\x03\x04';
 
 /** The result of one seed: faults followed by healing. `faults` are the actions added to the scenario's own. */
 interface SeedOutcome {

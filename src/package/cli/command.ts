@@ -88,7 +88,7 @@ export async function runCommandLine(
   printDiagnostics(notes, io, 'note');
 
   const invocation = read.value;
-  if (invocation.file === null) return invocation.execute(io);
+  if (invocation.file === null) return invocation.execute(io, taskLoaders);
 
   const { file, strict, codeFile, linkParts = [], execute } = invocation;
   const builtIn = Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios)));

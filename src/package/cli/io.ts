@@ -39,6 +39,8 @@ export interface CliIo {
   readonly pageFolder?: string;
 }
 
+export type ProgressIo = Pick<CliIo, 'progress'>;
+
 /** A scenario has at most 8 million characters, and no supported encoding takes more than three bytes for one. */
 export const MAX_FILE_BYTES = 24_000_000;
 
@@ -46,7 +48,7 @@ export const MAX_FILE_BYTES = 24_000_000;
 const EVENTS_PER_PROGRESS = 256;
 
 /** Shows how far a simulation is. To be called after every event; `untilUs` may be infinite. */
-export function showRunProgress({ progress }: CliIo, step: number, nowUs: number, untilUs: number): void {
+export function showRunProgress({ progress }: ProgressIo, step: number, nowUs: number, untilUs: number): void {
   if (progress === undefined || step % EVENTS_PER_PROGRESS !== 0) return;
   const seconds = (us: number): string => Math.floor(us / US_PER_SECOND).toLocaleString('en');
   const end = untilUs < Infinity ? ` of ${seconds(untilUs)}` : '';
@@ -57,7 +59,7 @@ export function showRunProgress({ progress }: CliIo, step: number, nowUs: number
 export function extendWithProgress(
   timeline: Timeline,
   limit: { readonly atUs: number; readonly steps?: number },
-  io: CliIo,
+  io: ProgressIo,
 ): void {
   while (timeline.extendTo({ ...limit, maxSteps: EVENTS_PER_PROGRESS }) > 0)
     showRunProgress(io, timeline.steps, timeline.endUs, limit.atUs);

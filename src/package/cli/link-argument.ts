@@ -19,7 +19,7 @@ import { en as texts } from '#texts/en/index.ts';
 import { resolveLinkVariant } from '#timeline/older-links/former-run.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { type CliIo, type ExitCode, extendWithProgress } from './io.ts';
+import { extendWithProgress, type ProgressIo } from './io.ts';
 import { readScriptOnce } from './read-script.ts';
 
 /** The length of a run if none of --until, --at and --steps is given. */
@@ -39,6 +39,9 @@ const LINK_PARTS = {
   layout: 'page layout',
 } as const;
 export type LinkPart = keyof typeof LINK_PARTS;
+
+/** What `check` uses of a link to a task. Each such link has the layout of its task, which is worth no note. */
+export const TASK_LINK_PARTS: readonly LinkPart[] = ['task', 'moment', 'layout'];
 
 /** A limit for a run: a time, and the last event to play if several happen at that time. */
 export interface RunLimit {
@@ -63,10 +66,32 @@ interface LinkedTask {
   /** The task's own cluster, with the link's actions. */
   readonly scenario: Scenario;
   readonly slips: readonly LinkParamWarning[];
-  /** Whether the attempt is a program, which `--code` can supply. */
+  /** Whether the attempt is a program, which `--code` can supply, and which is tested in steps. */
   readonly takesCode?: true;
-  /** Prints whether the attempt solves the task. It plays at least to `moment`. */
-  readonly check: (scenario: Scenario, moment: RunLimit | null, json: boolean, io: CliIo) => ExitCode;
+  /** The error says why the attempt cannot be graded. */
+  readonly grade: (attempt: TaskAttempt, io: ProgressIo) => Result<TaskGrade, readonly string[]>;
+}
+
+export interface TaskAttempt {
+  readonly scenario: Scenario;
+  /** The run is played at least this far. */
+  readonly moment: RunLimit | null;
+  /** For a task that has steps: the last one that is tested. With null, all are tested, and the link's own is due. */
+  readonly dueStep: number | 'all' | null;
+}
+
+export interface TaskGrade {
+  readonly task: string;
+  readonly solved: boolean;
+  /** A task without steps counts as one step. */
+  readonly score: number;
+  readonly maxScore: number;
+  /** The first failure, in one line. */
+  readonly failure: string | null;
+  readonly warnings: readonly string[];
+  /** What `check` prints for a single link, and its JSON. */
+  readonly text: readonly string[];
+  readonly report: object;
 }
 
 /** Provided by a feature that sets tasks. Returns undefined for a link to none of them. */
@@ -101,7 +126,7 @@ export function isLink(argument: string): boolean {
 export async function loadLinkArgument(
   argument: string,
   used: readonly LinkPart[] | 'all',
-  io: CliIo,
+  io: ProgressIo,
   taskLoaders: readonly TaskLoader[],
 ): Promise<Result<LoadedArgument, string>> {
   const start = argument.search(/#|%23/);
@@ -228,7 +253,7 @@ function getMoment(link: OpenableLink): LinkMoment | LinkPosition | null {
 const STOP_SEARCH_US = 60_000_000;
 
 /** Plays the link's run up to its moment. Adds a warning if the run lacks that moment, or is not what its author saw. */
-function locateMoment(link: OpenableLink, scenario: Scenario, warnings: string[], io: CliIo): RunLimit | null {
+function locateMoment(link: OpenableLink, scenario: Scenario, warnings: string[], io: ProgressIo): RunLimit | null {
   const moment = getMoment(link);
   if (moment === null) return null;
   if ('atMs' in moment) return { atUs: Math.round(moment.atMs * US_PER_MS), steps: Infinity };

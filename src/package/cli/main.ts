@@ -6,7 +6,7 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { createGunzip } from 'node:zlib';
 import { FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS } from '#features/commands.ts';
 import { providePackagePorts } from '../ports.ts';
-import { runCommandLine } from './command.ts';
+import { listSubcommands, runCommandLine } from './command.ts';
 import { type CliIo, MAX_FILE_BYTES, type OutputSink } from './io.ts';
 import { servePage } from './page.ts';
 import { createTerminal } from './terminal.ts';
@@ -123,7 +123,6 @@ if (parentPort === null) {
   terminal.clearProgress();
 } else {
   const { verb, task } = workerData as { readonly verb: string; readonly task: unknown };
-  FEATURE_CLI_COMMANDS.find(({ name }) => name === verb)?.runInWorker?.(task, (update) =>
-    parentPort?.postMessage(update),
-  );
+  const subcommand = listSubcommands(FEATURE_CLI_COMMANDS).find(({ name }) => name === verb);
+  subcommand?.runInWorker?.(task, (update) => parentPort?.postMessage(update), FEATURE_TASK_LOADERS);
 }

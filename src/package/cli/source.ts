@@ -51,7 +51,9 @@ export async function loadScenarioArgument(
     ? reportGuessedEncoding(readScriptOnce(text), decoded, 'notes')
     : parseScenarioFile(bytes);
   if (!read.ok && beginsWithLink(text))
-    return fail([`${file}: this file contains a link; pass the link itself, in quotes`]);
+    return fail([
+      `${file}: this file contains a link; pass the link itself, in quotes. Only check without --seeds reads a file of links.`,
+    ]);
   if (!read.ok) return fail(formatScenarioProblems(file, read.error));
 
   const { scenario } = read.value;

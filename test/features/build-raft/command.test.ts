@@ -16,7 +16,14 @@ it('asks only for the steps up to that of the link', async () => {
   expect((await runCliInMemory('check #/build/2 --code my.py', files)).exit).toBe(0);
 });
 
+it('tests no further than --step, whatever the link’s step', async () => {
+  const { exit, output } = await runCliInMemory('check #/build/7 --code my.py --step 2', files);
+  expect([exit, output]).toEqual([0, 'SOLVED Build Raft up to step 2: 2 of 2 steps pass\n']);
+});
+
 it.each([
+  ['check #/build --code my.py --step 11', 'no step “11”'],
+  ['check #/build --code my.py --step six', '--step: expected the number of a step'],
   ['check #/build', 'add --code FILE'],
   ['check #/build/11 --code my.py', 'no step “11”'],
   ['check #/task/1 --code my.py', '--seeds'],

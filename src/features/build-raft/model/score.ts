@@ -1,0 +1,26 @@
+import { type Work, withProgress } from '#base/work.ts';
+import { isFlawless, type Judgement, judgeCode } from '#features/find-run/model/code/judge.ts';
+import { getStepSubject, LAST_STEP, runStepTests } from './steps.ts';
+
+export interface Score {
+  readonly passedStep: number;
+  /** The judgement of the first step that fails, or else of the last one that was tested. */
+  readonly judgement: Judgement;
+}
+
+/** Finds how many steps a program passes, up to `dueStep`. Yields the step that is being tested. */
+export function* scoreProgram(code: string, dueStep: number): Work<Score, number> {
+  const judge = (step: number) => withProgress(judgeCode(getStepSubject(step, code)), () => step);
+
+  // A step includes the earlier ones, so a pass settles them all. Its quick tests tell whether that is worth a try.
+  const quick = yield* withProgress(runStepTests(dueStep, code), () => dueStep);
+  let due = dueStep < LAST_STEP ? quick : undefined;
+  if (isFlawless(quick)) due ??= yield* judge(dueStep);
+  if (due !== undefined && isFlawless(due)) return { passedStep: dueStep, judgement: due };
+
+  for (let step = 1; step < dueStep; step++) {
+    const judgement = yield* judge(step);
+    if (!isFlawless(judgement)) return { passedStep: step - 1, judgement };
+  }
+  return { passedStep: dueStep - 1, judgement: due ?? (yield* judge(dueStep)) };
+}
