@@ -70,7 +70,7 @@ test('once opened, the whole page works offline', async ({ page, context, baseUR
   await test.step('Build Raft, which was never opened', async () => {
     await page.goto('about:blank');
     await page.goto(`${baseURL ?? ''}#/build`);
-    await expect(page.locator('.program-fault')).toBeVisible();
+    await expect(page.locator('.cm-content')).toBeFocused();
     await page.keyboard.type('# mine\n');
     await page.reload();
     await expect(page.locator('.cm-content')).toContainText('# mine');

@@ -1,25 +1,29 @@
-import './state/progress.ts';
 import { EXERCISE_PROGRAM_ID } from '#features/debugger/code/editing/programs.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { lazyModule } from '#page/loading/lazy-module.ts';
 import { buildScenarioLinkHash } from '#page/sharing/share.ts';
-import { RouteCard } from '#page/shell/route-card.tsx';
 import { createCommand } from '#page/store/command.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { usePassedStep } from './state/progress.ts';
 import { getBuildLabels } from './texts/labels.ts';
 
 declare module '#page/store/types.ts' {
   interface CodeExercise {
     /** The step of Build Raft, counted from 1. */
     readonly step: number;
-    /** The code with which the step was opened, if that passed its tests. */
-    readonly aheadCode: string | null;
+  }
+}
+
+declare module '#page/store/view/view-types.ts' {
+  interface DialogParams {
+    buildHomework: object;
   }
 }
 
@@ -36,11 +40,20 @@ function openProgram(text: string, id: string | undefined): void {
 
 /** Build Raft: the user writes Raft in ten steps, with the debugger's editor and the verdicts of find-run. */
 export const buildRaftFeature: Feature = {
-  slots: { abovePicture: CardSlot, card: StackedCardSlot, afterCourse: Invitation, homework: HomeworkButton },
+  slots: {
+    abovePicture: CardSlot,
+    card: StackedCardSlot,
+    beforeCourse: Invitation,
+    homework: HomeworkButton,
+    aboveShareLink: HandInNote,
+  },
+  dialogs: { buildHomework: lazyComponent(() => import('./view/homework-dialog.tsx'), 'dialog') },
   getLayoutNeeds: (state) => (getCodeExercise(state) === undefined ? null : { card: 'abovePicture' }),
   commands: ({ kind }, { store }) => {
     const { title, about } = getBuildLabels(store.language);
-    return kind === 'cluster' ? [createCommand('buildRaft', title, openLab, { description: about })] : [];
+    return kind === 'cluster'
+      ? [createCommand('buildRaft', title, openLab, { mainMenu: ['tools', 0.5], description: about })]
+      : [];
   },
   openWork: { programs: openProgram },
   openLink: async (view, request) => {
@@ -64,16 +77,28 @@ function StackedCardSlot() {
 }
 
 function Invitation() {
-  const { title, about, start } = useFeatureTexts(getBuildLabels);
+  const { title, about, start, resume, progress } = useFeatureTexts(getBuildLabels);
+  const passedStep = usePassedStep();
+
   return (
-    <RouteCard title={title} about={about}>
+    <section className="pane course-invitation" aria-label={title}>
+      <h2>{title}</h2>
+      <p>{about}</p>
+      <span>{progress(passedStep)}</span>
       <Button variant="secondary" onClick={openLab}>
-        {start}
+        {passedStep === 0 ? start : resume}
       </Button>
-    </RouteCard>
+    </section>
   );
 }
 
 function HomeworkButton() {
-  return <Button onClick={openLab}>{useFeatureTexts(getBuildLabels).homework}</Button>;
+  const { homework } = useFeatureTexts(getBuildLabels);
+  return <Button onClick={() => openDialog({ kind: 'buildHomework' })}>{homework}</Button>;
+}
+
+function HandInNote() {
+  const { handIn } = useFeatureTexts(getBuildLabels);
+  const isOwnWork = useAppState((state) => getCodeExercise(state)?.isReceived === false);
+  return isOwnWork && <p className="window-note">{handIn}</p>;
 }

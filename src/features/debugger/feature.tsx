@@ -2,11 +2,21 @@ import { Button } from '#page/controls/button.tsx';
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
 import { lazyModule } from '#page/loading/lazy-module.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
+import { useAppState } from '#page/store/hooks.ts';
 import { useTexts } from '#page/store/texts.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import { EXERCISE_PROGRAM_ID } from './code/editing/programs.ts';
 
 const editActions = lazyModule(() => import('./code/editing/edit-actions.ts'));
+
+const ShareWarning = lazyComponent(() => import('./code/editing/share-warning.tsx'), 'rest');
+
+/** Sharing any other run must not load the interpreter. */
+function ShareWarningSlot() {
+  return (
+    useAppState(({ isCodeEditorOpen, scenario }) => isCodeEditorOpen || scenario.code !== undefined) && <ShareWarning />
+  );
+}
 
 function tryOwnBug(rule?: RuleName): void {
   void editActions.load().then((loaded) => loaded.tryOwnBug(rule));
@@ -45,7 +55,11 @@ export const debuggerFeature: Feature = {
     'list-watches': lazyComponent(() => import('./breakpoints/watches-pane.tsx')),
     'list-whatIfs': lazyComponent(() => import('./what-ifs/what-ifs-pane.tsx')),
   },
-  slots: { cause: lazyComponent(() => import('./code/mistake-diff.tsx'), 'rest'), ownBug: OwnBugButton },
+  slots: {
+    cause: lazyComponent(() => import('./code/mistake-diff.tsx'), 'rest'),
+    ownBug: OwnBugButton,
+    aboveShareLink: ShareWarningSlot,
+  },
   commands: ({ kind }, { item, texts }) => {
     if (kind !== 'cluster') return [];
     return [

@@ -57,6 +57,7 @@ export function CoursePage() {
           </Button>
         </div>
       </RoutePageHeader>
+      <FeatureSlot at="beforeCourse" />
       {COURSE_PARTS.map((part) => (
         <section key={part.playlist} aria-label={course.parts[part.playlist]}>
           {part !== COURSE_PARTS[0] && <h2 className="course-part">{course.parts[part.playlist]}</h2>}
@@ -64,7 +65,6 @@ export function CoursePage() {
             {part.chapters.map(({ id }) => (
               <ChapterCard key={id} steps={steps.filter(({ chapter }) => chapter.id === id)} next={next} />
             ))}
-            {part === COURSE_PARTS.at(-1) && <FeatureSlot at="afterCourse" />}
           </ol>
         </section>
       ))}

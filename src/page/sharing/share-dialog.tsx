@@ -35,6 +35,7 @@ export default function ShareDialog() {
 
   return (
     <ModalDialog title={title}>
+      {!isPage && <FeatureSlot at="aboveShareLink" />}
       <CopyField
         label={labels.link}
         text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
@@ -135,9 +136,9 @@ function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: Prob
       );
 
     build();
-    // A search goes on behind the dialog.
+    // A search goes on behind the dialog, and code that was typed just before it opened has yet to run.
     const unsubscribe = appStore.subscribe((now, before) => {
-      if (now.resultLinks !== before.resultLinks) build();
+      if (now.resultLinks !== before.resultLinks || now.scenario !== before.scenario) build();
     });
     return () => {
       isOpen = false;
@@ -148,7 +149,7 @@ function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: Prob
 }
 
 /** Read-only text with a copy button. If the clipboard is blocked, selects the text for manual copying. */
-function CopyField(props: {
+export function CopyField(props: {
   readonly label: string;
   readonly text: string;
   /** Number of rows of the text area. If omitted, a single-line input is used. */

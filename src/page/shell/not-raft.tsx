@@ -1,4 +1,5 @@
 import { listNotRaftReasons } from '#picture/not-raft.ts';
+import { getCodeExercise } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
@@ -23,8 +24,10 @@ export function useRaftWarning(): RaftWarning | null {
 export function NotRaftWarning() {
   const warning = useRaftWarning();
   const { edits, topbar } = useTexts();
+  const isReceived = useAppState((state) => getCodeExercise(state)?.isReceived === true);
   if (warning === null) return null;
-  if (warning.kind === 'ownCode') return <p className="topbar-own-code">{edits.ownCode}</p>;
+  if (warning.kind === 'ownCode')
+    return <p className="topbar-own-code">{isReceived ? edits.receivedCode : edits.ownCode}</p>;
 
   return (
     <p className="topbar-not-raft">

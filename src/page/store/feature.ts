@@ -127,8 +127,8 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   card: object;
   /** Above the picture, while the debugger's column stands beside it. */
   abovePicture: object;
-  /** On the Learn page, a card after the last chapter. */
-  afterCourse: object;
+  /** On the Learn page, a row above the first chapter. */
+  beforeCourse: object;
   /** On the Teach page, an item in the menu of homework. */
   homework: object;
   /** A pane beside the whole picture, also in a presentation. */
@@ -187,6 +187,8 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   ownBug: { readonly className: string; readonly rule?: RuleName; readonly onOpen?: () => void };
   /** At the top of the help dialog. */
   help: object;
+  /** At the top of the share dialog, for what the user must know before copying the link of a run. */
+  aboveShareLink: object;
   /** In the share dialog. */
   share: object;
 }

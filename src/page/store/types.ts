@@ -98,6 +98,8 @@ export interface ExampleRun {
  */
 export interface CodeExercise {
   readonly title: string;
+  /** Whether the code came with a link, and so is not the exercise's program. */
+  readonly isReceived: boolean;
   /** Deviations that the page hides because the exercise has not covered them yet. */
   readonly excused: readonly DeviationKind[];
 }

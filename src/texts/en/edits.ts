@@ -25,6 +25,7 @@ export const edits = {
   customRule: (name: string) => `custom rule “${name}”`,
   code: 'edited code',
   ownCode: 'Your code',
+  receivedCode: 'Code from a link',
   fixedByCode: (names: string) =>
     `The edited code alone decides, so you cannot change ${names}. Edit the code, or go back to Raft first.`,
   /** Null if the problem's own message, which is in English, is to be used. */

@@ -26,6 +26,7 @@ export const edits: Texts['edits'] = {
   customRule: (name) => `自定义规则“${name}”`,
   code: '修改过的代码',
   ownCode: '您的代码',
+  receivedCode: '来自链接的代码',
   fixedByCode: (names) => `现在只由修改过的代码做决定，所以不能更改 ${names}。请修改代码，或先恢复为 Raft。`,
   codeProblem: (kind) => codeProblems[kind] ?? '代码有错误。',
   byHand: '手动改动',

@@ -29,8 +29,11 @@ interface Keyframe extends DrawnMoment {
   readonly ms: number;
 }
 
-/** Plans the way between two simulated moments, in either direction. Null if it is too long, or nothing moves on it. */
-export function planGlide(timeline: Timeline, from: DrawnMoment, to: DrawnMoment): Glide | null {
+/**
+ * Plans the way between two simulated moments, in either direction. Null if it is too long, or nothing moves on it.
+ * With `fixedMs`, it takes that long.
+ */
+export function planGlide(timeline: Timeline, from: DrawnMoment, to: DrawnMoment, fixedMs?: number): Glide | null {
   if (Math.abs(to.step - from.step) > MAX_GLIDE_STEPS) return null;
 
   const isBackward = to.step < from.step || to.atUs < from.atUs;
@@ -38,7 +41,7 @@ export function planGlide(timeline: Timeline, from: DrawnMoment, to: DrawnMoment
   const fullMs = keyframes.at(-1)?.ms ?? 0;
   if (fullMs === 0) return null;
 
-  const durationMs = Math.min(fullMs, MAX_GLIDE_MS) * (isBackward ? BACKWARD_SHARE : 1);
+  const durationMs = fixedMs ?? Math.min(fullMs, MAX_GLIDE_MS) * (isBackward ? BACKWARD_SHARE : 1);
   const momentAt = (elapsedMs: number): DrawnMoment => {
     if (elapsedMs <= 0) return from;
     if (elapsedMs >= durationMs) return to;

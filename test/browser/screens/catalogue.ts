@@ -417,7 +417,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.script-sheet',
     sizes: TOUCH,
   },
-  'build-raft': { open: visit('#/build/5'), shows: '.program-fault', sizes: COMMON },
+  'build-raft': { open: visit('#/build/5'), shows: '.build-task li', sizes: COMMON },
 
   // Presenting and embedding
   'presenting-question': {

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import { messages } from '#features/build-raft/texts/en/index.ts';
@@ -39,9 +40,11 @@ test('a student passes a step, and finds code and progress again after a reload 
 }) => {
   await page.goto('./#/learn');
   await press(page, labels.start);
-  await expect(page.locator('.program-fault')).toContainText(did.ignoresTimeout);
+  await expect(getVerdict(page)).toContainText(codeVerdict.toDo);
   await waitUntilIdle(page);
   expect(await findAxeViolations(page)).toEqual([]);
+  await press(page, codeVerdict.showWhy);
+  await expect(page.locator('.program-fault')).toContainText(did.ignoresTimeout);
 
   await page.getByRole('button', { name: build.hint, exact: true }).press('Enter');
   const nextHint = page.getByRole('button', { name: build.nextHint });
@@ -53,7 +56,7 @@ test('a student passes a step, and finds code and progress again after a reload 
   await page.keyboard.press('Escape');
   await createInputMethod('keys', page).press(page.getByRole('button', { name: build.next, exact: true }));
   await expect(page.getByRole('heading', { name: build.steps.elect.title })).toBeVisible();
-  await expect(page.locator('.program-fault')).toBeInViewport();
+  await expect(page.locator('.cm-line', { hasText: 'on RequestVote(' })).toBeInViewport();
 
   await paste(page, getSolution(1).replace('  pass', '  if unfinished'));
   await page.reload();
@@ -73,13 +76,19 @@ test('a handed-in link gives the same result in the terminal and on a phone, and
   await page.goto('./#/build/7');
   await paste(page, getSolution(7));
   await expect(getVerdict(page)).toContainText(codeVerdict.passesSuite);
-  await press(page, en.topbar.share);
+  await press(page, build.handIn);
   const field = page.getByRole('textbox', { name: en.dialogs.share.link, exact: true });
   await expect(field).toHaveValue(/#\/run/);
   const link = await field.inputValue();
 
   const { status, stdout } = spawnSync(process.execPath, ['lib/raftlight.js', 'check', link], { encoding: 'utf8' });
   expect([status, stdout]).toEqual([0, expect.stringContaining('7 of 10 steps pass')]);
+
+  // Only the built program grades in worker threads.
+  const file = test.info().outputPath('class.csv');
+  writeFileSync(file, `Ada,${link}\nBo,${link.slice(0, 200)}\nCy,${link}\n`);
+  const graded = spawnSync(process.execPath, ['lib/raftlight.js', 'check', file, '--step', '6'], { encoding: 'utf8' });
+  expect([graded.status, graded.stdout]).toEqual([6, expect.stringContaining('2 of 3 solved')]);
 
   const reader = await browser.newPage({ viewport: { width: 360, height: 740 } });
   await reader.goto(link.replace(/#.*/, '#/build'));
@@ -89,6 +98,7 @@ test('a handed-in link gives the same result in the terminal and on a phone, and
 
   await reader.goto(link);
   await expect(reader.getByText(build.received)).toBeVisible();
+  await expect(reader.getByText(build.score(7, 10))).toBeVisible();
   await expect(reader).toHaveTitle(/Build Raft/);
   await expect(getVerdict(reader)).toContainText(codeVerdict.passesSuite);
   await press(reader, en.listing.editing.edit);
@@ -102,7 +112,7 @@ test('a fault of the student’s own names the later step that deals with its ha
   await page.goto('./#/build/2');
   await press(page, build.solution);
   await press(page, build.useSolution);
-  await expect(page.getByText(build.isAhead)).toBeVisible();
+  await expect(page.getByText(build.steps.elect.success)).toBeVisible();
 
   await runCommand(page, '200 ms');
   for (const query of ['crash S2', 'crash S3', 'restart S2', 'restart S3', 'crash S1', 'S2 time out', '900 ms'])

@@ -8,7 +8,8 @@ import { appStore } from '#page/store/store.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { LAST_STEP, runStepTests } from '../model/steps.ts';
-import { buildProgress, saveProgress } from './progress.ts';
+import { buildProgress, hasProgramChanged, markAsEdited, saveProgress } from './progress.ts';
+import { playIfNewlyPassed } from './success.ts';
 
 /** Keeps the marks of passed steps true of the user's code. A verdict covers only the open step, so this tests the others. */
 
@@ -26,6 +27,12 @@ function markUpTo(passedStep: number): void {
 
 async function updateMarks(verdict: Judgement, step: number, signal: AbortSignal): Promise<void> {
   const marked = Math.min(buildProgress.get().passedStep, LAST_STEP);
+  // An older release may have given the marks by other tests. They stand until the user changes the code.
+  if (!hasProgramChanged()) {
+    if (isFlawless(verdict)) markUpTo(Math.max(marked, step));
+    return;
+  }
+
   const known = isFlawless(verdict) ? step : 0;
   const highest = isFlawless(verdict) ? Math.max(marked, step) : Math.min(marked, step - 1);
   markUpTo(highest);
@@ -43,5 +50,10 @@ watchStore(codeVerdictStore, (verdict) => {
   if (exercise?.isReceived !== false || verdict?.phase !== 'done' || !isVerdictOn(verdict, state)) return;
 
   // After Back, the run has older code for a moment.
-  if (!isRunBehindProgram()) void updateMarks(verdict, exercise.step, checking().controller.signal);
+  if (isRunBehindProgram()) return;
+
+  const { step, untouchedCode } = exercise;
+  if (untouchedCode !== undefined && untouchedCode !== verdict.subject.code) markAsEdited(step);
+  void updateMarks(verdict, step, checking().controller.signal);
+  playIfNewlyPassed(step, verdict);
 });

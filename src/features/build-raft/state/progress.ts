@@ -1,9 +1,10 @@
+import { useSyncExternalStore } from 'react';
 import { omit } from '#base/omit.ts';
 import { addVersions, EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { persistedValue } from '#page/store/persisted.ts';
 import { savedPrograms } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
-import { onPageStart } from '#scheduler/page-lifetime.ts';
+import { onPageStart, pageState } from '#scheduler/page-lifetime.ts';
 import { getBuildLabels } from '../texts/labels.ts';
 
 /** How far the user has come. The code is a program in "Your work". */
@@ -12,6 +13,8 @@ interface BuildProgress {
   readonly step: number;
   /** The highest step that the user has passed and the code still passes, or 0. */
   readonly passedStep: number;
+  /** The steps in which the user has changed the code. */
+  readonly editedSteps?: readonly number[];
   /** Older releases kept the editor's text here, and the last one that ran. */
   readonly text?: unknown;
   readonly code?: unknown;
@@ -19,13 +22,27 @@ interface BuildProgress {
 
 function readProgress(stored: string | null): BuildProgress {
   const progress = JSON.parse(stored ?? '{}') as Partial<BuildProgress>;
-  return { ...progress, step: Number(progress.step) || 1, passedStep: Number(progress.passedStep) || 0 };
+  return {
+    ...omit(progress, 'editedSteps'),
+    step: Number(progress.step) || 1,
+    passedStep: Number(progress.passedStep) || 0,
+    ...(Array.isArray(progress.editedSteps) && { editedSteps: progress.editedSteps }),
+  };
 }
 
 export const buildProgress = persistedValue('build', readProgress, JSON.stringify);
 
 export function saveProgress(change: Partial<BuildProgress>): void {
   buildProgress.update((progress) => ({ ...progress, ...change }));
+}
+
+export function markAsEdited(step: number): void {
+  const { editedSteps = [] } = buildProgress.get();
+  if (!editedSteps.includes(step)) saveProgress({ editedSteps: [...editedSteps, step] });
+}
+
+export function usePassedStep(): number {
+  return useSyncExternalStore(buildProgress.subscribe, () => buildProgress.get().passedStep);
 }
 
 export function getProgramTitle(step: number): string {
@@ -48,4 +65,15 @@ function migrateCode(): void {
   if (savedPrograms.isStored()) buildProgress.update((progress) => omit(progress, 'text', 'code'));
 }
 
-onPageStart(migrateCode);
+const visit = pageState<{ firstText?: string | undefined; hasChanged: boolean }>(() => ({ hasChanged: false }));
+
+/** Whether the program has changed since the page was opened, even if it is the same again. */
+export function hasProgramChanged(): boolean {
+  visit().hasChanged ||= findProgram(EXERCISE_PROGRAM_ID)?.text !== visit().firstText;
+  return visit().hasChanged;
+}
+
+onPageStart(() => {
+  migrateCode();
+  visit().firstText = findProgram(EXERCISE_PROGRAM_ID)?.text;
+});

@@ -15,6 +15,8 @@ import { createTestRun } from '#features/find-run/model/code/tests.ts';
 import { adoptAsExercise, type Example, openExample } from '#features/find-run/state/example-run.ts';
 import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
+import { switchWorkspace } from '#page/commands/workspace.ts';
+import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { waitForSeekToFinish } from '#page/sharing/share.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
@@ -25,16 +27,18 @@ import type { CodeExercise } from '#page/store/types.ts';
 import { applyLinkView, endFirstVisit, leavePlaylist } from '#page/store/view/page-actions.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import { interpreterPort } from '#scenario/code.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { getSolution } from '../model/solution.ts';
 import { getBuildStep, getStepSuite, LAST_STEP, parseStepNumber, runStepTests } from '../model/steps.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { getBuildLabels } from '../texts/labels.ts';
-import { buildProgress, getProgramTitle, saveProgress } from './progress.ts';
+import { buildProgress, getProgramTitle, markAsEdited, saveProgress } from './progress.ts';
+import { expectSuccess, playSuccess } from './success.ts';
 
 function createExercise(step: number, isReceived: boolean): CodeExercise {
   const { title } = getBuildLabels(appStore.getState().language);
-  return { ...getStepSuite(step), title, programTitle: getProgramTitle(step), step, isReceived, aheadCode: null };
+  return { ...getStepSuite(step), title, programTitle: getProgramTitle(step), step, isReceived };
 }
 
 /** Returns the texts that a step may run, the latest first. Received code is that of the current run. */
@@ -45,7 +49,7 @@ function listTexts(isReceived: boolean): (string | undefined)[] {
   return [program?.text, program?.ranText];
 }
 
-/** Opens a step on the run in which the code fails it, with the editor at the cause. */
+/** Opens a step on the run in which the code fails it, with the editor at the cause, or else on its success. */
 export async function openStep(step: number, isReceived: boolean): Promise<void> {
   const navigation = beginNavigation();
   await withLoadError('rest', interpreterPort.load());
@@ -53,7 +57,8 @@ export async function openStep(step: number, isReceived: boolean): Promise<void>
   const code =
     listTexts(isReceived).find((text) => text !== undefined && compileProgram(text, {}).ok) ?? getSolution(0);
   const programId = isReceived ? (findDraft()?.programId ?? createProgramId()) : EXERCISE_PROGRAM_ID;
-  const exercise = createExercise(step, isReceived);
+  const untouchedCode = isReceived || hasWorkedOn(step) ? undefined : code;
+  const exercise = { ...createExercise(step, isReceived), untouchedCode };
   // The fixed tests are enough to choose a run. The verdict then tries the rest.
   const judgement = await withProgressBar(runWork(runStepTests(step, code)));
   if (navigation.isSuperseded()) return;
@@ -64,18 +69,44 @@ export async function openStep(step: number, isReceived: boolean): Promise<void>
   endFirstVisit();
   closeRoute();
 
-  const example = chooseExample(step, judgement);
-  openExample(example, { ...exercise, aheadCode: isFlawless(judgement) ? code : null });
+  let row = 1;
+  if (isFlawless(judgement)) {
+    openPane('code');
+    playSuccess(step, judgement, exercise);
+  } else {
+    row = openFailure(chooseExample(step, judgement), exercise);
+    expectSuccess(step);
+  }
 
-  const line = example.cause && findDeviationLine(currentTimeline(appStore.getState()), example.cause);
   const running = getProgramText(currentTimeline(appStore.getState()).spec);
-  setOpenProgram({ programId, running, row: line?.origin?.firstRow ?? 1, isOpen: !isReceived });
+  setOpenProgram({ programId, running, row, isOpen: !isReceived });
   if (isReceived) return;
 
   setWantsFocus(true);
   saveProgress({ step });
   // The program may have changed while the tests ran.
   followProgram();
+}
+
+function hasWorkedOn(step: number): boolean {
+  const { passedStep, editedSteps = [] } = buildProgress.get();
+  return step <= passedStep || editedSteps.includes(step);
+}
+
+/** Returns the row of the cause. An untouched step opens at that moment too, but blames nothing and stops short of the harm. */
+function openFailure(example: Example, exercise: CodeExercise): number {
+  const { scenario, finding, cause } = example;
+  const isUntouched = exercise.untouchedCode !== undefined;
+  openExample(isUntouched ? { scenario, finding: null, cause: null } : example, exercise);
+  if (cause === null) return 1;
+
+  const timeline = currentTimeline(appStore.getState());
+  timeline.extendTo({ steps: cause.step });
+  if (isUntouched) {
+    const isHarmful = finding?.kind !== 'stuck' && finding?.step === cause.step;
+    appStore.getState().seekStep(isHarmful ? cause.step - 1 : cause.step);
+  }
+  return findDeviationLine(timeline, cause)?.origin?.firstRow ?? 1;
 }
 
 function chooseExample(step: number, { subject, finding, observations, tests }: Judgement): Example {
@@ -105,10 +136,28 @@ export async function replaceLabProgram(text: string, step = getLastOpenedStep()
   if (before !== text)
     editProgram(EXERCISE_PROGRAM_ID, { text, title: getProgramTitle(step), before: losesText ? undefined : before });
 
+  // The solution of the previous step is where this one begins.
+  const { passedStep, editedSteps = [] } = buildProgress.get();
+  if (text === getSolution(step - 1))
+    saveProgress({
+      passedStep: Math.min(passedStep, step - 1),
+      editedSteps: editedSteps.filter((each) => each < step),
+    });
+  else if (before !== text) markAsEdited(step);
+
   await openOwnWork(step);
 
   const { language, setNotice } = appStore.getState();
   if (losesText && !hasUnsavedWork()) setNotice({ kind: 'info', text: getBuildTexts(language).build.replaced });
+}
+
+/** Leaves the lab for free play, in which the servers run the user's code. */
+export function runOwnRaft(code: string): void {
+  const { language, openScenario, play } = appStore.getState();
+  cancelPendingRun();
+  openScenario({ ...defaultScenario, title: getBuildTexts(language).build.ownRaft, code }, { kind: 'custom' });
+  switchWorkspace('watch');
+  play();
 }
 
 function describeUnknownStep(written: string): string {

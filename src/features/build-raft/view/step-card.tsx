@@ -13,10 +13,11 @@ import type { CodeExercise } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { getBuildStep, LAST_STEP } from '../model/steps.ts';
-import { openOwnWork, replaceLabProgram } from '../state/session.ts';
+import { openOwnWork, replaceLabProgram, runOwnRaft } from '../state/session.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { SolutionMenu, StepMenu } from './step-menus.tsx';
 import { useLaterStep } from './use-later-step.ts';
+import { useScore } from './use-score.ts';
 
 interface Props {
   readonly exercise: CodeExercise;
@@ -28,6 +29,7 @@ export default function StepCard({ exercise }: Props) {
   const { step, isReceived } = exercise;
   const heading = build.heading(step, build.steps[getBuildStep(step).name].title);
   const laterStep = useLaterStep(step);
+  const score = useScore(exercise);
 
   // Without the debugger's column, the task shares its space with the code.
   const canFold = useLayout().column !== 'debugger';
@@ -41,9 +43,13 @@ export default function StepCard({ exercise }: Props) {
             {build.task}
           </Button>
         )}
-        <StepMenu exercise={exercise} />
+        <StepMenu exercise={exercise} passedStep={score ?? 0} />
       </PaneHeader>
-      {isReceived ? <ReceivedNote step={step} /> : <Task exercise={exercise} isFolded={canFold && isFolded} />}
+      {isReceived ? (
+        <ReceivedNote step={step} score={score} />
+      ) : (
+        <Task exercise={exercise} isFolded={canFold && isFolded} />
+      )}
       {laterStep !== null && (
         <p className="build-later" role="status">
           {build.laterStep(laterStep, build.steps[getBuildStep(laterStep).name].title)}
@@ -56,7 +62,7 @@ export default function StepCard({ exercise }: Props) {
 function Task({ exercise, isFolded }: Props & { readonly isFolded: boolean }) {
   const { build } = useFeatureTexts(getBuildTexts);
   const { name, article } = getBuildStep(exercise.step);
-  const { task, hints } = build.steps[name];
+  const { intro, items, hints } = build.steps[name];
   const [hintCount, setHintCount] = useState(0);
   const site = getSiteUrl();
 
@@ -69,11 +75,18 @@ function Task({ exercise, isFolded }: Props & { readonly isFolded: boolean }) {
         hidden={isFolded}
         aria-live="polite"
       >
-        {task.split('\n').map((paragraph) => (
-          <p key={paragraph}>
-            <TextWithCode text={paragraph} />
+        {intro !== undefined && (
+          <p>
+            <TextWithCode text={intro} />
           </p>
-        ))}
+        )}
+        <ul>
+          {items.map((item) => (
+            <li key={item}>
+              <TextWithCode text={item} />
+            </li>
+          ))}
+        </ul>
         {hints.slice(0, hintCount).map((hint) => (
           <p key={hint} ref={scrollIntoView} className="build-hint">
             <TextWithCode text={hint} />
@@ -93,6 +106,7 @@ function Task({ exercise, isFolded }: Props & { readonly isFolded: boolean }) {
               </a>
             )}
             <SolutionMenu step={exercise.step} />
+            <Button onClick={() => openDialog({ kind: 'share' })}>{build.handIn}</Button>
           </div>
         )}
         <NextStep exercise={exercise} />
@@ -116,42 +130,35 @@ function TextWithCode({ text }: { readonly text: string }) {
   );
 }
 
-function NextStep({ exercise: { step, aheadCode } }: Props) {
+function NextStep({ exercise: { step, untouchedCode } }: Props) {
   const { build } = useFeatureTexts(getBuildTexts);
   const verdict = useCodeVerdict();
-  const code = useAppState(({ scenario }) => scenario.code);
+  const code = useAppState(({ scenario }) => scenario.code ?? '');
   const draft = useDraft();
   const isTyping = draft?.isOpen === true && draft.text !== draft.running;
   if (verdict === null || !isFlawless(verdict) || isTyping) return null;
 
-  if (step === LAST_STEP) {
-    return (
-      <p className="build-next">
-        {build.finished}
-        <Button variant="primary" onClick={() => openDialog({ kind: 'share' })}>
-          {build.handIn}
-        </Button>
-      </p>
-    );
-  }
-
+  const isLast = step === LAST_STEP;
+  const isAhead = code === untouchedCode && !isLast;
   return (
     <p className="build-next">
-      {code === aheadCode && build.isAhead}
-      <Button variant="primary" onClick={() => void openOwnWork(step + 1)}>
-        {build.next}
+      <span>{isAhead ? build.isAhead : build.steps[getBuildStep(step).name].success}</span>
+      <Button variant="primary" onClick={() => (isLast ? runOwnRaft(code) : void openOwnWork(step + 1))}>
+        {isLast ? build.run : build.next}
       </Button>
     </p>
   );
 }
 
-function ReceivedNote({ step }: { readonly step: number }) {
+function ReceivedNote({ step, score }: { readonly step: number; readonly score: number | null }) {
   const { build } = useFeatureTexts(getBuildTexts);
   const code = useAppState(({ scenario }) => scenario.code ?? '');
 
   return (
     <>
-      <p>{build.received}</p>
+      <p role="status">
+        <b>{score === null ? build.scoring : build.score(score, LAST_STEP)}</b> {build.received}
+      </p>
       <div className="text-buttons">
         <Button onClick={() => void openOwnWork()}>{build.openOwn}</Button>
         <Button onClick={() => void replaceLabProgram(findDraft()?.text ?? code, step)}>{build.adopt}</Button>

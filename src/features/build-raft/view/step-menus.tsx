@@ -1,19 +1,20 @@
-import { useSyncExternalStore } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { getSolution, listChangedFunctions } from '../model/solution.ts';
 import { BUILD_STEPS, LAST_STEP } from '../model/steps.ts';
-import { buildProgress } from '../state/progress.ts';
 import { openStep, replaceLabProgram } from '../state/session.ts';
 import { getBuildTexts } from '../texts/index.ts';
 
+interface StepMenuProps {
+  readonly exercise: CodeExercise;
+  readonly passedStep: number;
+}
+
 /** The progress bar, which opens the list of steps. */
-export function StepMenu({ exercise: { step, isReceived } }: { readonly exercise: CodeExercise }) {
+export function StepMenu({ exercise: { step, isReceived }, passedStep }: StepMenuProps) {
   const { build } = useFeatureTexts(getBuildTexts);
-  const ownPassedStep = useSyncExternalStore(buildProgress.subscribe, () => buildProgress.get().passedStep);
-  const passedStep = isReceived ? 0 : ownPassedStep;
   const label = build.stepList(step, LAST_STEP);
 
   const bar = BUILD_STEPS.map(({ name }, index) => (

@@ -47,8 +47,14 @@ export function showTest({ name, scenario, finding }: CodeTestResult): void {
   openExample({ scenario, test: name, finding, cause: finding?.cause ?? null });
 }
 
-/** Opens a run in place of the user's own. An exercise that is open stays so, unless another one is given. */
-export function openExample(
+/** Opens a run in place of the user's own, beside its code. An exercise that is open stays so, unless another is given. */
+export function openExample(example: Example, exercise?: CodeExercise): void {
+  replaceRunByExample(example, exercise);
+  openPane('code');
+}
+
+/** Like `openExample`, but leaves the panes as they are. */
+export function replaceRunByExample(
   { scenario, test, finding, cause }: Example,
   exercise = getCodeExercise(appStore.getState()),
 ): void {
@@ -84,7 +90,6 @@ export function openExample(
     return isDetour ? withDetour(now, example, title) : example;
   }, false);
   state.seekStep(step);
-  openPane('code');
 }
 
 /** Makes the current run, at its current moment, a run of an exercise. */

@@ -1,5 +1,6 @@
 import './code-verdict.css';
 import type { ReactNode } from 'react';
+import { isExerciseUntouched } from '#languages/code/page/untouched.ts';
 import { Button } from '#page/controls/button.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { VerdictRow } from '#page/controls/verdict-row.tsx';
@@ -66,10 +67,21 @@ function Summary({ verdict, testMenu }: { readonly verdict: Judgement | null; re
   const texts = useFeatureTexts(getSearchTexts);
   const open = useAppState((state) => findUnchangedExample(state, currentTimeline(state))?.finding ?? null);
   const isSearchMissing = useIsVerdictSearchMissing();
+  const isUntouched = useAppState(isExerciseUntouched);
   const worst = verdict?.finding ?? null;
   const finding = isAtLeast(worst, 'stuck') ? pickWorse(open, worst) : open;
   const { tone, title, sentence, show } =
     finding === null ? summarizePass(verdict, isSearchMissing, texts) : summarizeFinding(finding, verdict, texts);
+
+  if (isUntouched && open === null && tone === 'failed') {
+    const { toDo, aboutToDo, showWhy } = texts.codeVerdict;
+    const why = show && <Button onClick={show}>{showWhy}</Button>;
+    return (
+      <VerdictRow tone="neutral" title={toDo} actions={<div className="text-buttons">{why}</div>}>
+        {aboutToDo}
+      </VerdictRow>
+    );
+  }
 
   const next =
     open !== null && finding === open ? (
@@ -122,6 +134,12 @@ function summarizePass(verdict: Judgement | null, isSearchMissing: boolean, text
   if (deviation === undefined) {
     const title = isExercise ? words.passes : words.kinds.nothingFound;
     const pass = describePass(verdict, texts);
+    const [warning] = isExercise ? verdict.observations.warnings : [];
+    if (warning !== undefined) {
+      const sentence = pass + texts.betweenSentences + words.withWarning(describeObservedDeviation(warning, texts));
+      return { tone: 'neutral', title, sentence, show: () => showDeviation(warning) };
+    }
+
     const slower = verdict.tests.find(({ finding }) => finding?.cause)?.finding;
     if (!slower?.cause) return { tone: 'neutral', title, sentence: pass };
 

@@ -145,8 +145,8 @@ export class Playhead {
   }
 
   /** Plays the way from another moment of the run to the cursor. Playback waits meanwhile. */
-  glideFrom(from: RunCursor): void {
-    const glide = this.reducedMotion() ? null : planGlide(this.timeline(), from, this.position());
+  glideFrom(from: RunCursor, durationMs?: number): void {
+    const glide = this.reducedMotion() ? null : planGlide(this.timeline(), from, this.position(), durationMs);
     if (glide === null) return;
     this.setGlide({ ...glide, from, elapsedMs: 0 });
     this.notifyListeners();

@@ -1,92 +1,150 @@
 import type { BuildStepName } from '../../model/steps.ts';
 
-/** Backticks mark code, and a line break starts a paragraph. */
+/** Backticks mark code. */
 interface StepTexts {
   readonly title: string;
-  readonly task: string;
+  readonly intro?: string;
+  /** Everything that the step's tests require. The hints add nothing to that. */
+  readonly items: readonly string[];
   readonly hints: readonly [string, string];
+  /** What works once the step passes. */
+  readonly success: string;
 }
 
 const steps: Record<BuildStepName, StepTexts> = {
   ask: {
     title: 'Ask for votes',
-    task: 'Every server runs this code, which is much like Python. In `electionTimeout`, start an election: become a `candidate` in the next term, vote for `me`, and ask each of your `peers` with `send(peer, RequestVote(currentTerm, me, log.lastIndex, log.lastTerm))`. A timer fires only once, so call `resetElectionTimer()` in case nobody wins.',
-    hints: [
-      'Three variables change: `role`, `currentTerm` and `votedFor`.',
-      'Change them first, so that the requests carry the new term. Then write `for peer in peers:`.',
+    intro: 'Every server runs this code, which is much like Python. In `electionTimeout`:',
+    items: [
+      'Set `role` to `candidate`, add 1 to `currentTerm`, and set `votedFor` to `me`.',
+      'Ask each of your `peers` with `send(peer, RequestVote(currentTerm, me, log.lastIndex, log.lastTerm))`.',
+      'Call `resetElectionTimer()` in case nobody wins. A timer fires only once.',
     ],
+    hints: [
+      'Replace `pass` with your lines. Change the variables first, so that the requests carry the new term.',
+      'Write `for peer in peers:`, and indent the `send` below it.',
+    ],
+    success: 'Your servers ask for votes.',
   },
   elect: {
     title: 'Elect a leader',
-    task: 'Answer `RequestVote` with `reply(currentTerm, true)` or `false`. Vote at most once per term, never for an older term, and reset your timer when you vote.\nIn `RequestVoteReply`, a candidate adds each `sender` that says yes to `votes`, and becomes `leader` once `isMajority(votes)`. Its own vote counts.\nAny message with a newer term first makes you a `follower` of that term, without a vote.',
+    items: [
+      'In both vote handlers, first adopt a newer `term`: set `currentTerm`, become a `follower`, and set `votedFor` to `none`.',
+      'In `RequestVote`, `reply(currentTerm, false)` if the term is older or you have voted for another server. Otherwise set `votedFor`, reset your timer, and reply `true`.',
+      'Start each election with `votes = [me]`, so that old votes do not count.',
+      'In `RequestVoteReply`, a candidate adds each `sender` that says yes to `votes`, and becomes `leader` once `isMajority(votes)`.',
+    ],
     hints: [
       'Write a function that adopts a newer term, and call it first in both handlers. You will need it again.',
-      'Start each election with `votes = [me]`. Grant a vote if the term is yours and `votedFor` is `none` or this candidate.',
+      '`reply` does not end a handler, so `return` after a refusal. You may vote if `votedFor` is `none` or `candidateId`.',
     ],
+    success: 'Your servers elect a leader.',
   },
   keep: {
     title: 'Keep the leader',
-    task: 'A leader starts no election, but keeps resetting its election timer in case it steps down. It sends each peer the heartbeat `AppendEntries(currentTerm, me, 0, 0, [], 0)` when it wins, and again after each `heartbeatTimer.start(heartbeatInterval)`.\nThe receiver rejects an older term with `reply(currentTerm, false, 0)`. Otherwise it follows, notes `currentLeader`, resets its timer and replies `true`. Newer terms count in these messages and their replies too.',
+    items: [
+      'When you win, and in `heartbeatTimeout` while you lead, send each peer `AppendEntries(currentTerm, me, 0, 0, [], 0)` and call `heartbeatTimer.start(heartbeatInterval)`.',
+      'In `electionTimeout`, a leader only resets its election timer.',
+      'In `AppendEntries` and `AppendEntriesReply`, first adopt a newer term.',
+      'To an older term’s request, `reply(currentTerm, false, 0)` and `return`. Otherwise become a `follower`, set `currentLeader`, reset your election timer, and reply `true`.',
+    ],
     hints: [
       'Write one function that starts the heartbeat timer and sends to all peers. Call it when you win, and in `heartbeatTimeout` if you still lead.',
       'In `electionTimeout`, call `resetElectionTimer()` first, and only then return if you are the leader.',
     ],
+    success: 'Heartbeats keep your leader in place.',
   },
   remember: {
     title: 'Remember your vote',
-    task: 'A crash erases every variable, so a server could vote twice in one term. Call `persist()` whenever your term or vote has changed, before you send anything. In `start`, read back `disk.currentTerm`, `disk.votedFor` and `disk.log`.',
+    intro: 'A crash erases every variable, so a server could vote twice in one term.',
+    items: [
+      'Call `persist()` whenever `currentTerm` or `votedFor` has changed, before you send or reply.',
+      'In `start`, read back `disk.currentTerm`, `disk.votedFor` and `disk.log`.',
+    ],
     hints: [
       '`persist()` saves the values as they are at the call, and holds back only the messages that you send after it.',
       'There are three places: starting an election, adopting a newer term, and granting a vote.',
     ],
+    success: 'A vote survives a crash.',
   },
   copy: {
     title: 'Copy the log',
-    task: 'In `ClientRequest`, a leader calls `log.append(Entry(currentTerm, command))` and saves. Others call `redirect(sender, currentLeader)`.\nSend each peer `log.from(nextIndex[peer])`, with the index before those entries and its `log.termAt(…)`.\nA follower appends each entry unless `log.has(entry.index)`, saves, and replies with the index `prevLogIndex + len(entries)`. A leader’s `nextIndex` starts after its own log, and moves past each successful reply’s `index`.',
-    hints: [
-      'Your heartbeat can carry the entries. With `prev = nextIndex[peer] - 1`, send `AppendEntries(currentTerm, me, prev, log.termAt(prev), log.from(prev + 1), 0)`.',
-      'When you win, set `nextIndex[peer] = log.lastIndex + 1`. After a successful reply, set `nextIndex[sender] = index + 1`.',
+    items: [
+      'In `ClientRequest`, a leader calls `log.append(Entry(currentTerm, command))` and `persist()`. Others call `redirect(sender, currentLeader)`.',
+      'When you win, set each `nextIndex[peer]` to `log.lastIndex + 1`. After a successful reply, set `nextIndex[sender]` to `index + 1`.',
+      'Every heartbeat carries entries. With `prev = nextIndex[peer] - 1`, send `AppendEntries(currentTerm, me, prev, log.termAt(prev), log.from(prev + 1), 0)`.',
+      'A follower appends each of the `entries` unless `log.has(entry.index)`, calls `persist()`, and replies with the index `prevLogIndex + len(entries)`.',
     ],
+    hints: [
+      'Change the heartbeat of step 3. A follower that has missed a request then gets the entries with the next one.',
+      'Set `nextIndex` before your first heartbeat. To be quicker, also send a heartbeat right after you append a command.',
+    ],
+    success: 'A command reaches every log.',
   },
   commit: {
     title: 'Commit and answer',
-    task: 'A leader keeps what each peer has confirmed in `matchIndex`, from 0 whenever it wins. It raises `commitIndex` to `highestOnMajority(matchIndex, disk.lastIndex)`, and sends that as the last field of `AppendEntries`.\nA follower commits up to `leaderCommit`, but not beyond the index that it replies with. Both then call `applyCommitted()`. Call `rememberClient()` right after you append a command.',
+    items: [
+      'Call `rememberClient()` right after you append a command.',
+      'When you win, set each `matchIndex[peer]` to 0. After a successful reply, a leader raises `matchIndex[sender]` to `index`, and `commitIndex` to `highestOnMajority(matchIndex, disk.lastIndex)`.',
+      'Send `commitIndex` as the last field of `AppendEntries`. A follower raises its own to `leaderCommit`, but not beyond the index that it replies with.',
+      'Never lower `commitIndex`. Call `applyCommitted()` after you raise it.',
+    ],
     hints: [
       'The leader’s part belongs in `AppendEntriesReply`, after a success.',
       'A follower may commit up to `min(leaderCommit, prevLogIndex + len(entries))`. Use `max` so that `commitIndex` never falls.',
     ],
+    success: 'The client gets its answer.',
   },
   repair: {
     title: 'Repair a log',
-    task: 'After a change of leader, logs can differ. A follower must reject a request unless it has an entry of `prevLogTerm` at `prevLogIndex`. The leader then goes back one entry, but not below index 1.\nWhere a new entry’s term differs from yours, call `log.deleteFrom(index)` first. Keep entries that match, since a request can arrive late.',
+    intro: 'After a change of leader, logs can differ.',
+    items: [
+      'A follower rejects a request unless `log.termAt(prevLogIndex)` is `prevLogTerm`. It still follows that leader and resets its election timer.',
+      'After a rejection, the leader lowers `nextIndex[sender]` by 1, but not below 1.',
+      'Where your entry’s term differs from a new entry’s, call `log.deleteFrom(entry.index)` before you append. Keep entries that match, since a request can arrive late.',
+    ],
     hints: [
       '`log.termAt(index)` is 0 at index 0 and `none` past the end, so one comparison covers every case.',
-      'Reset your election timer even if you reject. The leader sets `nextIndex[sender] = max(1, nextIndex[sender] - 1)`.',
+      'Reject with `reply(currentTerm, false, 0)` and `return`. The leader sets `nextIndex[sender] = max(1, nextIndex[sender] - 1)`.',
     ],
+    success: 'Your leader repairs a log that differs.',
   },
   restrict: {
     title: 'Who may lead?',
-    task: 'A leader overwrites the other logs, so it must have every committed entry. In `RequestVote`, refuse a candidate whose log is less up to date than yours. The log whose last entry has the later term is more up to date. If those terms are equal, the longer log is.',
+    intro: 'A leader overwrites the other logs, so it must have every committed entry. In `RequestVote`:',
+    items: [
+      'Refuse a candidate whose log is behind yours: its `lastLogTerm` is less than `log.lastTerm`, or these are equal and its `lastLogIndex` is less than `log.lastIndex`.',
+      'When you refuse, still adopt a newer term, but do not reset your election timer.',
+    ],
     hints: [
-      'Compare `lastLogTerm` and `lastLogIndex` with `log.lastTerm` and `log.lastIndex`. An equal log is good enough.',
+      'An equal log is good enough. Check the log before you set `votedFor`.',
       'Tuples compare in just this order. Refuse if `(lastLogTerm, lastLogIndex) < (log.lastTerm, log.lastIndex)`.',
     ],
+    success: 'A candidate with an old log cannot win.',
   },
   ownTerm: {
     title: 'A majority is not enough',
-    task: 'An entry from an older term can be on a majority and still be replaced, as in Figure 8 of the paper. Let a leader commit by counting copies only if the entry is from its own term. The earlier entries are committed along with it.',
+    intro: 'An entry from an older term can be on a majority and still be replaced, as in Figure 8 of the paper.',
+    items: [
+      'A leader raises `commitIndex` only to an entry whose term is `currentTerm`. The earlier entries are committed along with it.',
+      'Followers still trust `leaderCommit`.',
+    ],
     hints: [
-      'Only the leader’s commit changes. Followers still trust `leaderCommit`.',
+      'Only `AppendEntriesReply` changes.',
       'Before you commit up to `n`, check that `log.termAt(n) == currentTerm`.',
     ],
+    success: 'An old entry is not committed too early.',
   },
   late: {
     title: 'Late and twice',
-    task: 'The network can deliver a message twice, or terms later. Count each voter once, and ignore every reply from an older term. This step also tries all remaining tests and many random runs, which takes a few seconds.',
+    intro:
+      'The network can deliver a message twice, or terms later. This step also tries all remaining tests and many random runs, which takes a few seconds.',
+    items: ['Add each voter to `votes` only once.', 'In both reply handlers, ignore a reply from an older term.'],
     hints: [
       '`isMajority` counts duplicates, so check `sender in votes` first.',
       'Both reply handlers must return if `term < currentTerm`.',
     ],
+    success: 'You have built Raft.',
   },
 };
 
@@ -107,13 +165,29 @@ export const messages = {
     startOver: 'Start over with empty handlers',
     replaced: 'Your earlier code is kept in Your work.',
     next: 'Next step',
-    handIn: 'Get a link with your code',
+    handIn: 'Hand in',
     isAhead: 'Your code already passes this step.',
-    finished: 'You have built Raft.',
+    run: 'Run your Raft',
+    ownRaft: 'Your Raft',
     laterStep: (step: number, title: string) => `Step ${step}, “${title}”, deals with what went wrong here.`,
+    scoring: 'Testing all steps…',
+    score: (passed: number, count: number) => `${passed} of ${count} steps pass.`,
     received: 'This code came with a link. Your own work is unchanged.',
     openOwn: 'Open my own',
     adopt: 'Continue with this code',
     noStep: (step: string, count: number) => `Build Raft has no step “${step}”. Its steps are 1 to ${count}.`,
+    homework: {
+      title: 'Build Raft as homework',
+      aboutLink: 'Give your students this link. It has none of your code: each student works on their own.',
+      link: 'Link for students',
+      copied: 'The link for students is copied.',
+      aboutHandingIn:
+        'At any step, a student clicks Hand in and sends you a link. Open it to see the code and its score.',
+      aboutGrading:
+        'To grade a class, save a text or CSV file with one name and link on each line. The command below, from the Raftlight package, prints each score and first failure.',
+      dueStep: 'Last step that is due',
+      isNoExam: 'Each step shows its solution on request, so a link does not prove who wrote the code.',
+      tryLab: 'Try the lab',
+    },
   },
 };

@@ -3,5 +3,8 @@ export const labels = {
   about: 'Write Raft yourself, in ten steps, beside a running cluster.',
   programTitle: (step: number) => `Build Raft, step ${step}`,
   start: 'Open the lab',
+  resume: 'Continue the lab',
+  progress: (passed: number) => `${passed} of 10 steps passed`,
+  handIn: 'To hand in your work, send this link. Whoever opens it sees your code and how many steps it passes.',
   homework: 'Build Raft: students write it, and hand in a link',
 };

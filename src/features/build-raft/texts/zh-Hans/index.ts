@@ -3,83 +3,133 @@ import type { messages as english } from '../en/index.ts';
 const steps: typeof english.build.steps = {
   ask: {
     title: '请求投票',
-    task: '每台服务器都运行这段代码，它很像 Python。请在 `electionTimeout` 中发起选举：进入下一个任期并成为 `candidate`，投票给 `me`，再用 `send(peer, RequestVote(currentTerm, me, log.lastIndex, log.lastTerm))` 向 `peers` 中的每台服务器请求投票。定时器只触发一次，所以要调用 `resetElectionTimer()`，以备无人当选。',
-    hints: [
-      '有三个变量要改变：`role`、`currentTerm` 和 `votedFor`。',
-      '先改变它们，请求才会带上新任期。然后写 `for peer in peers:`。',
+    intro: '每台服务器都运行这段代码，它很像 Python。请在 `electionTimeout` 中：',
+    items: [
+      '把 `role` 设为 `candidate`，把 `currentTerm` 加 1，把 `votedFor` 设为 `me`。',
+      '用 `send(peer, RequestVote(currentTerm, me, log.lastIndex, log.lastTerm))` 向 `peers` 中的每台服务器请求投票。',
+      '调用 `resetElectionTimer()`，以备无人当选。定时器只触发一次。',
     ],
+    hints: [
+      '用您的代码替换 `pass`。先改变变量，请求才会带上新任期。',
+      '写 `for peer in peers:`，再把 `send` 缩进写在它下面。',
+    ],
+    success: '您的服务器会请求投票了。',
   },
   elect: {
     title: '选出领导者',
-    task: '用 `reply(currentTerm, true)` 或 `false` 回复 `RequestVote`。每个任期最多投一票，不为旧任期投票，投票时重置定时器。\n在 `RequestVoteReply` 中，候选人把每个同意的 `sender` 加入 `votes`，一旦 `isMajority(votes)` 就成为 `leader`。自己的一票也算。\n收到任期更新的任何消息时，先成为该任期的 `follower`，并清除投票。',
+    items: [
+      '在两个投票处理函数中，先采用更新的 `term`：设置 `currentTerm`，成为 `follower`，把 `votedFor` 设为 `none`。',
+      '在 `RequestVote` 中，如果任期较旧，或已投票给别的服务器，就 `reply(currentTerm, false)`。否则设置 `votedFor`，重置定时器，并回复 `true`。',
+      '每次选举从 `votes = [me]` 开始，旧的选票才不会被计入。',
+      '在 `RequestVoteReply` 中，候选人把每个同意的 `sender` 加入 `votes`，一旦 `isMajority(votes)` 就成为 `leader`。',
+    ],
     hints: [
       '写一个采用更新任期的函数，在两个处理函数的开头调用。后面还会用到它。',
-      '每次选举从 `votes = [me]` 开始。如果任期相同，且 `votedFor` 是 `none` 或这位候选人，就投票。',
+      '`reply` 不会结束处理函数，所以拒绝之后要 `return`。`votedFor` 是 `none` 或 `candidateId` 时可以投票。',
     ],
+    success: '您的服务器选出了领导者。',
   },
   keep: {
     title: '保住领导者',
-    task: '领导者不发起选举，但要继续重置选举定时器，以备退位。它在当选时向每台服务器发送心跳 `AppendEntries(currentTerm, me, 0, 0, [], 0)`，并在每次 `heartbeatTimer.start(heartbeatInterval)` 到期后再发送。\n接收者用 `reply(currentTerm, false, 0)` 拒绝旧任期；否则成为跟随者，记下 `currentLeader`，重置定时器，并回复 `true`。这些消息及其回复中更新的任期同样要采用。',
+    items: [
+      '当选时，以及仍是领导者时在 `heartbeatTimeout` 中，向每台服务器发送 `AppendEntries(currentTerm, me, 0, 0, [], 0)`，并调用 `heartbeatTimer.start(heartbeatInterval)`。',
+      '在 `electionTimeout` 中，领导者只重置选举定时器。',
+      '在 `AppendEntries` 和 `AppendEntriesReply` 中，先采用更新的任期。',
+      '对旧任期的请求，`reply(currentTerm, false, 0)` 并 `return`。否则成为 `follower`，设置 `currentLeader`，重置选举定时器，并回复 `true`。',
+    ],
     hints: [
       '写一个函数来启动心跳定时器并向所有服务器发送。当选时调用它；在 `heartbeatTimeout` 中，如果仍是领导者，也调用它。',
       '在 `electionTimeout` 中先调用 `resetElectionTimer()`，然后如果是领导者才返回。',
     ],
+    success: '心跳保住了您的领导者。',
   },
   remember: {
     title: '记住投票',
-    task: '崩溃会清除所有变量，服务器因此可能在同一任期投两次票。每当任期或投票改变，都要在发送任何消息之前调用 `persist()`。在 `start` 中读回 `disk.currentTerm`、`disk.votedFor` 和 `disk.log`。',
+    intro: '崩溃会清除所有变量，服务器因此可能在同一任期投两次票。',
+    items: [
+      '每当 `currentTerm` 或 `votedFor` 改变，都要在发送或回复之前调用 `persist()`。',
+      '在 `start` 中读回 `disk.currentTerm`、`disk.votedFor` 和 `disk.log`。',
+    ],
     hints: [
       '`persist()` 保存的是调用时的值，而且只扣住在它之后发送的消息。',
       '共有三处：发起选举、采用更新的任期、投票。',
     ],
+    success: '投票在崩溃后仍然保留。',
   },
   copy: {
     title: '复制日志',
-    task: '在 `ClientRequest` 中，领导者调用 `log.append(Entry(currentTerm, command))` 并保存，其他服务器调用 `redirect(sender, currentLeader)`。\n向每台服务器发送 `log.from(nextIndex[peer])`，并带上这些条目之前的索引及其 `log.termAt(…)`。\n跟随者追加不满足 `log.has(entry.index)` 的条目，保存，并在回复中写上索引 `prevLogIndex + len(entries)`。领导者的 `nextIndex` 从自己日志的末尾之后开始，每收到成功的回复就移到其 `index` 之后。',
-    hints: [
-      '心跳可以携带条目。令 `prev = nextIndex[peer] - 1`，发送 `AppendEntries(currentTerm, me, prev, log.termAt(prev), log.from(prev + 1), 0)`。',
-      '当选时令 `nextIndex[peer] = log.lastIndex + 1`。收到成功的回复后令 `nextIndex[sender] = index + 1`。',
+    items: [
+      '在 `ClientRequest` 中，领导者调用 `log.append(Entry(currentTerm, command))` 和 `persist()`，其他服务器调用 `redirect(sender, currentLeader)`。',
+      '当选时把每个 `nextIndex[peer]` 设为 `log.lastIndex + 1`。收到成功的回复后，把 `nextIndex[sender]` 设为 `index + 1`。',
+      '每次心跳都携带条目。令 `prev = nextIndex[peer] - 1`，发送 `AppendEntries(currentTerm, me, prev, log.termAt(prev), log.from(prev + 1), 0)`。',
+      '跟随者追加 `entries` 中不满足 `log.has(entry.index)` 的条目，调用 `persist()`，并在回复中写上索引 `prevLogIndex + len(entries)`。',
     ],
+    hints: [
+      '修改第 3 步的心跳。这样，错过一次请求的跟随者会在下一次心跳中得到条目。',
+      '在第一次心跳之前设置 `nextIndex`。想更快的话，追加命令后也立即发送一次心跳。',
+    ],
+    success: '命令到达了每份日志。',
   },
   commit: {
     title: '提交并应答',
-    task: '领导者用 `matchIndex` 记录每台服务器已确认的索引，每次当选都从 0 开始。它把 `commitIndex` 提高到 `highestOnMajority(matchIndex, disk.lastIndex)`，并作为 `AppendEntries` 的最后一个字段发送。\n跟随者提交到 `leaderCommit`，但不超过它回复的索引。两者随后都调用 `applyCommitted()`。追加命令后要立即调用 `rememberClient()`。',
+    items: [
+      '追加命令后立即调用 `rememberClient()`。',
+      '当选时把每个 `matchIndex[peer]` 设为 0。收到成功的回复后，领导者把 `matchIndex[sender]` 提高到 `index`，把 `commitIndex` 提高到 `highestOnMajority(matchIndex, disk.lastIndex)`。',
+      '把 `commitIndex` 作为 `AppendEntries` 的最后一个字段发送。跟随者把自己的提高到 `leaderCommit`，但不超过它回复的索引。',
+      '不要降低 `commitIndex`。提高它之后调用 `applyCommitted()`。',
+    ],
     hints: [
       '领导者的部分写在 `AppendEntriesReply` 中回复成功之后。',
       '跟随者最多提交到 `min(leaderCommit, prevLogIndex + len(entries))`。用 `max` 保证 `commitIndex` 不会减小。',
     ],
+    success: '客户端得到了应答。',
   },
   repair: {
     title: '修复日志',
-    task: '更换领导者之后，各份日志可能不同。如果跟随者在 `prevLogIndex` 处没有任期为 `prevLogTerm` 的条目，就必须拒绝请求。领导者随后回退一个条目，但不低于索引 1。\n新条目的任期与自己的不同时，先调用 `log.deleteFrom(index)`。相符的条目要保留，因为请求可能迟到。',
+    intro: '更换领导者之后，各份日志可能不同。',
+    items: [
+      '如果 `log.termAt(prevLogIndex)` 不是 `prevLogTerm`，跟随者就拒绝请求。它仍然跟随这位领导者，并重置选举定时器。',
+      '被拒绝后，领导者把 `nextIndex[sender]` 减 1，但不低于 1。',
+      '自己条目的任期与新条目不同时，先调用 `log.deleteFrom(entry.index)` 再追加。相符的条目要保留，因为请求可能迟到。',
+    ],
     hints: [
       '`log.termAt(index)` 在索引 0 处是 0，超出末尾是 `none`，所以一次比较就涵盖所有情况。',
-      '即使拒绝，也要重置选举定时器。领导者令 `nextIndex[sender] = max(1, nextIndex[sender] - 1)`。',
+      '用 `reply(currentTerm, false, 0)` 拒绝并 `return`。领导者令 `nextIndex[sender] = max(1, nextIndex[sender] - 1)`。',
     ],
+    success: '您的领导者修复了不同的日志。',
   },
   restrict: {
     title: '谁可以当领导者？',
-    task: '领导者会覆盖其他日志，所以它必须拥有每个已提交的条目。在 `RequestVote` 中，拒绝日志比自己旧的候选人。最后一个条目的任期越大，日志越新；任期相同时，较长的日志更新。',
+    intro: '领导者会覆盖其他日志，所以它必须拥有每个已提交的条目。请在 `RequestVote` 中：',
+    items: [
+      '拒绝日志比自己旧的候选人：它的 `lastLogTerm` 小于 `log.lastTerm`，或者两者相等而它的 `lastLogIndex` 小于 `log.lastIndex`。',
+      '拒绝时仍要采用更新的任期，但不要重置选举定时器。',
+    ],
     hints: [
-      '把 `lastLogTerm` 和 `lastLogIndex` 与 `log.lastTerm` 和 `log.lastIndex` 比较。一样新就够了。',
+      '一样新就够了。先检查日志，再设置 `votedFor`。',
       '元组正是按这个顺序比较的。如果 `(lastLogTerm, lastLogIndex) < (log.lastTerm, log.lastIndex)`，就拒绝。',
     ],
+    success: '日志较旧的候选人无法当选。',
   },
   ownTerm: {
     title: '多数派还不够',
-    task: '旧任期的条目即使已在多数派上，仍可能被替换，如论文的图 8。只有条目属于本任期时，领导者才可以靠统计副本来提交。更早的条目会随之一起提交。',
-    hints: [
-      '只需改变领导者的提交。跟随者仍然相信 `leaderCommit`。',
-      '提交到 `n` 之前，检查 `log.termAt(n) == currentTerm`。',
+    intro: '旧任期的条目即使已在多数派上，仍可能被替换，如论文的图 8。',
+    items: [
+      '领导者只把 `commitIndex` 提高到任期为 `currentTerm` 的条目。更早的条目会随之一起提交。',
+      '跟随者仍然相信 `leaderCommit`。',
     ],
+    hints: ['只需改变 `AppendEntriesReply`。', '提交到 `n` 之前，检查 `log.termAt(n) == currentTerm`。'],
+    success: '旧条目不会被过早提交。',
   },
   late: {
     title: '迟到与重复',
-    task: '网络可能把一条消息投递两次，或在几个任期之后才投递。每个投票者只计一次，并忽略所有旧任期的回复。这一步还会尝试其余的测试和大量随机运行，需要几秒钟。',
+    intro: '网络可能把一条消息投递两次，或在几个任期之后才投递。这一步还会尝试其余的测试和大量随机运行，需要几秒钟。',
+    items: ['每个投票者只加入 `votes` 一次。', '在两个处理回复的函数中，忽略旧任期的回复。'],
     hints: [
       '`isMajority` 会把重复项也算上，所以先检查 `sender in votes`。',
       '如果 `term < currentTerm`，两个处理回复的函数都必须返回。',
     ],
+    success: '您实现了 Raft。',
   },
 };
 
@@ -100,13 +150,28 @@ export const messages: typeof english = {
     startOver: '从空的处理函数重新开始',
     replaced: '您之前的代码保存在“您的作品”中。',
     next: '下一步',
-    handIn: '获取含有代码的链接',
+    handIn: '提交作业',
     isAhead: '您的代码已经能通过这一步。',
-    finished: '您实现了 Raft。',
+    run: '运行您的 Raft',
+    ownRaft: '您的 Raft',
     laterStep: (step, title) => `第 ${step} 步“${title}”会解决这里出现的问题。`,
+    scoring: '正在测试所有步骤…',
+    score: (passed, count) => `通过 ${passed} 步，共 ${count} 步。`,
     received: '这段代码来自链接。您自己的代码没有改变。',
     openOwn: '打开我自己的',
     adopt: '用这段代码继续',
     noStep: (step, count) => `“动手实现 Raft”没有“${step}”这一步，只有第 1 到 ${count} 步。`,
+    homework: {
+      title: '把“动手实现 Raft”布置为作业',
+      aboutLink: '把这个链接发给学生。它不含您的代码，每位学生编写自己的代码。',
+      link: '给学生的链接',
+      copied: '已复制给学生的链接。',
+      aboutHandingIn: '学生在任何一步都可以点击“提交作业”，把链接发给您。打开链接即可看到代码和成绩。',
+      aboutGrading:
+        '要给全班评分，请保存一个文本或 CSV 文件，每行写一个姓名和一个链接。下面的命令来自 Raftlight 软件包，它会列出每个人的成绩和第一处失败。',
+      dueStep: '要求完成到',
+      isNoExam: '每一步都可以查看参考答案，所以链接不能证明代码是谁写的。',
+      tryLab: '试做编程实验',
+    },
   },
 };

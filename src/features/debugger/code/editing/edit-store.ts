@@ -18,8 +18,6 @@ import { EXERCISE_PROGRAM_ID, editProgram, findProgram, identifyProgram } from '
 
 declare module '#page/store/types.ts' {
   interface CodeExercise {
-    /** Whether the code came with a link, and so is not the exercise's program. */
-    readonly isReceived: boolean;
     /** The program's name in "Your work". The history entries of older releases lack it. */
     readonly programTitle?: string;
   }

@@ -404,6 +404,8 @@ export const listing = {
     showAsEdit: 'Compare with the original',
     badFile: (name: string, lines: number) =>
       `${name} could not be opened. Choose a text file of up to ${lines} lines.`,
+    linkIsOlder: (line: number) =>
+      `Line ${line} of your code has an error, so this link has the last version that could run. Correct the line to share your latest code.`,
     draftIsKept: 'Your unfinished program is kept in Your work.',
     editor: 'Code editor. Press Escape to leave it.',
     lineOfOwnCode: (line: number) => `Line ${line} of your code.`,

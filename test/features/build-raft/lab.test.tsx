@@ -1,0 +1,121 @@
+import { act, render, screen } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { getSolution } from '#features/build-raft/model/solution.ts';
+import { buildProgress, saveProgress } from '#features/build-raft/state/progress.ts';
+import { openOwnWork, runOwnRaft } from '#features/build-raft/state/session.ts';
+import { messages } from '#features/build-raft/texts/en/index.ts';
+import { labels } from '#features/build-raft/texts/en/labels.ts';
+import HomeworkDialog from '#features/build-raft/view/homework-dialog.tsx';
+import CodePane from '#features/debugger/code/code-pane.tsx';
+import { typeIntoDraft } from '#features/debugger/code/editing/follow-program.ts';
+import ShareWarning from '#features/debugger/code/editing/share-warning.tsx';
+import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
+import { buildScenarioHash } from '#package/cli/page.ts';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { NotRaftWarning } from '#page/shell/not-raft.tsx';
+import { getCodeExercise } from '#page/store/current-run.ts';
+import { getWorldAtCursor } from '#page/store/hooks.ts';
+import { en } from '../../english.ts';
+import { app } from '../../page/page.tsx';
+import { Tab } from '../../page/tab.ts';
+
+const { build } = messages;
+
+let tab: Tab;
+const perform = (action: () => unknown) => act(() => Promise.all([action(), tab.settle()]));
+const type = (text: string) => perform(() => typeIntoDraft(text, 1));
+const countRedBands = () => document.querySelectorAll('.program-fault, [data-tone="failed"]').length;
+
+async function showLab(): Promise<void> {
+  render(
+    <>
+      <NotRaftWarning />
+      <CodePane />
+      <FeatureSlot at="abovePicture" />
+    </>,
+  );
+  // The editor loads on demand, and then its verdict does.
+  await perform(() => undefined);
+  await perform(() => undefined);
+}
+
+beforeEach(async () => {
+  tab = new Tab();
+  await tab.load('#/build');
+});
+afterEach(() => tab.close());
+
+it('blames nothing in an untouched step, until the user asks or types', async () => {
+  await showLab();
+  expect([screen.queryByText(codeVerdict.toDo) !== null, countRedBands()]).toEqual([true, 0]);
+
+  await perform(() => screen.getByText(codeVerdict.showWhy).click());
+  expect(countRedBands()).toBe(2);
+
+  await type(`# begun\n${getSolution(0)}`);
+  await perform(() => openOwnWork(2));
+  expect(countRedBands()).toBe(0);
+  await perform(() => openOwnWork(1));
+  expect(countRedBands()).toBe(2);
+});
+
+it('plays a success once, and leaves the focus in the editor', async () => {
+  await showLab();
+  await perform(() => openOwnWork(2));
+  const focused = document.activeElement;
+
+  await type(getSolution(2));
+  expect(findCurrentLeader(getWorldAtCursor(app()))).not.toBeNull();
+  expect(screen.getByText(build.steps.elect.success)).toBeVisible();
+  expect(document.activeElement).toBe(focused);
+
+  await perform(() => app().seekStep(1));
+  await type(`# tidier\n${getSolution(2)}`);
+  expect(app().cursor.step).toBe(1);
+});
+
+it('runs the user’s Raft in free play', () => {
+  runOwnRaft(getSolution(10));
+  expect([app().scenario.code, getCodeExercise(app()), app().playing]).toEqual([getSolution(10), undefined, true]);
+});
+
+it('keeps the marks of an older release until the code changes', async () => {
+  const swapped = getSolution(2).replace('log.lastIndex, log.lastTerm', 'log.lastTerm, log.lastIndex');
+  await type(swapped);
+  saveProgress({ step: 3, passedStep: 2 });
+  await tab.load('#/build');
+  await showLab();
+  expect(buildProgress.get().passedStep).toBe(2);
+
+  await type(`# edited\n${swapped}`);
+  expect(buildProgress.get().passedStep).toBe(0);
+});
+
+it('shows the score of received code, and whose it is', async () => {
+  await tab.visit(await buildScenarioHash({ raftlight: 1, servers: 3, code: getSolution(2) }, { build: '3' }));
+  await showLab();
+  expect(screen.getByText('2 of 10 steps pass.')).toBeVisible();
+  expect(screen.getByText(en.edits.receivedCode)).toBeVisible();
+});
+
+it('says that a link has older code than a text with an error', async () => {
+  const { container } = render(<ShareWarning />);
+  await type(getSolution(1));
+  expect(container).toBeEmptyDOMElement();
+
+  await type(`)\n${getSolution(1)}`);
+  expect(container).toHaveTextContent(en.listing.editing.linkIsOlder(1));
+});
+
+it('gives a lecturer a link without their code', async () => {
+  await type(getSolution(1));
+  render(<HomeworkDialog />);
+  expect(screen.getByLabelText<HTMLInputElement>(build.homework.link).value).toMatch(/#\/build$/);
+});
+
+it('shows its progress on Learn', () => {
+  saveProgress({ passedStep: 3 });
+  render(<FeatureSlot at="beforeCourse" />);
+  expect(screen.getByText(labels.progress(3))).toBeVisible();
+});
