@@ -20,14 +20,15 @@ export function findPartition({
 }
 
 /** Returns whether a server can get an answer from another one. */
-export function canExchange(
-  { hosts, links }: Pick<World, 'hosts' | 'links'>,
-  server: Address,
-  other: Address,
-): boolean {
+export function canExchange(network: Pick<World, 'hosts' | 'links'>, server: Address, other: Address): boolean {
+  const isRunning = network.hosts.some(({ address, up, paused }) => address === other && up && !paused);
+  return isRunning && !isCutBetween(network, server, other);
+}
+
+/** Returns whether the link between two servers is cut in either direction. */
+export function isCutBetween({ hosts, links }: Pick<World, 'hosts' | 'links'>, a: Address, b: Address): boolean {
   const isCut = (from: Address, to: Address): boolean => links[(from - 1) * hosts.length + to - 1]?.cut === true;
-  const isRunning = hosts.some(({ address, up, paused }) => address === other && up && !paused);
-  return isRunning && !isCut(server, other) && !isCut(other, server);
+  return isCut(a, b) || isCut(b, a);
 }
 
 /** Returns the steps in which a row's messages are lost, except those that a partition or a crashed server explains. */

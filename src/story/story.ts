@@ -41,15 +41,20 @@ export interface StoryOptions {
   readonly subject?: StorySubject | null;
   /** The first steps of the folds whose rows are shown instead. */
   readonly openFolds?: ReadonlySet<number>;
+  /** A fold with one of these steps is open too. */
+  readonly shownSteps?: ReadonlySet<number>;
 }
 
 /** Tells a window of the simulated part of a run. */
 export function buildStory(timeline: Timeline, options: StoryOptions): Story {
-  const { firstStep = 1, lastStep, subject = null, openFolds } = options;
+  const { firstStep = 1, lastStep, subject = null, openFolds, shownSteps } = options;
   const rows = listStoryRows(timeline, firstStep, lastStep);
   const folded = subject === null ? foldWithinLines(rows) : foldAround(rows, createRelevanceTest(timeline, subject));
+  const isOpen = (fold: StoryFold): boolean =>
+    openFolds?.has(getFirstStep(at(fold.rows, 0)).step) === true ||
+    (shownSteps !== undefined && listStepNumbers(fold).some((step) => shownSteps.has(step)));
   const items = folded.flatMap<StoryRow | StoryFold>((item) =>
-    item.kind === 'fold' && openFolds?.has(getFirstStep(at(item.rows, 0)).step) === true ? item.rows : item,
+    item.kind === 'fold' && isOpen(item) ? item.rows : item,
   );
   const before = clamp(firstStep - 1, 0, lastStep);
   return {

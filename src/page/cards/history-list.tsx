@@ -1,5 +1,5 @@
 import './history-list.css';
-import { type AriaRole, useMemo, useState } from 'react';
+import { type AriaRole, type ReactNode, useMemo, useState } from 'react';
 import { usToMs } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import { parseAddress } from '#engine/cluster/names.ts';
@@ -22,6 +22,7 @@ import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { useTextContext } from '../store/texts.ts';
 import { closeMenu } from '../store/view/open-menu.ts';
 import { jumpToStep } from '../store/view/view-actions.ts';
+import type { JumpSubject } from '../store/view/view-types.ts';
 
 const CHANGES_PER_PAGE = 3;
 
@@ -97,16 +98,14 @@ export function HistoryList({ subject, isBrief = false, linkRole }: Props) {
         </Button>
       )}
       {rows.map((row) => (
-        <Button
+        <HistoryLink
           key={'kind' in row ? row.kind : row.step}
+          step={row.step}
           role={linkRole}
-          onClick={() => followHistoryLink(row.step, subject)}
+          subject={'field' in subject ? { variable: subject.field } : null}
         >
-          <b>{formatRoundedPosition(timeline, row.step, name, texts)}</b>{' '}
-          <span>
-            {'before' in row && <strong>{describeValues(row)}</strong>} {describe(row)}
-          </span>
-        </Button>
+          {'before' in row && <strong>{describeValues(row)}</strong>} {describe(row)}
+        </HistoryLink>
       ))}
       {!isDone && <p>{labels.searching}</p>}
       {isDone && rows.length === 0 && <p>{labels.unchanged}</p>}
@@ -114,13 +113,31 @@ export function HistoryList({ subject, isBrief = false, linkRole }: Props) {
   );
 }
 
-function formatRoundedPosition({ index }: Timeline, step: number, name: HostNamer, texts: Texts): string {
+interface LinkProps {
+  readonly step: number;
+  readonly role: AriaRole | undefined;
+  readonly subject?: JumpSubject | null;
+  readonly children: ReactNode;
+}
+
+/** A row of a history, which leads to its event. */
+export function HistoryLink({ step, role, subject = null, children }: LinkProps) {
+  const { texts, name } = useTextContext();
+  const timeline = useCurrentTimeline();
+  const follow = (): void => {
+    closeMenu();
+    jumpToStep(step, subject);
+  };
+
+  return (
+    <Button role={role} onClick={follow}>
+      <b>{formatRoundedPosition(timeline, step, name, texts)}</b> <span>{children}</span>
+    </Button>
+  );
+}
+
+export function formatRoundedPosition({ index }: Timeline, step: number, name: HostNamer, texts: Texts): string {
   const line = name.script?.findLine(step) ?? null;
   if (line !== null) return texts.transport.line(line);
   return step === 0 ? texts.markCard.start : `${Math.round(usToMs(index.atUs(step)))} ms`;
-}
-
-function followHistoryLink(step: number, subject: Props['subject']): void {
-  closeMenu();
-  jumpToStep(step, 'field' in subject ? { variable: subject.field } : null);
 }

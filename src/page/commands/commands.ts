@@ -1,8 +1,13 @@
 import { assertNever } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
+import type { Command } from '#raft/command.ts';
+import type { Server } from '#raft/server.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { type EntryCopy, searchEntryHistory } from '#timeline/history/value-history.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -14,7 +19,7 @@ import { formatPlaybackSpeed, getFixedSpeed, PLAYBACK_SPEEDS } from '../store/pl
 import { scriptRuntimePort } from '../store/ports.ts';
 import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
-import { isSelection } from '../store/view/open-menu.ts';
+import { isSelection, openCommandHistory } from '../store/view/open-menu.ts';
 import { hideWhyNotAnswer } from '../store/view/view-actions.ts';
 import type { MenuTarget } from '../store/view/view-types.ts';
 import { performActions } from './action-command.ts';
@@ -78,9 +83,9 @@ function targetCommands(
     case 'event':
       return listEventCommands(target.step, target.i, context);
     case 'entry':
-      // A card's history begins with a link to that event.
-      return context.store.menu?.mark ? [] : [context.item('firstEvent', () => goToFirstEvent(target))];
+      return entryCommands(target, context);
     case 'messages':
+    case 'command':
       return [];
     case 'mark':
       return listValueCommands(target.mark, context);
@@ -93,6 +98,27 @@ function targetCommands(
     default:
       return assertNever(target);
   }
+}
+
+function entryCommands(entry: Extract<MenuTarget, { kind: 'entry' }>, context: CommandContext): readonly UiCommand[] {
+  const { store, world, texts, item } = context;
+  // A card's history begins with a link to that event.
+  const commands = store.menu?.mark ? [] : [item('firstEvent', () => goToFirstEvent(entry))];
+
+  const { spec } = currentTimeline(store);
+  const findCommand = (servers: readonly Server[]): Command | undefined =>
+    servers.map(({ log }) => log.entryAt(entry.index)).find((held) => held?.term === entry.term)?.command;
+  // Undefined if no log has the entry any more.
+  const command = findCommand(listRaftStates(world));
+  const isInitial = findCommand(listRaftStates(currentTimeline(store).worldAt(0))) !== undefined;
+  const isFromClient = (command === undefined || command.kind === 'client') && !isInitial;
+  if (!isFromClient || spec.recorded !== undefined || getHiddenValues(store).outcomes) return commands;
+
+  const { title, ofCommand } = texts.commandHistory;
+  const label = command === undefined ? ofCommand : fillTemplate(title, { command: formatCommandLabel(command) });
+  const at = store.menu?.at ?? { x: innerWidth / 2, y: innerHeight / 2 };
+  const open = (): void => openCommandHistory({ index: entry.index, term: entry.term }, at);
+  return [createCommand('commandHistory', label, open), ...commands];
 }
 
 function speedCommands({ store, texts }: CommandContext): readonly UiCommand[] {
@@ -139,6 +165,8 @@ export function describeMenuTarget(target: MenuTarget, context: CommandContext):
       return menus.messages(target.refs.length);
     case 'mark':
       return texts.markKinds[target.mark.meaning.kind].name;
+    case 'command':
+      return texts.commandHistory.ofCommand;
     case 'page':
       return target.menu === 'tools' ? texts.topbar.tools : menus.page;
     case 'speed':

@@ -73,6 +73,7 @@ export function listWhyNotQuestions(target: MenuTarget, context: CommandContext)
     case 'messages':
     case 'page':
     case 'mark':
+    case 'command':
     case 'speed':
     case 'actions':
       return [];

@@ -11,6 +11,7 @@ import { findHistorySubject } from '../commands/mark-subject.ts';
 import { runCommand } from '../commands/menu-lifecycle.ts';
 import { Button } from '../controls/button.tsx';
 import { formatShortcut, getShortcutKey } from '../input/keyboard-layout.ts';
+import { lazyComponent } from '../loading/lazy-component.ts';
 import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { appStore, isPresentationMode } from '../store/store.ts';
@@ -18,6 +19,8 @@ import { useTexts } from '../store/texts.ts';
 import { cancelMenu, closeMenu } from '../store/view/open-menu.ts';
 import type { MenuRequest, MenuTarget } from '../store/view/view-types.ts';
 import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './menu-entries.ts';
+
+const CommandHistoryList = lazyComponent(() => import('../cards/command-history.tsx'));
 
 /** Up to this viewport width in px, the top bar has no space for its links and the menu of tools. */
 const MAX_PHONE_WIDTH = 700;
@@ -99,7 +102,9 @@ function Menu({ request }: { readonly request: MenuRequest }) {
       data-target={target.kind}
       role={hasItems ? 'menu' : 'dialog'}
       aria-describedby={showsMark ? headingId : undefined}
-      aria-label={['page', 'speed', 'actions', 'mark'].includes(target.kind) ? targetName : menus.title(targetName)}
+      aria-label={
+        ['page', 'speed', 'actions', 'mark', 'command'].includes(target.kind) ? targetName : menus.title(targetName)
+      }
       onKeyDown={onKeyDown}
       tabIndex={-1}
     >
@@ -107,6 +112,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
       {showsMark && subject !== null && (
         <HistoryList subject={subject} isBrief={target.kind === 'server'} linkRole={hasItems ? 'menuitem' : 'link'} />
       )}
+      {target.kind === 'command' && <CommandHistoryList subject={target.subject} />}
       {isInGroup && (
         <Button role="menuitem" tabIndex={-1} className="menu-title" aria-label={menus.back(label)} onClick={back}>
           <Icon name="previous" /> <span>{label}</span>

@@ -81,7 +81,9 @@ export function Pins({ pins, span, width }: Props) {
           aria-valuetext={time}
           aria-readonly={!isEditable(placed)}
           onFocus={() => setFocusedId(pin.id)}
-          {...(isEditable(placed) ? getHandlers(pin) : { onPointerUp: () => goToPin(pin) })}
+          {...(isEditable(placed)
+            ? getHandlers(pin)
+            : { onPointerUp: ({ currentTarget }) => goToPin(pin, currentTarget) })}
         >
           {pin.label}
           {pin.id === dragged?.id && <span className="pin-time">{dragged.isLive ? time : texts.pins.onRelease}</span>}

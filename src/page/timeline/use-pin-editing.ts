@@ -1,11 +1,13 @@
 import { type HTMLAttributes, type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
 import { US_PER_MS, usToMs } from '#base/time.ts';
+import { isClientOrder } from '#engine/cluster/types.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
 import { moveActionTo } from '#timeline/editing/edit.ts';
 import { ActionEdit, editActions } from '../store/branches/action-edit.ts';
-import { appStore, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import { appStore, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
+import { openCommandHistory } from '../store/view/open-menu.ts';
 import type { Pin } from './pin-list.ts';
 
 /** The pointer must travel this many px before a press becomes a drag. */
@@ -38,9 +40,16 @@ interface PinEditing {
   readonly remove: (pin: Pin) => void;
 }
 
-/** Seeks to the moment right after a pin's actions. */
-export function goToPin({ atUs }: Pin): void {
-  appStore.getState().seekTime(atUs);
+/** Seeks to the moment right after a pin's actions. The pin of an earlier command opens its history, which leads there. */
+export function goToPin({ atUs, actions: [{ action }] }: Pin, element: Element): void {
+  const state = appStore.getState();
+  const isCommand = action.do === 'tell' && isClientOrder(action.order);
+  const sentStep = isCommand
+    ? currentTimeline(state).appliedActions.find((applied) => applied.action === action)?.step
+    : undefined;
+
+  if (sentStep !== undefined && sentStep < state.cursor.step) openCommandHistory({ sentStep }, element);
+  else state.seekTime(atUs);
 }
 
 /** Moves and removes pins by pointer and keyboard. `span` is the duration that `width` px stand for. */
@@ -109,7 +118,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
     if (!isClick) return;
     // Without the focus, the arrow keys step through the run from here, and do not move the pin.
     currentTarget.blur();
-    goToPin(pin);
+    goToPin(pin, currentTarget);
   };
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>, pin: Pin): void => {
@@ -121,7 +130,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
       // The pin is about to unmount, so hand the focus to the timeline.
       currentTarget.closest('.transport')?.querySelector<HTMLElement>('.scrubber')?.focus();
       remove(pin);
-    } else if (key === 'Enter') goToPin(pin);
+    } else if (key === 'Enter') goToPin(pin, currentTarget);
     else if (key === 'Escape') {
       if (dragged === null) currentTarget.blur();
       else cancel();

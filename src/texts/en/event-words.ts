@@ -63,7 +63,7 @@ export const eventWords = {
     noLeaderKnown: 'the server did not know of a leader, so nothing was appended',
     transferInProgress: 'the leader was transferring leadership, so nothing was appended',
     tooManyRedirects: 'it was redirected too many times, so nothing was appended',
-    leadershipLost: 'the leader was replaced before the entry was committed; another leader may still commit it',
+    leadershipLost: 'the leader was replaced before it could confirm the command',
     timeout: 'no reply arrived in time, so the command may or may not have taken effect',
     sessionExpired: 'its session has expired, so no server can tell whether the command took effect',
     noSession: 'the client could not get a session, so it did not send the request',

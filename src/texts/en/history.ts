@@ -78,3 +78,56 @@ export const decisionLabels = {
   samePrefix: (index: number) => `same term at ${index}, so same entries 1–${index}`,
   appliedInOrder: (index: number) => `ran entries 1–${index} in order`,
 };
+
+/** Texts for the history of a command. */
+export const commandHistory = {
+  title: 'History of {command}',
+  ofCommand: 'History of the command',
+  short: 'History',
+  sentAt: 'History of {command} ({when})',
+  notSent: 'No client has sent this command in the run so far.',
+  hidden: 'The history is hidden until you answer the question.',
+  inCluster: 'In the cluster:',
+  fates: {
+    committed: '{command} is committed as {count:entry|entries} {indexes}.',
+    committedUnknown: '{command} is committed as {count:entry|entries} {indexes}, but no server knows that yet.',
+    committedAndErased: '{command} was committed, and yet no server has it any more.',
+    lost: '{command} is lost: {reason}.',
+    replaced: '{command} is not committed: {reason}.',
+    stored: '{command} is not committed. It is entry {index} on {who}.',
+    erased: '{command} is not committed, and no log has it any more.',
+    unappended: 'No server has appended {command}.',
+    answered: '{client} has the answer to {command}.',
+    unanswered: '{client} has no answer to {command}.',
+  },
+  /** The committed entry that rules a command out. */
+  rivals: {
+    unnamed: 'another entry',
+    sameIndex: '{rival} is committed in its place, at index {index}',
+    newerTerm: '{rival} is from a newer term, and is committed before it, at index {index}',
+  },
+  obstacles: {
+    current: {
+      noMajority: '{server} cannot reach a majority.',
+      unconfirmed: '{server} may not answer until a majority confirms that it is still the leader.',
+      partition: 'A partition cuts {server} off from {who}.',
+      cutOff: '{server} is cut off from {who}.',
+      stopped: '{who} cannot reply.',
+      frozen: '{server} is frozen.',
+    },
+    past: {
+      noMajority: '{server} could not reach a majority.',
+      unconfirmed: 'No majority could confirm that {server} was still the leader.',
+      partition: 'A partition cut {server} off from {who}.',
+      cutOff: '{server} was cut off from {who}.',
+      stopped: '{who} could not reply.',
+      frozen: '{server} was frozen.',
+    },
+    crashedBeforeCommit: '{server} crashed before it could commit {command}.',
+    crashedBeforeAnswer: '{server} crashed before it could answer.',
+    needsOwnEntry: '{server} can commit {command} only together with an entry from its own term.',
+    readNeedsOwnEntry: '{server} may not answer until it has committed an entry from its own term.',
+    receiverDown: 'The request went to {server}, which had crashed.',
+    requestLost: 'The request was lost on its way to {server}.',
+  },
+} as const;

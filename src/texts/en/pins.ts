@@ -13,7 +13,7 @@ export const pins = {
   at: (action: string, ms: string) => `${action} at ${ms} ms`,
   remove: (action: string) => `Remove “${action}”`,
   several: (count: number) => `${count} actions`,
-  help: 'Click the pin or press Enter to go there. Drag it or use the arrow keys to move it. Delete removes it.',
+  help: 'Click the pin or press Enter to go there, or for a command’s history. Drag it or use the arrow keys to move it. Delete removes it.',
   onRelease: 'This run is long, so it is replayed when you let go.',
   lapsed: (count: number) =>
     fillTemplate('{count} {count:action has|actions have} a different effect in this what-if.', { count }),

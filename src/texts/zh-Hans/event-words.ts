@@ -58,7 +58,7 @@ export const eventWords = {
     noLeaderKnown: '服务器不知道谁是领导者，什么也没有追加',
     transferInProgress: '领导者正在移交领导权，什么也没有追加',
     tooManyRedirects: '它被转来转去太多次，什么也没有追加',
-    leadershipLost: '条目提交之前领导者就被取代；新的领导者仍可能提交它',
+    leadershipLost: '领导者还没确认这条命令就被取代了',
     timeout: '没有及时得到应答，命令可能已生效，也可能没有',
     sessionExpired: '它的会话已过期，没有服务器说得清命令是否已生效',
     noSession: '客户端没能取得会话，因此没有发出请求',

@@ -7,7 +7,7 @@ export const pins: Texts['pins'] = {
   at: (action, ms) => `${action}，在 ${ms} ms 时`,
   remove: (action) => `去掉“${action}”`,
   several: (count) => `${count} 个操作`,
-  help: '点击图钉或按 Enter 跳到该时刻。拖动或用方向键移动它。按 Delete 删除。',
+  help: '点击图钉或按 Enter 跳到该时刻，或查看命令的经过。拖动或用方向键移动它。按 Delete 删除。',
   onRelease: '这次运行很长，松开后才会重新运行。',
   lapsed: (count) => `在这个假设中，有 ${count} 个操作的效果变了。`,
   ignored: (action, reason) => `“${action}”不起作用：${reason}。`,

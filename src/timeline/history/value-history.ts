@@ -106,7 +106,7 @@ function holdsEntry(host: ClusterHost | null, { index, term }: EntryCopy): boole
 }
 
 /** Returns the step that gave the cluster its first copy of an entry, or null if it has had none by `lastStep`. */
-function* findCreationStep(timeline: Timeline, entry: EntryCopy, lastStep: number): Work<number | null, null> {
+export function* findCreationStep(timeline: Timeline, entry: EntryCopy, lastStep: number): Work<number | null, null> {
   const exists: StateReader = ({ hosts }) => hosts.some((host) => holdsEntry(host, entry));
   const isAuthor = (host: ClusterHost): boolean => {
     const state = getRaftState(host);

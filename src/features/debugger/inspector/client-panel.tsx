@@ -1,16 +1,22 @@
-import { memo } from 'react';
+import { memo, useMemo } from 'react';
 import { List } from '#base/list.ts';
 import { formatMs } from '#base/time.ts';
-import { formatOperation } from '#engine/cluster/command-text.ts';
 import type { ClientMember, FinishedOperation, PendingOperation, QueuedOperation } from '#engine/cluster/types.ts';
 import { buildClientHistory, listClients } from '#engine/safety/history.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
+import { useCommandHistory, useStoryTextContext } from '#page/cards/command-history.tsx';
+import { Button } from '#page/controls/button.tsx';
 import { InspectorHeader, InspectorSection, useShowMoreList } from '#page/controls/inspector/inspector-components.tsx';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import { openCommandHistory } from '#page/store/view/open-menu.ts';
+import type { Operation } from '#raft/command.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
+import { describeCommandOutcome } from '#texts/describe/story/command-history.ts';
+import { nameOperations } from '#texts/describe/story/context.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { layOutOperationHistory, type OperationHistoryLayout } from '../breakpoints/plot.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 
@@ -75,14 +81,16 @@ function PendingItem({ operation }: { readonly operation: PendingOperation | Que
   if ('order' in operation)
     return (
       <li>
-        <code>{formatOperation(operation.order.operation)}</code> <span>{inspector.waitsForSession}</span>
+        <CommandButton operation={operation.order.operation} sentStep={operation.startedStep} />{' '}
+        <span>{inspector.waitsForSession}</span>
       </li>
     );
   return (
     <li>
-      <code>{formatOperation(operation.operation)}</code>{' '}
+      <CommandButton operation={operation.operation} sentStep={operation.startedStep} />{' '}
       <span>{operation.resting ? inspector.rests : inspector.asks(name(operation.server))}</span>
       {operation.retries > 0 && <span>{inspector.attempt(operation.retries)}</span>}
+      <Fate sentStep={operation.startedStep} />
     </li>
   );
 }
@@ -96,7 +104,7 @@ function FinishedItem({ operation }: { readonly operation: FinishedOperation }) 
   const when = line === null ? inspector.took(formatMs(finishedAtUs - startedAtUs)) : texts.transport.line(line);
   return (
     <li>
-      <code>{formatOperation(operation.operation)}</code>
+      <CommandButton operation={operation.operation} sentStep={operation.startedStep} />
       <b className={`outcome-${outcome}`}>{inspector.outcomes[outcome]}</b>
       <span>
         {outcome === 'ok' && result !== null
@@ -104,7 +112,48 @@ function FinishedItem({ operation }: { readonly operation: FinishedOperation }) 
           : texts.reasons[operation.reason]}
       </span>
       {operation.retries > 0 && <span>{inspector.attempt(operation.retries)}</span>}
+      {outcome === 'unknown' && <Fate sentStep={operation.startedStep} />}
     </li>
+  );
+}
+
+/** Names a command as the story does, and opens its history. */
+function CommandButton({ operation, sentStep }: { readonly operation: Operation; readonly sentStep: number }) {
+  const context = useStoryTextContext();
+  const { title, short } = context.texts.commandHistory;
+  const command = nameOperations([operation], context);
+  if (context.timeline.spec.recorded !== undefined) return <code>{command}</code>;
+
+  return (
+    <div className="text-buttons">
+      <code>{command}</code>
+      <Button
+        aria-label={fillTemplate(title, { command })}
+        aria-haspopup="dialog"
+        onClick={({ currentTarget }) => openCommandHistory({ sentStep }, currentTarget)}
+      >
+        {short}
+      </Button>
+    </div>
+  );
+}
+
+/** Says what has become of a command whose client does not know. During playback it could not be read. */
+function Fate({ sentStep }: { readonly sentStep: number }) {
+  const isShown = useAppState((state) => !state.playing && currentTimeline(state).spec.recorded === undefined);
+  return isShown && <TracedFate sentStep={sentStep} />;
+}
+
+function TracedFate({ sentStep }: { readonly sentStep: number }) {
+  const context = useStoryTextContext();
+  const { commandHistory, betweenSentences } = context.texts;
+  const history = useCommandHistory(useMemo(() => ({ sentStep }), [sentStep]));
+  if (typeof history === 'string') return null;
+
+  return (
+    <p className="insp-fate">
+      <b>{commandHistory.inCluster}</b> {describeCommandOutcome(history, context).join(betweenSentences)}
+    </p>
   );
 }
 
@@ -204,7 +253,7 @@ function Strip({ strip }: { readonly strip: OperationHistoryLayout }) {
           <title>
             {inspector.span(
               name(call.client),
-              formatOperation(call.operation),
+              nameOperations([call.operation], { texts }),
               call.result === null ? inspector.outcomes.unknown : formatCommandResult(call.result, texts),
             )}
           </title>

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
+import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { judgeCommitment, surveyStartingLogs } from '#analysis/logs/entry-verdict.ts';
 import { assertNever } from '#base/assert.ts';
 import { runToCompletion } from '#base/work.ts';
@@ -6,6 +7,7 @@ import { formatCommand } from '#engine/cluster/command-text.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterHost } from '#engine/cluster/types.ts';
+import { CommandHistoryView, useCommandHistory } from '#page/cards/command-history.tsx';
 import { HistoryList } from '#page/cards/history-list.tsx';
 import { Button } from '#page/controls/button.tsx';
 import { InspectorHeader, NameValueSection } from '#page/controls/inspector/inspector-components.tsx';
@@ -111,7 +113,7 @@ function EntryPanel({ index, term }: { readonly index: number; readonly term: nu
         about={entry === undefined ? texts.common.none : formatCommand(entry.command)}
       />
       {!hidesAnswer && <p className="insp-why">{commitments[commitment]}</p>}
-      {!hidesAnswer && !isPlaying && <HistoryList subject={subject} />}
+      {!hidesAnswer && !isPlaying && <EntryHistory entry={subject} isCommitted={commitment === 'yes'} />}
       <NameValueSection
         title={inspector.hasIt}
         end={inspector.storedBy(holders.length, servers.length)}
@@ -119,6 +121,13 @@ function EntryPanel({ index, term }: { readonly index: number; readonly term: nu
       />
     </>
   );
+}
+
+/** Of a committed entry the milestones say enough, and they are all there is for one that no client has sent. */
+function EntryHistory({ entry, isCommitted }: { readonly entry: EntryId; readonly isCommitted: boolean }) {
+  const history = useCommandHistory(entry);
+  const isFromClient = typeof history !== 'string';
+  return isFromClient && !isCommitted ? <CommandHistoryView history={history} /> : <HistoryList subject={entry} />;
 }
 
 function termAt({ state }: ClusterHost, index: number): number | undefined {

@@ -20,12 +20,15 @@ import { describeQueryError } from '#texts/describe/query-problems.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { getHitScan, QueryScan } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { type RowHit, RowSearch, toSearchText, toSearchWords } from '../model/row-search.ts';
 import { SamplingSearch } from '../model/sampling-search.ts';
 import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
+import { FoundCommands } from './found-commands.tsx';
 import type { ListedEvent } from './story-sheet.ts';
+import type { StoryWindow } from './story-window.ts';
 
 const MAX_COMPLETIONS = 12;
-const NO_HITS: readonly ListedEvent[] = [];
+const NO_HITS: readonly never[] = [];
 
 interface SearchState {
   readonly value: string;
@@ -37,16 +40,18 @@ interface SearchState {
   readonly scanning: ScanProgress;
   /** The hits within the story's window. The list stays the same object for as long as it has the same hits. */
   readonly hits: readonly ListedEvent[];
+  /** The rows and folds that match. It stays the same object too. */
+  readonly rowHits: readonly RowHit[];
   /** Seeks to the next or previous hit, wrapping around. */
   readonly go: (direction: 1 | -1) => void;
 }
 
-/** Searches all events of a run for words or a condition. */
-export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: number): SearchState {
+/** Searches the story's rows for words, and all events of a run for words or a condition. */
+export function useEventSearch({ run: timeline, firstStep, lastStep, endStep }: StoryWindow): SearchState {
   const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const [value, onChange] = useState('');
-  const { search, problem } = useMemo(
+  const { search, problem: conditionProblem } = useMemo(
     () => parseEventSearch(value, timeline, texts, name),
     [value, timeline, texts, name],
   );
@@ -66,15 +71,20 @@ export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: 
     [search, found, from, to],
   );
 
+  const allRowHits = search?.rows?.hits ?? NO_HITS;
+  const rowHits = useMemo(() => allRowHits.filter(({ step }) => step <= endStep), [allRowHits, endStep]);
+  // A row whose own event matches too counts once.
+  const rowsAlone = rowHits
+    .filter(({ step }) => found[findFirst(step)]?.step !== step)
+    .map(({ step }) => ({ step, i: -1 }));
+  const others = [...ahead, ...rowsAlone].sort((a, b) => a.step - b.step);
+
   const go = (direction: 1 | -1): void => {
     const { cursor, seekStep, select } = appStore.getState();
-    const next =
-      found[findFirst(cursor.step + 1)] ?? ahead.find(({ step }) => step > cursor.step) ?? found[0] ?? ahead[0];
-    const previous =
-      ahead.findLast(({ step }) => step < cursor.step) ??
-      found[findFirst(cursor.step) - 1] ??
-      ahead.at(-1) ??
-      found.at(-1);
+    const nearest = [found[0], found[findFirst(cursor.step) - 1], found[findFirst(cursor.step + 1)], found.at(-1)];
+    const candidates = [...nearest.filter((each) => each !== undefined), ...others].sort((a, b) => a.step - b.step);
+    const next = candidates.find(({ step }) => step > cursor.step) ?? candidates[0];
+    const previous = candidates.findLast(({ step }) => step < cursor.step) ?? candidates.at(-1);
     const hit = direction === 1 ? next : previous;
     if (hit === undefined || search === null) return;
     const { step, i } = search.toListed(hit);
@@ -82,8 +92,10 @@ export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: 
     select(i < 0 ? null : { kind: 'event', step, i });
   };
 
-  const count = search === null ? null : found.length + ahead.length;
-  return { value, onChange, problem, servers: getQueryServers(timeline, name), count, scanning, hits, go };
+  const total = found.length + others.length;
+  const problem = total === 0 ? conditionProblem : null;
+  const count = search === null || problem !== null ? null : total;
+  return { value, onChange, problem, servers: getQueryServers(timeline, name), count, scanning, hits, rowHits, go };
 }
 
 export function EventSearchField({ search }: { readonly search: SearchState }) {
@@ -147,6 +159,7 @@ export function EventSearchField({ search }: { readonly search: SearchState }) {
           </Button>
         </span>
       )}
+      <FoundCommands query={value} />
       {count !== null && <ScanProgressBar scanning={scanning} />}
     </>
   );
@@ -166,6 +179,8 @@ function useFocusOnRequest(input: { readonly current: HTMLInputElement | null })
 interface EventSearch {
   readonly scan: QueryScan & { readonly hits: readonly ListedEvent[] };
   readonly glance: SamplingSearch;
+  /** Keeps up with `scan`. Absent for a condition. */
+  readonly rows?: RowSearch;
   readonly toListed: (hit: ListedEvent) => ListedEvent;
 }
 
@@ -173,8 +188,8 @@ interface EventSearch {
 const CONDITION_SYNTAX = /==|!=|<|>|&&|\|\||^\s*!|\b(?:leader|any|all|broken)\(/;
 
 /**
- * Parses search input as either a query-language condition or words to find in event descriptions. Returns the search,
- * or the parse error of an invalid condition.
+ * Parses search input as either a query-language condition or words to find in rows and event descriptions. An invalid
+ * condition comes with its parse error, and is searched as words: a sentence can contain `(1 < 2)`.
  */
 export function parseEventSearch(
   value: string,
@@ -182,25 +197,25 @@ export function parseEventSearch(
   texts: DebuggerTexts,
   name: HostNamer,
 ): { readonly search: EventSearch | null; readonly problem: QueryProblem | null } {
-  const words = value.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = toSearchWords(value);
   if (words.length === 0) return { search: null, problem: null };
 
-  if (!CONDITION_SYNTAX.test(value) && value.trim() !== 'logsDiffer') {
-    const scan = new WordScan(timeline, words, (event, earlier) => getSearchText(event, earlier, texts, name));
-    const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
-      let hits: ListedEvent[] = [];
-      timeline.visitEvents(step, step, (_, events) => (hits = scan.findHits(events.slice(0, EVENT_BATCH_SIZE))));
-      return hits;
-    });
-    return { search: createSearch(scan, glance), problem: null };
-  }
+  const isCondition = CONDITION_SYNTAX.test(value) || value.trim() === 'logsDiffer';
+  const parsed = isCondition ? parseCondition(value, getQueryServers(timeline, name)) : { problem: null };
+  if ('query' in parsed)
+    return {
+      search: createSearch(getHitScan(timeline, parsed.query), new SamplingSearch(timeline, parsed.query)),
+      problem: null,
+    };
 
-  const parsed = parseCondition(value, getQueryServers(timeline, name));
-  if ('problem' in parsed) return { search: null, problem: parsed.problem };
-  return {
-    search: createSearch(getHitScan(timeline, parsed.query), new SamplingSearch(timeline, parsed.query)),
-    problem: null,
-  };
+  const rows = new RowSearch(timeline, words, { texts, name });
+  const scan = new WordScan(timeline, words, rows, (event, earlier) => getSearchText(event, earlier, texts, name));
+  const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
+    let hits: ListedEvent[] = [];
+    timeline.visitEvents(step, step, (_, events) => (hits = scan.findHits(events.slice(0, EVENT_BATCH_SIZE))));
+    return hits;
+  });
+  return { search: { ...createSearch(scan, glance), rows }, problem: parsed.problem };
 }
 
 /** A condition on the state matches a whole step rather than one of its events. */
@@ -215,7 +230,7 @@ function getSearchText(
   name: HostNamer,
 ): string {
   const { title, sentence } = describeEvent(event, name, texts, null, earlier);
-  return `#${event.step} ${event.fact.type} ${title} ${sentence}`.toLowerCase();
+  return toSearchText(`#${event.step} ${event.fact.type} ${title} ${sentence}`);
 }
 
 const EVERY_EVENT: Query = {
@@ -233,10 +248,11 @@ const EVERY_EVENT: Query = {
 /** Number of events formatted per batch, which takes a few milliseconds. A single step can have 10,000 events. */
 const EVENT_BATCH_SIZE = 1000;
 
-/** Finds the events whose description contains all the given words. */
+/** Finds the events whose description contains all the given words, and takes the search of the rows along. */
 class WordScan extends QueryScan {
   readonly hits: ListedEvent[] = [];
   private readonly words: readonly string[];
+  private readonly rows: RowSearch;
   private readonly getSearchText: (event: TraceEvent, earlier: readonly TraceEvent[]) => string;
   /** Events after step `readTo` that are replayed but not yet searched, and the hits among those already searched. */
   private readonly unread: TraceEvent[] = [];
@@ -246,10 +262,12 @@ class WordScan extends QueryScan {
   constructor(
     timeline: Timeline,
     words: readonly string[],
+    rows: RowSearch,
     getSearchText: (event: TraceEvent, earlier: readonly TraceEvent[]) => string,
   ) {
     super(timeline, EVERY_EVENT);
     this.words = words;
+    this.rows = rows;
     this.getSearchText = getSearchText;
   }
 
@@ -263,6 +281,7 @@ class WordScan extends QueryScan {
     if (this.unread.length > 0) return false;
     for (const hit of this.found.splice(0)) this.hits.push(hit);
     this.readTo = super.step;
+    this.rows.searchTo(this.readTo);
     return this.readTo >= step;
   }
 

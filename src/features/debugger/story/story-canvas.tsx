@@ -23,6 +23,8 @@ interface Props {
   readonly step?: number;
   /** Items outside it are not rendered. */
   readonly visible?: VisibleRange;
+  /** A step of each item that a search has found. */
+  readonly foundSteps?: ReadonlySet<number>;
   /** One of two stories side by side need not be the current run, so its cards have no history. */
   readonly isCompared?: boolean;
   readonly onGo: (step: number) => void;
@@ -77,6 +79,7 @@ export function StoryCanvas({
   current,
   step = Infinity,
   visible = EVERYTHING,
+  foundSteps,
   isCompared = false,
   onGo,
   onOpen,
@@ -125,6 +128,7 @@ export function StoryCanvas({
               tabIndex={-1}
               aria-label={drawn.label}
               aria-current={position === current ? 'step' : undefined}
+              data-found={listStepNumbers(drawn.item).some((number) => foundSteps?.has(number)) || undefined}
               onPointerDown={(event) => onPress?.(listStepNumbers(drawn.item)[0] ?? 0, event)}
               onMouseDown={(event) => event.preventDefault()}
               onClick={(click) => choose(drawn, position, click)}

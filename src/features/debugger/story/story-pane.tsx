@@ -50,7 +50,8 @@ function OpenStory() {
   const displayed = useDisplayedStep();
   const { timeline } = displayed;
   const step = useAppState((state) => findVisibleStep(state, displayed.step, -1));
-  const { run, firstStep, lastStep, showEarlier, showLater } = useStoryWindow(displayed);
+  const storyWindow = useStoryWindow(displayed);
+  const { run, firstStep, lastStep, showEarlier, showLater } = storyWindow;
   const subjectStep = useAppState(({ storySubject }) =>
     storySubject?.timeline === timeline ? storySubject.step : null,
   );
@@ -63,13 +64,16 @@ function OpenStory() {
   const [openFolds, setOpenFolds] = useState<ReadonlySet<number>>(new Set());
   const [openItems, setOpenItems] = useState<ReadonlySet<number>>(new Set());
 
+  const search = useEventSearch(storyWindow);
+  const { hits, rowHits } = search;
+
   const story = useMemo(() => {
     const subject = subjectStep === null ? null : ({ kind: 'event', step: subjectStep } as const);
-    return buildStory(run, { firstStep, lastStep, subject, openFolds });
-  }, [run, firstStep, lastStep, subjectStep, openFolds]);
+    const shownSteps = new Set(rowHits.filter(({ isFold }) => !isFold).map(({ step }) => step));
+    return buildStory(run, { firstStep, lastStep, subject, openFolds, shownSteps });
+  }, [run, firstStep, lastStep, subjectStep, openFolds, rowHits]);
 
-  const search = useEventSearch(run, firstStep, lastStep);
-  const { hits } = search;
+  const foundSteps = useMemo(() => new Set(rowHits.map(({ step }) => step)), [rowHits]);
   const hasRow = useMemo(
     () => step === 0 || story.items.some((item) => listStepNumbers(item).includes(step)),
     [story, step],
@@ -116,6 +120,7 @@ function OpenStory() {
         story={story}
         step={step}
         events={events}
+        foundSteps={foundSteps}
         onOpen={open}
         isOpen={(item) => item.kind !== 'fold' && (showsEvery || openItems.has(getItemKey(item)))}
         before={<PageButton label={workbench.earlier} onClick={showEarlier} />}

@@ -24,6 +24,8 @@ interface Props {
   /** The cursor's step. */
   readonly step: number;
   readonly events: readonly ListedEvent[];
+  /** A step of each item that the search has found. */
+  readonly foundSteps: ReadonlySet<number>;
   /** Opens a fold, or lists the events of another item or hides them again. */
   readonly onOpen: (item: StoryItem) => void;
   readonly isOpen: (item: StoryItem) => boolean;
@@ -36,7 +38,7 @@ interface Props {
 const MIN_WIDTH = 280;
 
 /** A story that scrolls with the cursor, and in which the run is edited. */
-export function StoryView({ story, step, events, onOpen, isOpen, before, after }: Props) {
+export function StoryView({ story, step, events, foundSteps, onOpen, isOpen, before, after }: Props) {
   const texts = useFeatureTexts(getDebuggerTexts);
   const { hasPaneControls } = useLayout();
   const [scroller, size] = useElementSize<HTMLElement>();
@@ -92,6 +94,7 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
         current={current}
         step={step}
         visible={visible}
+        foundSteps={foundSteps}
         onGo={goToRow}
         onOpen={onOpen}
         onPress={isScript && hasPaneControls ? onPress : undefined}

@@ -17,6 +17,8 @@ export interface StoryWindow {
   readonly run: Timeline;
   readonly firstStep: number;
   readonly lastStep: number;
+  /** The last step that any window may tell. */
+  readonly endStep: number;
   /** These move the window to the nearest steps outside it that matter. Null at an end of the run. */
   readonly showEarlier: (() => void) | null;
   readonly showLater: (() => void) | null;
@@ -60,6 +62,7 @@ export function useStoryWindow({ timeline, step }: TimelineStep): StoryWindow {
     run,
     firstStep,
     lastStep,
+    endStep: end,
     showEarlier: firstStep > 1 ? turn(firstStep, -1, 1) : null,
     showLater: lastStep < end ? turn(lastStep, 1, end) : null,
   };

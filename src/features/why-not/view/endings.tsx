@@ -13,6 +13,7 @@ import { createEndingTimeline } from '../model/ending-timeline.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 import { EndingCards } from './ending-cards.tsx';
+import { SubjectHistory } from './question-history.tsx';
 
 /** Says whether an entry can still be lost, and shows how it can end. */
 export function FateAnswer({ entry }: { readonly entry: EntryId }) {
@@ -32,6 +33,7 @@ export function FateAnswer({ entry }: { readonly entry: EntryId }) {
   return (
     <AnswerFrame title={texts.whyNot.questions.lose} sentences={sentences} isBusy={fate === null}>
       {fate !== null && 'endings' in fate && <PlayableEndings endings={fate.endings} />}
+      {fate !== null && !('endings' in fate) && <SubjectHistory subject={entry} />}
     </AnswerFrame>
   );
 }

@@ -14,6 +14,7 @@ import type { WhyNotForecast } from '../model/forecast.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 import { FateAnswer, PlayableEndings } from './endings.tsx';
+import { QuestionHistory } from './question-history.tsx';
 import { useWhyNotForecast } from './use-why-not-forecast.ts';
 import { ConditionList, TimeButton } from './why-not-conditions.tsx';
 import { WinnersAnswer } from './winners-answer.tsx';
@@ -48,12 +49,16 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
     details.push(report.heading, ...report.helping.map((remedy) => formatRemedy(remedy, texts)));
   const fate = present.isCommitted ? null : (outlook?.fate ?? null);
   const isBusy = outlook?.isComplete === false;
+  // Remedies come first as long as one could still save the entry.
+  const isPastHelp = fate?.verdict === 'doomed' || fate?.verdict === 'lost';
 
   return (
     <AnswerFrame title={whyNot.title} sentences={sentences} isBusy={outlook?.isKnown === false && !isStopped}>
       {fate !== null && 'endings' in fate && <PlayableEndings endings={fate.endings} />}
+      {isPastHelp && <QuestionHistory question={question} />}
       {isBusy && <SearchProgress outlook={outlook} isStopped={isStopped} onToggle={() => setStopped(!isStopped)} />}
       <Remedies finding={finding} report={report} nowUs={timeline.index.atUs(step)} />
+      {!isPastHelp && <QuestionHistory question={question} />}
       <Collapsed summary={texts.whyAnswers.details} lines={details} />
       {report !== null && <Collapsed summary={report.summary} lines={report.tried} />}
       {present.conditions.length > 0 && (

@@ -1,11 +1,12 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import type { PointedMark } from '#picture/marks/drawn-marks.ts';
 import { getPageSignal, pageState } from '#scheduler/page-lifetime.ts';
+import type { CommandSubject } from '#story/commands/history.ts';
 import { appStore } from '../store.ts';
 import type { MenuRequest, MenuTarget, Selection } from './view-types.ts';
 
 export function isSelection(target: MenuTarget): target is Selection {
-  return !['cluster', 'page', 'speed', 'actions', 'messages', 'mark'].includes(target.kind);
+  return !['cluster', 'page', 'speed', 'actions', 'messages', 'mark', 'command'].includes(target.kind);
 }
 
 /** Target of the menu that the most recent pointer press dismissed. */
@@ -32,6 +33,12 @@ export function openMenu(
 
 export function openMarkCard(mark: PointedMark, overrides: Partial<MenuRequest> = {}): void {
   openMenu({ kind: 'mark', mark }, mark.box, true, { mark, opener: null, ...overrides });
+}
+
+/** Opens the history of a command beside an element, or at a point. */
+export function openCommandHistory(subject: CommandSubject, anchor: Element | MenuRequest['at']): void {
+  const beside = anchor instanceof Element ? anchor : null;
+  openMenu({ kind: 'command', subject }, anchor instanceof Element ? { x: 0, y: 0 } : anchor, true, { beside });
 }
 
 /** Closes the menu in response to a pointer press outside it. */

@@ -1,5 +1,6 @@
 import type { Address, MessageRef } from '#engine/simulation/types.ts';
 import type { PointedMark } from '#picture/marks/drawn-marks.ts';
+import type { CommandSubject } from '#story/commands/history.ts';
 
 /** The types of the fields of the view state (view.ts). */
 
@@ -71,6 +72,8 @@ export type MenuTarget =
   | { readonly kind: 'speed' }
   /** The open card of a mark that is not selectable, such as a tally's seat or a table value. */
   | { readonly kind: 'mark'; readonly mark: PointedMark }
+  /** The card with the history of a client's command. */
+  | { readonly kind: 'command'; readonly subject: CommandSubject }
   | { readonly kind: 'actions'; readonly menu: ActionMenuName }
   | { readonly kind: 'messages'; readonly refs: readonly MessageRef[] };
 

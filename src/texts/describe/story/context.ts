@@ -108,7 +108,7 @@ export function addObjection(
 /** More commands than this are only counted. */
 const MAX_NAMED_COMMANDS = 3;
 
-export function nameOperations(operations: readonly Operation[], { texts }: StoryTextContext): string {
+export function nameOperations(operations: readonly Operation[], { texts }: Pick<TextContext, 'texts'>): string {
   const { clients } = texts.story;
   const labels = operations.map((operation) =>
     operation.kind === 'get'

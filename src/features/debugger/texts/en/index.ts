@@ -138,7 +138,7 @@ const inspector = {
 const events = {
   search: 'Search events',
   find: 'Find…',
-  searchExample: 'Words such as vote S3, or a condition such as event.term > 2',
+  searchExample: 'Words such as vote S3, a command such as x=1, or a condition such as event.term > 2',
   found: (count: number) => (count === 0 ? 'Nothing found' : `${count} found`),
   previous: 'Previous match',
   next: 'Next match',

@@ -137,7 +137,7 @@ const inspector: (typeof english)['inspector'] = {
 const events: (typeof english)['events'] = {
   search: '搜索事件',
   find: '查找…',
-  searchExample: '词语（如“投票 S3”）或条件（如 event.term > 2）',
+  searchExample: '词语（如“投票 S3”）、命令（如 x=1）或条件（如 event.term > 2）',
   found: (count) => (count === 0 ? '未找到' : `找到 ${count} 个`),
   previous: '上一个结果',
   next: '下一个结果',

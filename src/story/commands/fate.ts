@@ -1,0 +1,120 @@
+import {
+  type EntryCopies,
+  findEntryCopies,
+  findTermAt,
+  isCommitted,
+  type LogMoment,
+} from '#analysis/logs/entry-copies.ts';
+import type { TaggedUnion } from '#base/variants.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { Server } from '#raft/server.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { type CommandObstacle, findLeaderObstacle } from './obstacles.ts';
+import { type CommandEntry, type CommandTracker, holdsEntry } from './tracker.ts';
+
+/** What has become of a command in the cluster, whatever its client knows. */
+export type CommandFate = TaggedUnion<'kind', Fates>;
+
+interface Fates {
+  /** Without `isKnown`, a majority has it and no commitIndex says so yet. `isErased` takes a violation. */
+  committed: { indexes: readonly number[]; isKnown: boolean; isErased: boolean };
+  /**
+   * `rival` is committed at the entry's `index`, or before it with a newer term. That `isFinal` if Raft's guarantees
+   * hold, and the command cannot be appended again.
+   */
+  replaced: { index: number; rival: EntryCopies; isFinal: boolean };
+  stored: { index: number; holders: readonly Address[] };
+  erased: object;
+  unappended: object;
+  /** A read that has no entry. */
+  read: { isAnswered: boolean };
+}
+
+/** Whether whatever is committed up to a step is sure to stay. */
+export function areCommitsFinal({ spec, violations, tamperingActions }: Timeline, step: number): boolean {
+  const isPast = (other: { readonly step: number }): boolean => other.step <= step;
+  return hasUnchangedRules(spec) && !violations.some(isPast) && !tamperingActions.some(isPast);
+}
+
+/** Whether the client may still send the command, or one of its requests may still arrive. */
+export function mayBeAppended(tracker: CommandTracker, world: World): boolean {
+  const isOnItsWay = messagesInFlight(world).some(
+    (envelope) => envelope.message.type === 'ClientRequest' && tracker.isOwnMessage(envelope),
+  );
+  return tracker.finished === null || isOnItsWay;
+}
+
+/** The tracker must have seen the run up to `step`. */
+export function judgeCommand(timeline: Timeline, tracker: CommandTracker, step: number): CommandFate {
+  const { command, entries, commitSteps, finished } = tracker;
+  if (entries.length === 0)
+    return command.operation.kind === 'get'
+      ? { kind: 'read', isAnswered: finished?.outcome === 'ok' }
+      : { kind: 'unappended' };
+
+  const { spec, commitments } = timeline;
+  const world = timeline.worldAt(step);
+  const isRaft = areCommitsFinal(timeline, step);
+  const known: LogMoment = { spec, world, committed: commitments.at(step) };
+  const actual = isRaft ? { ...known, committed: commitments.getActualCommitPoint(spec, world) } : known;
+
+  const committed = entries.filter((entry) => commitSteps.has(entry) || (isRaft && isCommitted(actual, entry)));
+  if (committed.length > 0) {
+    const indexes = committed.map(({ index }) => index).sort((a, b) => a - b);
+    const isErased = !isRaft && committed.every((entry) => findEntryCopies(known, entry).holders.length === 0);
+    return { kind: 'committed', indexes, isKnown: commitSteps.size > 0, isErased };
+  }
+
+  const rivals = entries.map((entry) => findRival(known, entry));
+  for (const entry of entries.filter((_, position) => rivals[position] === null).reverse()) {
+    const holders = listHolders(world, entry);
+    if (holders.length > 0) return { kind: 'stored', index: entry.index, holders };
+  }
+
+  const position = rivals.findLastIndex((rival) => rival !== null);
+  const rival = rivals[position];
+  const entry = entries[position];
+  if (rival === undefined || rival === null || entry === undefined) return { kind: 'erased' };
+  const isFinal = isRaft && !rivals.includes(null) && !mayBeAppended(tracker, world);
+  return { kind: 'replaced', index: entry.index, rival, isFinal };
+}
+
+export function listHolders({ hosts }: World, entry: CommandEntry): Address[] {
+  return hosts.filter((host) => holdsEntry(getRaftState(host)?.log, entry)).map(({ address }) => address);
+}
+
+/** Terms never fall along a log, so a committed entry of a newer term also rules out every later index. */
+function findRival(moment: LogMoment, entry: CommandEntry): EntryCopies | null {
+  const { committed } = moment;
+  if (committed === null) return null;
+
+  const index = Math.min(entry.index, committed.index);
+  const term = findTermAt(moment, committed.log, index);
+  const isRival = term !== undefined && (index === entry.index ? term !== entry.term : term > entry.term);
+  return isRival ? findEntryCopies(moment, { index, term }) : null;
+}
+
+/** Returns what the command is waiting for after a step. Null if it needs only time, or no server is working on it. */
+export function findCurrentObstacle(timeline: Timeline, tracker: CommandTracker, step: number): CommandObstacle | null {
+  const world = timeline.worldAt(step);
+  const obstacles = tracker.listKeepers(world.hosts).map((leader): CommandObstacle | null => {
+    const isWaitingForEntry = hasUnchangedRules(timeline.spec) && needsOwnEntry(leader, tracker);
+    return findLeaderObstacle(world, leader) ?? (isWaitingForEntry ? { kind: 'noOwnEntry', server: leader.id } : null);
+  });
+  if (obstacles.length > 0) return obstacles.includes(null) ? null : (obstacles[0] ?? null);
+
+  const frozen = world.hosts.find(({ inbox }) =>
+    inbox.some((item) => item.kind === 'envelope' && tracker.isOwnMessage(item)),
+  );
+  return frozen?.paused === true ? { kind: 'frozen', server: frozen.address } : null;
+}
+
+/** A read waits for a commit of the leader's term, and an older entry is committed only together with one. */
+function needsOwnEntry({ log, currentTerm, reads }: Server, tracker: CommandTracker): boolean {
+  const read = reads.toArray().find(({ tag }) => tracker.isOwnTag(tag));
+  return log.lastTerm < currentTerm && (read === undefined || read.readIndex === null);
+}

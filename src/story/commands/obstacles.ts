@@ -1,0 +1,72 @@
+import type { TaggedUnion } from '#base/variants.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { isQuorum, votersOf } from '#raft/configuration.ts';
+import type { Server } from '#raft/server.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { findPartition, isCutBetween } from '../network.ts';
+
+/** What keeps `server` from committing a command, or from answering a read. */
+export type CommandObstacle = { readonly server: Address } & TaggedUnion<'kind', Obstacles>;
+
+interface Obstacles {
+  /** `cutOff` are the voters behind a cut, and `stopped` the others that cannot reply. */
+  noMajority: { cutOff: readonly Address[]; stopped: readonly Address[]; isPartition: boolean };
+  crashed: object;
+  frozen: object;
+  /** The leader has to commit an entry of its own term first. */
+  noOwnEntry: object;
+  /** The client's request was lost on its way to the server. */
+  undelivered: { isReceiverDown: boolean };
+}
+
+type Network = Pick<World, 'hosts' | 'links'>;
+
+/** Returns what keeps a running leader from hearing from a majority, or null. */
+export function findLeaderObstacle(network: Network, { id: server, configuration }: Server): CommandObstacle | null {
+  const findHost = (id: Address) => network.hosts.find(({ address }) => address === id);
+  if (findHost(server)?.paused === true) return { kind: 'frozen', server };
+
+  const isWorking = (id: Address): boolean => {
+    const host = findHost(id);
+    return host?.up === true && !host.paused && host.diskSpeed !== 'hangs';
+  };
+  const others = votersOf(configuration).filter((id) => id !== server);
+  const cutOff = others.filter((id) => findHost(id) !== undefined && isCutBetween(network, server, id));
+  const stopped = others.filter((id) => !cutOff.includes(id) && !isWorking(id));
+
+  const reached = others.filter((id) => !cutOff.includes(id) && !stopped.includes(id));
+  if (isQuorum(configuration, [server, ...reached])) return null;
+
+  const isPartition = cutOff.length > 0 && findPartition(network) !== null;
+  return { kind: 'noMajority', server, cutOff, stopped, isPartition };
+}
+
+/** Returns the steps up to `step` of the faults that make up an obstacle. One that the run began with has none. */
+export function listFaultSteps(timeline: Timeline, obstacle: CommandObstacle, step: number): number[] {
+  const findStop = (server: Address): number[] => findStoppingStep(timeline, server, step);
+  const findCut = (other: Address): number[] => {
+    const change = timeline.cutChanges.findLast(
+      (each) =>
+        each.step > 0 && each.step <= step && !isCutBetween(timeline.worldAt(each.step - 1), obstacle.server, other),
+    );
+    return change === undefined ? [] : [change.step];
+  };
+
+  if (obstacle.kind === 'noMajority')
+    return [...obstacle.cutOff.flatMap(findCut), ...obstacle.stopped.flatMap(findStop)];
+  const isStopped = obstacle.kind === 'frozen' || (obstacle.kind === 'undelivered' && obstacle.isReceiverDown);
+  return isStopped ? findStop(obstacle.server) : [];
+}
+
+/** Finds the crash or freeze that a server has not recovered from by `step`, or else the last change of its disk. */
+function findStoppingStep({ laneChanges, appliedActions }: Timeline, server: Address, step: number): number[] {
+  const changes = laneChanges.filter((change) => change.address === server && change.step <= step);
+  const lastRunning = changes.findLastIndex(({ state }) => state === 'up');
+  const fault =
+    changes[lastRunning + 1] ??
+    appliedActions.findLast(
+      (applied) => applied.step <= step && applied.action.do === 'setDisk' && applied.action.server === server,
+    );
+  return fault === undefined || fault.step === 0 ? [] : [fault.step];
+}

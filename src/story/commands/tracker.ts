@@ -1,0 +1,175 @@
+import type { EntryId } from '#analysis/logs/entry-copies.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { formatCommand } from '#engine/cluster/command-text.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Command, Operation, RequestTag } from '#raft/command.ts';
+import type { Log } from '#raft/log.ts';
+import type { Server } from '#raft/server.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import {
+  findFact,
+  findFault,
+  getReceived,
+  getServerStates,
+  type StoryStep,
+  stepsDown,
+  winsElection,
+} from '../story-step.ts';
+import { type CommandObstacle, findLeaderObstacle, listFaultSteps } from './obstacles.ts';
+
+/** One order to a client. Its tag tells it from other commands with the same text, and stays the same in retries. */
+export interface SentCommand extends RequestTag {
+  readonly sentStep: number;
+  readonly operation: Operation;
+}
+
+/** An entry that a leader has appended for the command. Retries and duplicated requests can each add one. */
+export interface CommandEntry extends EntryId {
+  /** Undefined if the step that appended it also compacted it. */
+  readonly command: Command | undefined;
+}
+
+/** Follows a command through the steps of a run, from its `sentStep` on. It may be spared the quiet steps. */
+export class CommandTracker {
+  readonly command: SentCommand;
+  readonly entries: CommandEntry[] = [];
+  /** The step in which the first server's commitIndex reached each entry. */
+  readonly commitSteps = new Map<CommandEntry, number>();
+  /** The faults, repairs and changes of leader that bear on the command without touching it. */
+  readonly contextSteps = new Set<number>();
+  /** What the client has concluded. Null while it waits. */
+  finished: FinishedOperation | null = null;
+  /** The first obstacle since a server last accepted the command. */
+  pastObstacle: CommandObstacle | null = null;
+
+  private readonly timeline: Timeline;
+  /** The leaders that could commit or answer the command after the latest step, and what keeps them from it. */
+  private keepers: readonly Server[] = [];
+  private obstacles: readonly CommandObstacle[] = [];
+  /** The keepers that have crashed, and not restarted. */
+  private readonly crashed = new Set<Address>();
+
+  constructor(timeline: Timeline, command: SentCommand) {
+    this.timeline = timeline;
+    this.command = command;
+  }
+
+  /** Whether a message is the client's request for the command, or a server's response to that. */
+  isOwnMessage({ from, to, message }: Pick<ClusterEnvelope, 'from' | 'to' | 'message'>): boolean {
+    const { client, request } = this.command;
+    if (message.type === 'ClientRequest') return from === client && message.request === request;
+    return message.type === 'ClientResponse' && to === client && message.request === request;
+  }
+
+  isOwnTag({ client, request }: RequestTag): boolean {
+    return client === this.command.client && request === this.command.request;
+  }
+
+  /** Returns the leaders that have an uncommitted entry of the command, or the read among their waiting ones. */
+  listKeepers(hosts: readonly ClusterHost[]): Server[] {
+    if (this.commitSteps.size > 0) return [];
+    return hosts.flatMap((host) => {
+      const server = getRaftState(host);
+      if (server?.role !== 'leader' || !host.up) return [];
+      const hasRead = server.reads.toArray().some(({ tag }) => this.isOwnTag(tag));
+      return hasRead || this.entries.some((entry) => holdsEntry(server.log, entry)) ? [server] : [];
+    });
+  }
+
+  observe(step: StoryStep): void {
+    this.observeClient(step);
+    this.observeAppend(step);
+    this.observeCommit(step);
+    this.observeLeadership(step);
+    this.observeObstacles(step);
+  }
+
+  private observeClient(step: StoryStep): void {
+    for (const fact of step.host === this.command.client ? step.facts : [])
+      if (fact.type === 'OperationFinished' && fact.operation.request === this.command.request)
+        this.finished = fact.operation;
+
+    if (step.transit?.fate !== 'lost' || this.entries.length > 0) return;
+    const { envelope } = step.transit;
+    if (envelope.message.type !== 'ClientRequest' || !this.isOwnMessage(envelope)) return;
+
+    const isReceiverDown = findFact(step, 'MessageLost')?.reason === 'down';
+    this.pastObstacle = { kind: 'undelivered', server: envelope.to, isReceiverDown };
+    this.addFaultSteps(this.pastObstacle, step);
+  }
+
+  private observeAppend(step: StoryStep): void {
+    const envelope = getReceived(step);
+    const states = getServerStates(step);
+    if (envelope === null || states === null || !this.isOwnMessage(envelope)) return;
+    if (this.pastObstacle?.kind === 'undelivered') this.pastObstacle = null;
+
+    const { was, is } = states;
+    if (is.log.lastIndex <= was.log.lastIndex) return;
+    const index = was.log.lastIndex + 1;
+    this.entries.push({ index, term: is.log.termAt(index) ?? is.currentTerm, command: is.log.entryAt(index)?.command });
+    this.pastObstacle = null;
+  }
+
+  private observeCommit(step: StoryStep): void {
+    const { was, is } = getServerStates(step) ?? {};
+    if (was === undefined || is === undefined || is.commitIndex <= was.commitIndex) return;
+    const isInstalled = getReceived(step)?.message.type === 'InstallSnapshotRequest';
+
+    for (const entry of this.entries) {
+      if (entry.index <= was.commitIndex || entry.index > is.commitIndex || this.commitSteps.has(entry)) continue;
+      // A step can compact what it commits.
+      const isCompacted = entry.index <= is.log.baseIndex && !isInstalled;
+      const isOwn = isCompacted ? entry.command === undefined || holdsEntry(was.log, entry) : holdsEntry(is.log, entry);
+      if (isOwn) this.commitSteps.set(entry, step.step);
+    }
+  }
+
+  private observeLeadership(step: StoryStep): void {
+    const server = step.host;
+    if (server === null) return;
+
+    const wasKeeper = this.keepers.some(({ id }) => id === server);
+    if (wasKeeper && step.after?.up === false) {
+      this.pastObstacle ??= { kind: 'crashed', server };
+      this.crashed.add(server);
+      this.contextSteps.add(step.step);
+    }
+
+    const isBack = step.after?.up === true && this.crashed.delete(server);
+    const isNews = (wasKeeper && stepsDown(step)) || ((isBack || winsElection(step)) && this.isUndecided(step));
+    if (isNews) this.contextSteps.add(step.step);
+  }
+
+  /** An entry that only crashed servers hold is of no interest once another one is committed at its index. */
+  private isUndecided({ step, hosts }: StoryStep): boolean {
+    if (this.commitSteps.size > 0) return false;
+    const committedIndex = this.timeline.commitments.at(step)?.index ?? 0;
+    const isAtStake = (entry: CommandEntry): boolean =>
+      hosts.some((host) => (host.up || entry.index > committedIndex) && holdsEntry(getRaftState(host)?.log, entry));
+    return this.keepers.length > 0 || this.entries.some(isAtStake);
+  }
+
+  private observeObstacles(step: StoryStep): void {
+    this.keepers = this.listKeepers(step.hosts);
+    const obstacles = this.keepers.flatMap((leader) => findLeaderObstacle(step, leader) ?? []);
+    if (isDeepEqual(obstacles, this.obstacles)) return;
+
+    this.obstacles = obstacles;
+    this.pastObstacle ??= obstacles[0] ?? null;
+    if (findFault(step) !== undefined) this.contextSteps.add(step.step);
+    for (const obstacle of obstacles) this.addFaultSteps(obstacle, step);
+  }
+
+  private addFaultSteps(obstacle: CommandObstacle, { step }: StoryStep): void {
+    for (const fault of listFaultSteps(this.timeline, obstacle, step)) this.contextSteps.add(fault);
+  }
+}
+
+/** Under a broken rule, two leaders of one term can put different commands at one index. */
+export function holdsEntry(log: Log | undefined, { index, term, command }: CommandEntry): boolean {
+  const entry = log?.entryAt(index);
+  return entry?.term === term && (command === undefined || formatCommand(entry.command) === formatCommand(command));
+}
