@@ -2,8 +2,9 @@ import './history-list.css';
 import { useCallback } from 'react';
 import type { Work } from '#base/work.ts';
 import { type CommandHistory, type CommandSubject, traceCommand } from '#story/commands/history.ts';
+import { nameOperation } from '#texts/describe/phrases.ts';
 import { describeCommandOutcome, describeCommandRow } from '#texts/describe/story/command-history.ts';
-import { nameOperations, type StoryTextContext } from '#texts/describe/story/context.ts';
+import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { useWork } from '../hooks/use-work.ts';
 import { getHiddenValues } from '../scene/focus.ts';
@@ -50,7 +51,7 @@ export default function CommandHistoryList({ subject }: { readonly subject: Comm
 export function CommandHistoryView({ history }: { readonly history: CommandHistory }) {
   const context = useStoryTextContext();
   const { commandHistory, betweenSentences } = context.texts;
-  const command = nameOperations([history.command.operation], context);
+  const command = nameOperation(history.command.operation);
   return (
     <div className="history-list">
       <p className="history-outcome">

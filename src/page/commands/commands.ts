@@ -1,12 +1,11 @@
 import { assertNever } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
-import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
 import type { Command } from '#raft/command.ts';
 import type { Server } from '#raft/server.ts';
-import { getMessageNoun } from '#texts/describe/phrases.ts';
+import { getMessageNoun, nameOperation } from '#texts/describe/phrases.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { type EntryCopy, searchEntryHistory } from '#timeline/history/value-history.ts';
@@ -111,11 +110,11 @@ function entryCommands(entry: Extract<MenuTarget, { kind: 'entry' }>, context: C
   // Undefined if no log has the entry any more.
   const command = findCommand(listRaftStates(world));
   const isInitial = findCommand(listRaftStates(currentTimeline(store).worldAt(0))) !== undefined;
-  const isFromClient = (command === undefined || command.kind === 'client') && !isInitial;
-  if (!isFromClient || spec.recorded !== undefined || getHiddenValues(store).outcomes) return commands;
+  if (command !== undefined && command.kind !== 'client') return commands;
+  if (isInitial || spec.recorded !== undefined || getHiddenValues(store).outcomes) return commands;
 
   const { title, ofCommand } = texts.commandHistory;
-  const label = command === undefined ? ofCommand : fillTemplate(title, { command: formatCommandLabel(command) });
+  const label = command === undefined ? ofCommand : fillTemplate(title, { command: nameOperation(command.operation) });
   const at = store.menu?.at ?? { x: innerWidth / 2, y: innerHeight / 2 };
   const open = (): void => openCommandHistory({ index: entry.index, term: entry.term }, at);
   return [createCommand('commandHistory', label, open), ...commands];

@@ -8,16 +8,16 @@ import type { TraceEvent, World } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { formatNotRaftWarning, listNotRaftReasons } from '#picture/not-raft.ts';
 import { isClaimChoice, type StopJson } from '#scenario/types.ts';
-import { describeUserAction } from '#texts/describe/actions.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer, TextContext } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
+import { lazyModule } from '../loading/lazy-module.ts';
 import { FIRST_MOMENT_US } from '../scene/first-run.ts';
 import { computeHomeworkScore, type HomeworkScore } from '../scene/homework-score.ts';
-import { isEventRequested, isNarrated, narrator } from '../scene/narration.ts';
+import { isEventRequested, isNarrated, isStepping, narrator } from '../scene/narration.ts';
 import type { FactText } from '../scene/narrator.ts';
 import { isAtSceneEnd } from '../scene/presenting.ts';
 import {
@@ -26,15 +26,10 @@ import {
   getDisplayedQuestion,
   REVEALED_WITHOUT_GUESS,
 } from '../scene/quiz.ts';
-import {
-  findOriginalSceneBranch,
-  findReceivedOriginal,
-  getRunRules,
-  getSnapshotBranch,
-  isShownToOthers,
-} from '../store/current-run.ts';
+import { findOriginalSceneBranch, findReceivedOriginal, getCurrentRun, getRunRules } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
+import { isPictureMoving } from '../store/playback/drawn-moment.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { countGradedQuestions } from '../store/scene/homework-stops.ts';
 import {
@@ -48,6 +43,9 @@ import { currentTimeline, isPresentationMode } from '../store/store.ts';
 import type { PageTextContext } from '../store/texts.ts';
 import type { AppState, AppStore } from '../store/types.ts';
 import { describeSituation, type Offer } from './situation.ts';
+
+/** Only a presented what-if ends on its outcome. */
+export const outcomeNarrator = lazyModule(() => import('./what-if-outcome.ts'));
 
 /** Returns the scene's feedback on a wrong guess, and names the broken rule under which the guess would be correct. */
 export function listWrongGuessFeedback(
@@ -110,7 +108,7 @@ function buildBaseHeadline(state: AppStore, context: PageTextContext, paced: Tim
   const stop = getRunRules(state).headline === 'stop' ? describeScene(state, context) : null;
   const content = stop ?? describeRun(state, context, paced);
   const broken = findLatestViolation(state);
-  return broken === null ? content : withViolation(content, broken, state, context);
+  return withOutcome(broken === null ? content : withViolation(content, broken, state, context), state, context);
 }
 
 function withViolation(
@@ -137,9 +135,11 @@ function withViolation(
     return { ...content, above: [content.above, rule].filter(Boolean).join(betweenSentences) };
 
   const main = narrator.peek()?.describeViolationDetails(broken, context.name, context.texts) ?? title;
-  if (isNow && content.kind !== 'stop') return { kind: 'broken', main, below: rule };
+  // A what-if goes on naming the change that has led to this.
+  const cause = content.kind === 'whatIf' ? describeUserChanges(state, context) : null;
+  if (isNow && content.kind !== 'stop') return { ...cause, kind: 'broken', main, below: rule };
   // The stop's text or the current event goes below the violation, to keep the chronological order.
-  return { kind: 'broken', main, below: rule + betweenSentences + content.main };
+  return { ...cause, kind: 'broken', main, below: rule + betweenSentences + content.main };
 }
 
 /** A violation is the headline until the story has something later to tell, and for an election timeout at most. */
@@ -148,7 +148,8 @@ function hasRunMovedOn(state: AppState, { texts, name }: PageTextContext, { atUs
   const { step } = state.cursor;
   if (timeline.index.atUs(step) - atUs > timeline.spec.electionTimeout.highUs) return true;
 
-  const laterFact = isNarrated(state) && narrator.peek()?.describeCurrentFact({ timeline, step }, texts, name, atUs);
+  const laterFact =
+    isNarrated(state) && narrator.peek()?.describeCurrentFact({ timeline, step }, texts, name, atUs, isStepping(state));
   return Boolean(laterFact);
 }
 
@@ -293,9 +294,11 @@ function describeFreePlay(state: AppStore, context: PageTextContext, moment: Tim
   const { timeline, step } = moment;
   const { sentence, isRemarkable, offer } = describeSituation(moment, context);
   const above = describeStall(moment, context);
-  // The actions of a script are not the user's, who wrote lines.
+  // The actions of a script are not the user's, who wrote lines, and neither are those of a scene.
+  const { kind, base } = getCurrentRun(state);
+  const isWhatIfOfScene = kind === 'whatIf' && base === 'scene';
   const ahead =
-    state.playing || state.scenario.script !== undefined
+    state.playing || state.scenario.script !== undefined || isWhatIfOfScene
       ? 0
       : timeline.spec.actions.length - timeline.actionsUntil(step).length;
   const recorded = ahead > 0 ? texts.narration.ahead(ahead) : '';
@@ -325,6 +328,8 @@ function chooseLineBelow(
 ): string {
   // The ordinary situation is then that the leader copies its entries, which the fact has just said.
   if (kind === 'stores' && !isNews) return reason ?? '';
+  // The situation would only repeat that the leader cannot commit an older entry.
+  if (kind === 'withholdsCommit') return reason ?? '';
   return reason === undefined || (isReasonUsual && isNews) ? situation : reason;
 }
 
@@ -333,39 +338,32 @@ function describeFact(state: AppState, { texts, name }: PageTextContext, moment:
   if (!isNarrated(state)) return null;
   // The first screen shows before the story has loaded, and must not change when it has.
   const sinceUs = state.firstVisit && state.cursor.atUs >= FIRST_MOMENT_US ? FIRST_MOMENT_US - 1 : -1;
-  return narrator.peek()?.describeCurrentFact(moment, texts, name, sinceUs) ?? null;
+  return narrator.peek()?.describeCurrentFact(moment, texts, name, sinceUs, isStepping(state)) ?? null;
 }
 
-/** The headline names only this many of the user's most recent changes. */
-const MAX_NAMED_CHANGES = 3;
+/** Names what the user has changed in a scene or a presented script. Null if that is unmodified. */
+function describeUserChanges(state: AppState, context: PageTextContext): Omit<HeadlineContent, 'main'> | null {
+  const isPresented = getRunRules(state).arrows === 'whatIfRows';
+  const original = isPresented ? getCurrentRun(state).original : findOriginalSceneBranch(state);
+  if (original === null || findReceivedOriginal(state) !== null) return null;
 
-/** Describes the actions that the user has added to a scene, up to the cursor. Null if the scene is unmodified. */
-function describeUserChanges(state: AppState, { texts, name }: PageTextContext): Omit<HeadlineContent, 'main'> | null {
-  const plan = findOriginalSceneBranch(state);
-  if (plan === null || findReceivedOriginal(state) !== null) return null;
-  const timeline = currentTimeline(state);
+  const line = narrator.peek()?.describeWhatIf(state, original, context);
+  return { kind: 'whatIf', tag: context.texts.scenePlayback.whatIf, ...line };
+}
 
-  // The actions of a counterexample, or of a scene that is replayed under other code, are not the speaker's.
-  const { name: title, isDetour = false } = getSnapshotBranch(state);
-  const presentsEdit = isShownToOthers(state) && timeline.spec.code?.text !== plan.timeline.spec.code?.text;
-  if (isDetour || presentsEdit) return { kind: 'whatIf', tag: texts.scenePlayback.whatIf, above: title };
+/** At the last moment of a presented what-if, says what it has come to. */
+function withOutcome(content: HeadlineContent, state: AppState, context: PageTextContext): HeadlineContent {
+  const isAtRest = !isPictureMoving(state) && !isEventRequested(state);
+  const isPresented = getRunRules(state).arrows === 'whatIfRows';
+  const outcome = isAtRest && isPresented ? outcomeNarrator.peek()?.describeWhatIfOutcome(state, context) : null;
+  if (outcome === null || outcome === undefined) return content;
 
-  const own = timeline.appliedActions.filter(({ step }) => step > plan.cursor.step && step <= state.cursor.step);
-  const named = own.slice(-MAX_NAMED_CHANGES).map(({ action, step }) => {
-    const facts = 'message' in action ? timeline.eventsOf(step).map(({ fact }) => fact) : [];
-    return describeUserAction(action, name, texts, facts.find((fact) => 'envelope' in fact)?.envelope.message);
-  });
-
-  // One change can consist of several actions that read alike.
-  const earlier = own.slice(0, -MAX_NAMED_CHANGES).map(({ action }) => describeUserAction(action, name, texts));
-  const unnamed = new Set(earlier.filter((change) => !named.includes(change)));
-  const changes = [...new Set(named)];
-  if (unnamed.size > 0) changes.push(texts.scenePlayback.moreChanges(unnamed.size));
-
+  const [main = '', ...rest] = outcome.sharesMoment ? [content.main, ...outcome.sentences] : outcome.sentences;
   return {
-    kind: 'whatIf',
-    tag: texts.scenePlayback.whatIf,
-    above: own.length === 0 ? '' : texts.scenePlayback.changes(changes),
+    kind: 'state',
+    ...describeUserChanges(state, context),
+    main,
+    below: rest.join(context.texts.betweenSentences),
   };
 }
 

@@ -12,9 +12,10 @@ import { growFromClickedCard, useEnterAnimation } from '../hooks/motion.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
-import { findReceivedOriginal, hasStops } from '../store/current-run.ts';
+import { findReceivedOriginal, getRunRules, hasStops } from '../store/current-run.ts';
 import { useFeatures } from '../store/feature.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
+import { loadWithRetry } from '../store/resource-loading.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { appStore } from '../store/store.ts';
 import type { PageTextContext } from '../store/texts.ts';
@@ -22,7 +23,7 @@ import { useTextContext } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import type { Selection } from '../store/view/view-types.ts';
 import { getAskedQuestion } from './asked-question.tsx';
-import { buildHeadline, type HeadlineContent } from './headline-content.ts';
+import { buildHeadline, type HeadlineContent, outcomeNarrator } from './headline-content.ts';
 import { splitMainText } from './main-text.ts';
 import { OfferButton } from './offer-button.tsx';
 import { Sentence } from './sentence.tsx';
@@ -66,6 +67,7 @@ export function Headline() {
   // Beside the story, the headline is only for screen readers.
   const isVisible = useLayout().hasHeadline;
   useStopEffects();
+  useOutcomeNarrator();
 
   return (
     <>
@@ -106,6 +108,13 @@ function getNarratedState(state: AppStore): AppStore {
   if (glide === null || glide.drawn.step >= cursor.step || hasStops(state)) return state;
   // The sentences of the single events on the way would only flicker.
   return { ...state, cursor: hasStepped ? glide.from : glide.drawn };
+}
+
+function useOutcomeNarrator(): void {
+  const isNeeded = useAppState((state) => getRunRules(state).arrows === 'whatIfRows');
+  useEffect(() => {
+    if (isNeeded) void loadWithRetry('rest', outcomeNarrator.load);
+  }, [isNeeded]);
 }
 
 /** Selects the element that the current stop highlights, and sets `data-asking` while a question is open. */

@@ -10,7 +10,6 @@ import { describeLeadership } from '#texts/describe/leadership.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
-import type { PageTextContext } from '../store/texts.ts';
 
 /** A move that resolves what the picture shows. */
 export type Offer = 'send' | 'restart' | 'heal';
@@ -24,7 +23,7 @@ export interface Situation {
 }
 
 /** Says who leads and what keeps the cluster from committing, or else what the leader is doing. */
-export function describeSituation({ timeline, step }: TimelineStep, { texts, name }: PageTextContext): Situation {
+export function describeSituation({ timeline, step }: TimelineStep, { texts, name }: TextContext): Situation {
   const { situation } = texts.narration;
   const world = timeline.worldAt(step);
   const status = getLeadershipStatus(timeline.spec, world);

@@ -1,4 +1,6 @@
 import { useCallback } from 'react';
+import { formatNotRaftWarning } from '#picture/not-raft.ts';
+import { getVisibleBrokenRules } from '#scenario/types.ts';
 import { describeActionChanges } from '#texts/describe/action-changes.ts';
 import { findActionChanges } from '#timeline/editing/action-changes.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
@@ -35,6 +37,9 @@ export function useBranchChanges(original: Branch, changed: Branch): string[] {
   const labels = texts.branches.received;
   const settings = describeSettingChanges(before, after, texts);
   const sentences = settings.length === 0 ? [] : [labels.settings(labels.list(settings, 0))];
+  const bugs = getVisibleBrokenRules(after).filter((rule) => before.broken?.includes(rule) !== true);
+  const notRaft = bugs.map((rule) => texts.brokenRules[rule]);
+  if (notRaft.length > 0) sentences.push(formatNotRaftWarning({ notRaft, texts }) + texts.fullStop);
   if (changes === null || base === 'task' || base === 'recording') return sentences;
 
   // What another what-if has added is not "the rest of the scene".

@@ -82,7 +82,12 @@ function getMomentView(state: AppState, topic: Topic): MomentView {
   const omitsPossible = stops.length > 0 && (isBetweenStops || isQuestionAhead(state, stops));
 
   const input = { timeline, step, stops, hidden, isMoving, omitsPossible, table: state.scenario.view };
-  const dependencies = [...Object.values(input), topic.kind, 'stop' in topic && topic.stop];
+  const dependencies = [
+    ...Object.values(input),
+    topic.kind,
+    'stop' in topic && topic.stop,
+    topic.kind === 'story' && topic.isStepping,
+  ];
   return cacheView(timeline, dependencies, () => deriveMomentView({ ...input, topic }));
 }
 

@@ -1,4 +1,5 @@
 import type { Topic } from '#story/moment/subject.ts';
+import { isQuietStep } from '#timeline/step-index.ts';
 import { linkModule } from '../loading/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { lateBindings } from '../store/late-bindings.ts';
@@ -16,7 +17,7 @@ export const narrator = linkModule(async () => {
   const module = await import('./narrator.ts');
   lateBindings.getAutomaticPace = module.getAutomaticPace;
   const { describeCodeAtStart, describeCurrentFact, describeRunEvent, describeViolationDetails } = module;
-  const { countSceneTallyColumns, getRingLayer, getTableLayers } = module;
+  const { countSceneTallyColumns, getRingLayer, getTableLayers, describeWhatIf } = module;
   return {
     describeCodeAtStart,
     describeCurrentFact,
@@ -25,6 +26,7 @@ export const narrator = linkModule(async () => {
     countSceneTallyColumns,
     getRingLayer,
     getTableLayers,
+    describeWhatIf,
   };
 });
 
@@ -45,9 +47,18 @@ export function isEventRequested({ playing, hasStepped, isChoosing, selection, c
   return !playing && (hasStepped || isChoosing || (selection?.kind === 'event' && selection.step === cursor.step));
 }
 
+/** Returns whether the user goes from row to row. Playback that is paused rests between two events. */
+export function isStepping(state: AppState): boolean {
+  const { playing, glide, cursor } = state;
+  const timeline = currentTimeline(state);
+  const isAtEvent = cursor.atUs === timeline.index.atUs(cursor.step) && !isQuietStep(timeline, cursor.step);
+  return !playing && (glide !== null || isAtEvent);
+}
+
 /** Returns what the headline tells of, which the picture then stresses. The debugger is about the current event. */
 export function getTopic(state: AppState): Topic {
-  const story: Topic = { kind: isNarrated(state) && !isAtFirstScreen(state) ? 'story' : 'nothing' };
+  const isTold = isNarrated(state) && !isAtFirstScreen(state);
+  const story: Topic = isTold ? { kind: 'story', isStepping: isStepping(state) } : { kind: 'nothing' };
   if (isPictureMoving(state)) return story;
   if ((state.panes ?? state.savedPanes).isDebuggerOpen) return { kind: 'event' };
 

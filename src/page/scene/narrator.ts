@@ -17,6 +17,7 @@ import type { RunCursor } from '../store/types.ts';
 export { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 export { describeViolationDetails } from '#texts/describe/violations.ts';
 export { countSceneTallyColumns, getRingLayer, getTableLayers } from './moment-view.ts';
+export { describeWhatIf } from './what-if-changes.ts';
 
 export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: Texts, name: HostNamer): string {
   return describeEventInRun(timeline, event, name, texts).sentence;
@@ -35,8 +36,9 @@ export function describeCurrentFact(
   texts: Texts,
   name: HostNamer,
   sinceUs: number,
+  isStepping = false,
 ): FactText | null {
-  const headline = findNarratedFact(timeline, step);
+  const headline = findNarratedFact(timeline, step, isStepping);
   if (headline === null || headline.atUs <= sinceUs) return null;
   return cacheText(headline.fact, [texts, name], () => ({
     ...describeHeadline(headline.fact, { timeline, name, texts }),

@@ -1,6 +1,8 @@
 import { US_PER_SECOND } from '#base/time.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
+import { getMainStep } from '#story/facts/row-facts.ts';
 import { findAdjacentRowStep } from '#story/navigation.ts';
+import { BLOCK_STEPS, getLastStep, listStoryRows } from '#story/rows.ts';
 import { simulateAhead } from '#timeline/playback/look-ahead.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getCurrentRun } from '../store/current-run.ts';
@@ -55,10 +57,11 @@ export function goToAdjacentRow(direction: 1 | -1): void {
   else playStep(() => state.openAt(undone.step, undone.atUs - timeline.index.atUs(undone.step)));
 }
 
-/** Enough for a few elections. A cluster without a majority would go on for ever. */
-const MAX_WHAT_IF_US = US_PER_SECOND;
+/** A what-if lasts long enough for a few elections. A cluster without a majority would go on for ever. */
+const MIN_WHAT_IF_US = US_PER_SECOND;
+const WHAT_IF_TIMEOUTS = 3;
 
-/** Goes to a what-if's next row. Returns false if there is none. */
+/** Goes to a what-if's next row, and after the last one to its outcome. Returns false from there. */
 export function advanceWhatIf(): boolean {
   appStore.playhead.settle();
   const next = findNextWhatIfStep(appStore.getState());
@@ -66,27 +69,62 @@ export function advanceWhatIf(): boolean {
   return next !== null;
 }
 
-/** Null if the what-if has settled: no row follows soon after the user's latest change. Leaves the run as it is. */
+/** Null at the what-if's outcome, when no row follows soon after the user's latest change. Leaves the run as it is. */
 export function findNextWhatIfStep(state: AppState): number | null {
   const { step } = state.cursor;
   const timeline = currentTimeline(state);
-  // A small protocol has no story, so each of its events is a row.
-  const next = state.scenario.lesson === undefined ? findAdjacentRowStep(timeline, step, 1) : step + 1;
-  if (next === null) return null;
+  const endUs = getEndUs(state);
 
-  const endUs = getLatestChangeUs(state) + MAX_WHAT_IF_US;
-  const run = next > timeline.steps ? simulateAhead(timeline, endUs) : timeline;
-  return next <= run.steps && run.index.atUs(next) <= endUs ? next : null;
+  // A small protocol has no story, so each of its events is a row.
+  const hasStory = state.scenario.lesson === undefined;
+  const next = hasStory ? findAdjacentRowStep(timeline, step, 1) : step + 1;
+  const run = next !== null && next > timeline.steps ? simulateAhead(timeline, endUs) : timeline;
+  if (next !== null && next <= run.steps && run.index.atUs(next) <= endUs) return next;
+
+  const outcomeStep = hasStory ? findOutcomeStep(state) : step;
+  return outcomeStep > step ? outcomeStep : null;
 }
 
-/** Returns the time of the latest action that does not repeat, or that at which the original was left. */
-function getLatestChangeUs(state: AppState): number {
+/** Whether the cursor is at the user's change or at a row, which then needs telling. */
+export function isAtWhatIfRow(state: AppState): boolean {
+  const { step } = state.cursor;
+  const timeline = currentTimeline(state);
+  const isRow = listStoryRows(timeline, step, step).some((row) => getMainStep(row, timeline).step === step);
+  return isRow || getLatestChange(state).step === step;
+}
+
+/** The outcome has a moment of its own, once the rows up to the cursor have run their course: a read's round, for one. */
+function findOutcomeStep(state: AppState): number {
+  const { step } = state.cursor;
+  const timeline = currentTimeline(state);
+  const endUs = getEndUs(state);
+  if (timeline.index.atUs(step) > endUs) return step;
+
+  const changeStep = getLatestChange(state).step;
+  const run = simulateAhead(timeline, timeline.index.atUs(step) + timeline.spec.electionTimeout.highUs);
+  const ends = listStoryRows(run, Math.max(changeStep, step - BLOCK_STEPS), Math.min(run.steps, step + BLOCK_STEPS))
+    .map((row) => ({ main: getMainStep(row, run).step, last: getLastStep(row).step }))
+    .filter(({ main }) => main <= step)
+    .map(({ main, last }) => Math.max(main + 1, last));
+  return Math.min(run.steps, Math.max(changeStep + 1, ...ends));
+}
+
+function getEndUs(state: AppState): number {
+  const { highUs } = currentTimeline(state).spec.electionTimeout;
+  return getLatestChange(state).atUs + Math.max(MIN_WHAT_IF_US, WHAT_IF_TIMEOUTS * highUs);
+}
+
+/** Returns the moment of the latest action that does not repeat, or that at which the original was left. */
+function getLatestChange(state: AppState): RunCursor {
   const { step } = state.cursor;
   const timeline = currentTimeline(state);
   const single = timeline.actionsUntil(step).filter(({ place }) => !('repeat' in place));
   const actions = new Set(single.map(({ action }) => action));
 
   const latest = timeline.appliedActions.findLast((applied) => applied.step <= step && actions.has(applied.action));
+  const actedUs = timeline.index.atUs(latest?.step ?? 0);
   const leftUs = getCurrentRun(state).original?.cursor.atUs ?? 0;
-  return Math.max(timeline.index.atUs(latest?.step ?? 0), leftUs);
+  return leftUs > actedUs
+    ? { step: Math.min(step, timeline.index.stepAt(leftUs)), atUs: leftUs }
+    : { step: latest?.step ?? 0, atUs: actedUs };
 }

@@ -129,7 +129,13 @@ function requireBoolean(parsed: QueryParseResult, source: string): QueryParseRes
   return { problem: { type: 'wrongKind', wanted: 'flag', found: parsed.query.kind, at: 0, length: source.length } };
 }
 
-function parse(source: string, servers: QueryServers, isAboutRun = false, perServer = false): QueryParseResult {
+function parse(
+  source: string,
+  servers: QueryServers,
+  isAboutRun = false,
+  perServer = false,
+  isSuggestion = false,
+): QueryParseResult {
   try {
     const compiler = new QueryCompiler(servers, isAboutRun);
     const { claim, node } = parseQuerySyntax(source);
@@ -152,9 +158,18 @@ function parse(source: string, servers: QueryServers, isAboutRun = false, perSer
     } as const;
     return { query: { ...common, narrowed: deriveStepPrefilter(node, servers), read: answer } };
   } catch (error) {
-    if (error instanceof QueryError) return { problem: error.problem };
-    throw error;
+    if (!(error instanceof QueryError)) throw error;
+    const isValid = (other: string): boolean =>
+      !isSuggestion && 'query' in parse(other, servers, isAboutRun, perServer, true);
+    return { problem: withValidSuggestion(error.problem, isValid) };
   }
+}
+
+/** These problems suggest a whole query, which their parser has only patched in one place. */
+function withValidSuggestion(problem: QueryProblem, isValid: (source: string) => boolean): QueryProblem {
+  if (problem.type !== 'chainedComparison' && problem.type !== 'statement' && problem.type !== 'strayCharacter')
+    return problem;
+  return problem.near === null || isValid(problem.near) ? problem : { ...problem, near: null };
 }
 
 /**

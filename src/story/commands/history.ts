@@ -18,7 +18,7 @@ import {
   mayBeAppended,
 } from './fate.ts';
 import type { CommandObstacle } from './obstacles.ts';
-import { CommandTracker, holdsEntry, type SentCommand } from './tracker.ts';
+import { type CommandEntry, CommandTracker, holdsEntry, type SentCommand } from './tracker.ts';
 
 /** Names a command by the step in which its client was told to send it, or by one of its entries. */
 export type CommandSubject = { readonly sentStep: number } | EntryId;
@@ -34,10 +34,10 @@ export interface CommandHistory {
   readonly command: SentCommand;
   readonly rows: readonly CommandRow[];
   readonly fate: CommandFate;
-  /** Whether its client still waits for the answer. */
-  readonly isAwaited: boolean;
-  /** What holds it up, or else what did. Null once it has succeeded. */
-  readonly obstacle: (CommandObstacle & { readonly isCurrent: boolean }) | null;
+  /** Whether it is committed or, as a read without an entry, answered. */
+  readonly hasSucceeded: boolean;
+  /** What holds it up, or else what did. Once it has succeeded, only a lost reply still counts. */
+  readonly obstacles: readonly (CommandObstacle & { readonly isCurrent: boolean })[];
 }
 
 /** Explaining this many steps takes a few milliseconds. A block is a multiple of it. */
@@ -56,10 +56,13 @@ export function* traceCommand(
   const tracker = new CommandTracker(timeline, command);
   const rows = yield* followCommand(timeline, tracker, lastStep);
   const fate = judgeCommand(timeline, tracker, lastStep);
+  const hasSucceeded = fate.kind === 'committed' || (fate.kind === 'read' && fate.isAnswered);
+  const current = hasSucceeded ? null : findCurrentObstacle(timeline, tracker, lastStep);
 
   // The faults that were in force when it was sent, and its rival's commit, can lie outside the rows so far.
   const rivalStep = findRivalCommitStep(timeline, fate, lastStep);
   if (rivalStep !== null) tracker.contextSteps.add(rivalStep);
+  if (current !== null) tracker.addFaultSteps(current, lastStep);
   const toldSteps = new Set(rows.flatMap(({ facts }) => facts.flatMap(({ steps }) => steps.map(({ step }) => step))));
   for (const step of tracker.contextSteps) {
     const row = toldSteps.has(step) ? undefined : findRowOf(timeline, step, lastStep);
@@ -68,16 +71,10 @@ export function* traceCommand(
     yield;
   }
 
-  const hasSucceeded = fate.kind === 'committed' || (fate.kind === 'read' && fate.isAnswered);
-  const current = findCurrentObstacle(timeline, tracker, lastStep);
-  const obstacle = hasSucceeded ? null : (current ?? tracker.pastObstacle);
-  return {
-    command,
-    rows: rows.sort((a, b) => a.step - b.step),
-    fate,
-    isAwaited: tracker.finished === null,
-    obstacle: obstacle && { ...obstacle, isCurrent: obstacle === current },
-  };
+  const isAnswered = tracker.finished?.outcome === 'ok';
+  const past = tracker.pastObstacles.filter(({ kind }) => !hasSucceeded || (kind === 'replyLost' && !isAnswered));
+  const obstacles = (current === null ? past : [current]).map((each) => ({ ...each, isCurrent: each === current }));
+  return { command, rows: rows.sort((a, b) => a.step - b.step), fate, hasSucceeded, obstacles };
 }
 
 function* findSentStep(timeline: Timeline, entry: EntryId, lastStep: number): Work<number | null> {
@@ -194,13 +191,11 @@ function isOwn(fact: StoryFact, tracker: CommandTracker): boolean {
   const { client, request, sentStep, operation } = tracker.command;
   const someStep = (test: (step: StoryStep) => boolean): boolean => fact.steps.some(test);
   const hasOwnMessage = ({ transit }: StoryStep): boolean => transit !== null && tracker.isOwnMessage(transit.envelope);
-  // Once it is committed, further copies are routine.
-  const isOpen = fact.steps[0].step <= Math.min(...tracker.commitSteps.values());
-  const hasOwnEntry = (span: EntrySpan | null): boolean =>
+  // Once an entry is committed, its further copies are routine.
+  const open = tracker.entries.filter((entry) => fact.steps[0].step <= (tracker.commitSteps.get(entry) ?? Infinity));
+  const contains = (span: EntrySpan | null, entries: readonly CommandEntry[]): boolean =>
     span !== null &&
-    tracker.entries.some(
-      (entry) => span.first <= entry.index && entry.index <= span.last && holdsEntry(span.log, entry),
-    );
+    entries.some((entry) => span.first <= entry.index && entry.index <= span.last && holdsEntry(span.log, entry));
 
   switch (fact.kind) {
     case 'sends':
@@ -220,7 +215,7 @@ function isOwn(fact: StoryFact, tracker: CommandTracker): boolean {
     case 'lost':
     case 'delayed':
     case 'duplicated':
-      return someStep(hasOwnMessage) || (isOpen && hasOwnEntry(getCarriedEntries(fact.message)));
+      return someStep(hasOwnMessage) || contains(getCarriedEntries(fact.message), open);
     case 'servesRead':
     case 'roundConfirmed':
       return someStep(({ facts }) => facts.some((event) => event.type === 'ReadServed' && tracker.isOwnTag(event.tag)));
@@ -229,14 +224,14 @@ function isOwn(fact: StoryFact, tracker: CommandTracker): boolean {
     case 'commits':
       return someStep(({ step }) => [...tracker.commitSteps.values()].includes(step));
     case 'erases':
-      return hasOwnEntry(fact.entries) || (isOpen && hasOwnEntry(fact.replacement?.entries ?? null));
+      return contains(fact.entries, tracker.entries) || contains(fact.replacement?.entries ?? null, open);
     case 'unwritten':
     case 'losesInCrash':
-      return hasOwnEntry(fact.entries);
+      return contains(fact.entries, tracker.entries);
     case 'tooFewCopies':
-      return isOpen && hasOwnEntry({ ...fact.entries, first: 1 });
+      return contains({ ...fact.entries, first: 1 }, open);
     default:
-      return isOpen && 'entries' in fact && hasOwnEntry(fact.entries);
+      return 'entries' in fact && contains(fact.entries, open);
   }
 }
 

@@ -18,6 +18,8 @@ interface Obstacles {
   noOwnEntry: object;
   /** The client's request was lost on its way to the server. */
   undelivered: { isReceiverDown: boolean };
+  turnedAway: { status: 'refused' | 'transferring' };
+  replyLost: object;
 }
 
 type Network = Pick<World, 'hosts' | 'links'>;

@@ -41,8 +41,8 @@ export class CommandTracker {
   readonly contextSteps = new Set<number>();
   /** What the client has concluded. Null while it waits. */
   finished: FinishedOperation | null = null;
-  /** The first obstacle since a server last accepted the command. */
-  pastObstacle: CommandObstacle | null = null;
+  /** The first obstacle of each kind since the attempt that has come furthest. */
+  pastObstacles: CommandObstacle[] = [];
 
   private readonly timeline: Timeline;
   /** The leaders that could commit or answer the command after the latest step, and what keeps them from it. */
@@ -80,7 +80,7 @@ export class CommandTracker {
 
   observe(step: StoryStep): void {
     this.observeClient(step);
-    this.observeAppend(step);
+    this.observeMessage(step);
     this.observeCommit(step);
     this.observeLeadership(step);
     this.observeObstacles(step);
@@ -90,27 +90,36 @@ export class CommandTracker {
     for (const fact of step.host === this.command.client ? step.facts : [])
       if (fact.type === 'OperationFinished' && fact.operation.request === this.command.request)
         this.finished = fact.operation;
-
-    if (step.transit?.fate !== 'lost' || this.entries.length > 0) return;
-    const { envelope } = step.transit;
-    if (envelope.message.type !== 'ClientRequest' || !this.isOwnMessage(envelope)) return;
-
-    const isReceiverDown = findFact(step, 'MessageLost')?.reason === 'down';
-    this.pastObstacle = { kind: 'undelivered', server: envelope.to, isReceiverDown };
-    this.addFaultSteps(this.pastObstacle, step);
   }
 
-  private observeAppend(step: StoryStep): void {
-    const envelope = getReceived(step);
-    const states = getServerStates(step);
-    if (envelope === null || states === null || !this.isOwnMessage(envelope)) return;
-    if (this.pastObstacle?.kind === 'undelivered') this.pastObstacle = null;
+  /** Notes what becomes of the requests and the responses. */
+  private observeMessage(step: StoryStep): void {
+    if (step.transit === null || !this.isOwnMessage(step.transit.envelope)) return;
+    const { fate, envelope } = step.transit;
+    const { from, to, message } = envelope;
 
-    const { was, is } = states;
-    if (is.log.lastIndex <= was.log.lastIndex) return;
+    if (message.type === 'ClientResponse') {
+      const isRefusal = message.status === 'refused' || message.status === 'transferring';
+      if (fate === 'lost' && this.finished === null) this.addObstacle({ kind: 'replyLost', server: from });
+      else if (fate === 'received' && isRefusal && this.entries.length === 0)
+        this.pastObstacles = [{ kind: 'turnedAway', server: from, status: message.status }];
+    } else if (fate === 'received') this.observeArrival(step);
+    else if (fate === 'lost' && this.entries.length === 0) {
+      const isReceiverDown = findFact(step, 'MessageLost')?.reason === 'down';
+      const obstacle: CommandObstacle = { kind: 'undelivered', server: to, isReceiverDown };
+      this.pastObstacles = [obstacle];
+      this.addFaultSteps(obstacle, step.step);
+    }
+  }
+
+  private observeArrival(step: StoryStep): void {
+    const { was, is } = getServerStates(step) ?? {};
+    const isAppended = was !== undefined && is !== undefined && is.log.lastIndex > was.log.lastIndex;
+    if (isAppended || this.entries.length === 0) this.pastObstacles = [];
+    if (!isAppended) return;
+
     const index = was.log.lastIndex + 1;
     this.entries.push({ index, term: is.log.termAt(index) ?? is.currentTerm, command: is.log.entryAt(index)?.command });
-    this.pastObstacle = null;
   }
 
   private observeCommit(step: StoryStep): void {
@@ -133,7 +142,7 @@ export class CommandTracker {
 
     const wasKeeper = this.keepers.some(({ id }) => id === server);
     if (wasKeeper && step.after?.up === false) {
-      this.pastObstacle ??= { kind: 'crashed', server };
+      this.addObstacle({ kind: 'crashed', server });
       this.crashed.add(server);
       this.contextSteps.add(step.step);
     }
@@ -155,15 +164,20 @@ export class CommandTracker {
   private observeObstacles(step: StoryStep): void {
     this.keepers = this.listKeepers(step.hosts);
     const obstacles = this.keepers.flatMap((leader) => findLeaderObstacle(step, leader) ?? []);
+    for (const obstacle of obstacles) this.addObstacle(obstacle);
     if (isDeepEqual(obstacles, this.obstacles)) return;
 
     this.obstacles = obstacles;
-    this.pastObstacle ??= obstacles[0] ?? null;
     if (findFault(step) !== undefined) this.contextSteps.add(step.step);
-    for (const obstacle of obstacles) this.addFaultSteps(obstacle, step);
+    for (const obstacle of obstacles) this.addFaultSteps(obstacle, step.step);
   }
 
-  private addFaultSteps(obstacle: CommandObstacle, { step }: StoryStep): void {
+  private addObstacle(obstacle: CommandObstacle): void {
+    if (this.pastObstacles.every(({ kind }) => kind !== obstacle.kind)) this.pastObstacles.push(obstacle);
+  }
+
+  /** Adds the faults up to a step that make up an obstacle. */
+  addFaultSteps(obstacle: CommandObstacle, step: number): void {
     for (const fault of listFaultSteps(this.timeline, obstacle, step)) this.contextSteps.add(fault);
   }
 }

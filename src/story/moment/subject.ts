@@ -14,7 +14,7 @@ import { findNarratedFact } from '../narrated-fact.ts';
 export type Topic =
   | { readonly kind: 'stop' | 'answer'; readonly stop: StopJson }
   /** The story's current fact, or the script's line. */
-  | { readonly kind: 'story' }
+  | { readonly kind: 'story'; readonly isStepping?: boolean }
   /** The current event, whatever it is. */
   | { readonly kind: 'event' }
   /** All that has happened, as under a figure of the article. */
@@ -54,7 +54,7 @@ export function findSubject(timeline: Timeline, step: number, topic: Topic, sinc
 
   const violation = timeline.violations.findLast((other) => other.step <= step);
   if (topic.kind === 'story')
-    return violation === undefined ? findStorySubject(timeline, step) : atStep(violation.step);
+    return violation === undefined ? findStorySubject(timeline, step, topic.isStepping) : atStep(violation.step);
 
   const { stop } = topic;
   const { event } = getEmphasis(topic);
@@ -80,8 +80,8 @@ function withNamedFact(timeline: Timeline, subject: Subject | null, json: Trigge
   return { ...subject, namedFact: event?.fact };
 }
 
-function findStorySubject(timeline: Timeline, step: number): Subject | null {
-  const fact = findNarratedFact(timeline, step)?.fact;
+function findStorySubject(timeline: Timeline, step: number, isStepping = false): Subject | null {
+  const fact = findNarratedFact(timeline, step, isStepping)?.fact;
   return fact === undefined ? null : { step: fact.steps[0].step, host: fact.steps[0].host, fact };
 }
 

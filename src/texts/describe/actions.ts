@@ -1,4 +1,4 @@
-import { formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { type ClusterAction, isClientOrder, isEditOrder, type WireMessage } from '#engine/cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '#engine/simulation/types.ts';
@@ -15,6 +15,7 @@ import {
   formatSwitches,
   getMessageNoun,
   getTimerLabel,
+  nameOperation,
   translateIgnoredReason,
 } from './phrases.ts';
 import { formatDurationMs, formatDurationRange, toTemplateValues } from './template-values.ts';
@@ -140,7 +141,7 @@ function describeOrder(
     return fillTemplate(actions.tell.edit, { server, edit: describeManualEdit(order.edit, { name, texts }) });
   if (!isClientOrder(order))
     return fillTemplate(actions.tell.order, { server, order: describeServerOrder(order, { name, texts }) });
-  const operation = formatOperation(order.operation);
+  const operation = nameOperation(order.operation);
   return order.server === null
     ? fillTemplate(actions.tell.command, { server, operation })
     : fillTemplate(actions.tell.commandTo, { server, operation, to: name(order.server) });

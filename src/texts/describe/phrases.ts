@@ -1,10 +1,10 @@
 import type { DecideOrder } from '#engine/broken-rules/forced-answer.ts';
-import { formatCommand } from '#engine/cluster/command-text.ts';
+import { formatCommand, formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
 import { ELECTION_TIMER, type WireMessage } from '#engine/cluster/types.ts';
 import type { ProcessOrder } from '#engine/protocols/process.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { type HostSwitches, isClient } from '#engine/simulation/types.ts';
-import type { Command, Order } from '#raft/command.ts';
+import type { Command, Operation, Order } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
 import { fillTemplate } from '../template.ts';
 import type { Texts } from '../texts.ts';
@@ -31,10 +31,20 @@ export function getMessageNoun(message: WireMessage, { nouns }: Texts): string {
   }
 }
 
-/** Describes a log command, such as `“set x 3”` or `the no-op`. */
+/** Names an operation as its cell does, such as `x=3`. A read has no cell, and is quoted. */
+export function nameOperation(operation: Operation): string {
+  return operation.kind === 'get'
+    ? `“${formatOperation(operation)}”`
+    : formatCommandLabel({ kind: 'client', operation });
+}
+
+/** Describes a log command, such as `x=3` or `the no-op`. */
 export function describeLogCommand(command: Command, context: EventTextContext): string {
   const { commands } = context.texts;
   if (command.kind === 'noop') return commands.noop;
+  // A session's stamp or a client's tag tells equal commands apart, so those are spelled out.
+  if (command.kind === 'client' && (command.stamp ?? command.tag) === undefined)
+    return nameOperation(command.operation);
   if (command.kind !== 'configuration') return fillTemplate(commands.other, { command: formatCommand(command) });
   return fillTemplate(commands.configuration, { configuration: describeConfiguration(command.configuration, context) });
 }

@@ -128,13 +128,14 @@ export const eventSentences = {
   appliedConfiguration: '{who} applies index {index}, {command}. It was already in use and is now committed.',
   Applied: '{who} applies index {index}, {command}: {result}.',
 
-  OperationStarted: '{who} sends “{operation}” to {to}.',
+  OperationStarted: '{who} sends {operation} to {to}.',
   OperationRedirected: '{who} was told that {to} is the leader, so it asks {to}.',
   OperationRetried: '{who} got no reply. It now tries {to} (retry {retries}). The first attempt may still take effect.',
   OperationRests: 'The attempt failed: {reason}. {who} waits briefly and retries.',
-  operationDone: '{who} has the answer to “{operation}”: {result}.',
-  operationFailed: '“{operation}” did not take effect: {reason}.',
-  operationUnknown: 'The outcome of “{operation}” is unknown: {reason}.',
+  writeDone: '{who} is told that {operation} is done.',
+  operationDone: '{who} has the answer to {operation}: {result}.',
+  operationFailed: '{operation} did not take effect: {reason}.',
+  operationUnknown: 'The outcome of {operation} is unknown: {reason}.',
 
   ReadForwarded:
     '{who} may be behind, so it asks its leader {leader} how much of the log must be applied before the read can be answered.',

@@ -100,7 +100,7 @@ export const eventTitles = {
   OrderRefused: '{who} rejects an instruction',
   Applied: '{who} applies index {index}',
 
-  OperationStarted: '{who} sends “{operation}”',
+  OperationStarted: '{who} sends {operation}',
   OperationRedirected: '{who} is redirected to {to}',
   OperationRetried: '{who} tries {to}',
   OperationRests: '{who} waits before retrying',

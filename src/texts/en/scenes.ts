@@ -132,6 +132,22 @@ export const scenePlayback = {
   /** Follows the words "What if". */
   changes: (actions: readonly string[]) => `you ${listed(actions)}?`,
   moreChanges: (count: number) => `make ${count} more ${count === 1 ? 'change' : 'changes'}`,
+  /** The same for broken rules, each of which is a sentence. */
+  bugs: (rules: readonly string[], actions: readonly string[]) => {
+    const clauses = rules.map((rule) => rule.replace(/^\p{Lu}(?=\p{Ll}*[ ’-])/u, (first) => first.toLowerCase()));
+    return `${[...clauses, ...(actions.length > 0 ? [`you ${listed(actions)}`] : [])].join(', and ')}?`;
+  },
+  /** Where "Not Raft" takes the place of "What if". */
+  inFull: (question: string) => `What if ${question}`,
+  withSettings: (settings: string) => `run it with “${settings}”`,
+  /** What a what-if has come to. */
+  outcomes: {
+    violated: (rule: string) => `This run has violated the safety rule “${rule}”.`,
+    cannotWin: (servers: readonly string[]) =>
+      `${listed(servers)} ${servers.length === 1 ? 'asks' : 'ask'} for votes, but cannot reach a majority.`,
+    harmless: 'The bug has not violated a safety rule in this run.',
+    noDifference: 'The bug has made no difference in this run.',
+  },
   stopWatching: 'Pause here',
   send: 'Share this moment',
 };

@@ -205,7 +205,6 @@ export const story = {
     readsNothing: '{client} finds that {key} has no value.',
     askedAt: '{statement} (asked at {ms} ms).',
     askedInLine: '{statement} (asked in line {line}).',
-    read: '“get {key}”',
     failed: '{client} is told that {command} {size:has|have} failed.',
     stillWaits: '{client} has had no answer to {command}, so it cannot know this.',
     stopsWaiting: '{client} stops waiting, and does not know whether {command} took effect.',

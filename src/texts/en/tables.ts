@@ -1,5 +1,6 @@
 /** Re-exports all text files of the language. */
 
+export * from './command-history.ts';
 export * from './decisions.ts';
 export * from './diagrams.ts';
 export * from './dialogs.ts';

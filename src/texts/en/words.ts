@@ -21,7 +21,7 @@ const things = {
   installedSnapshot: 'a reply saying that it has everything up to index {matchIndex}',
   receivedItems: 'a reply saying that it has {received} {received:item|items} of the snapshot up to index {lastIndex}',
   TimeoutNowRequest: 'a TimeoutNow for term {term}',
-  ClientRequest: 'the request “{operation}”',
+  ClientRequest: 'the request {operation}',
   RegisterClientRequest: 'a RegisterClient',
   KeepAliveRequest: 'a keep-alive for session {session}',
   ClientResponse: 'the reply “{answer}”',

@@ -112,13 +112,14 @@ export const eventSentences = {
   appliedConfiguration: '{who} 应用索引 {index}，即{command}。它早已在用，现在已提交。',
   Applied: '{who} 应用索引 {index}，即{command}：{result}。',
 
-  OperationStarted: '{who} 向 {to} 发送“{operation}”。',
+  OperationStarted: '{who} 向 {to} 发送 {operation}。',
   OperationRedirected: '{who} 被告知领导者是 {to}，于是向 {to} 请求。',
   OperationRetried: '{who} 没有得到应答。它再次请求，这次向 {to}（第 {retries} 次重试）。第一次尝试仍可能生效。',
   OperationRests: '这次尝试失败了：{reason}。{who} 稍候再请求。',
-  operationDone: '{who} 得到“{operation}”的应答：{result}。',
-  operationFailed: '“{operation}”没有生效：{reason}。',
-  operationUnknown: '“{operation}”的结果未知：{reason}。',
+  writeDone: '{who} 得知 {operation} 已完成。',
+  operationDone: '{who} 得到 {operation} 的应答：{result}。',
+  operationFailed: '{operation} 没有生效：{reason}。',
+  operationUnknown: '{operation} 的结果未知：{reason}。',
 
   ReadForwarded: '{who} 可能落后，所以询问领导者 {leader}：应用到哪个索引才可以应答。',
   ReadStarted:

@@ -100,7 +100,7 @@ export const eventTitles = {
   OrderRefused: '{who} 拒绝一道指令',
   Applied: '{who} 应用索引 {index}',
 
-  OperationStarted: '{who} 发送“{operation}”',
+  OperationStarted: '{who} 发送 {operation}',
   OperationRedirected: '{who} 转向 {to}',
   OperationRetried: '{who} 改试 {to}',
   OperationRests: '{who} 稍候再请求',

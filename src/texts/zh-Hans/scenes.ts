@@ -1,3 +1,4 @@
+import { normalizeCjkSpacing } from '../template.ts';
 import type { Texts } from '../texts.ts';
 
 /** The strip above the transport bar. */
@@ -112,6 +113,15 @@ export const scenePlayback: Texts['scenePlayback'] = {
   skip: '跳过问题',
   changes: (actions) => `${actions.join('，')}，会怎样？`,
   moreChanges: (count) => `另加 ${count} 处改动`,
+  bugs: (rules, actions) => `${[...rules, ...actions].join('，')}，会怎样？`,
+  inFull: (question) => normalizeCjkSpacing(`假如${question}`),
+  withSettings: (settings) => `改用“${settings}”`,
+  outcomes: {
+    violated: (rule) => `这次运行违反了安全规则“${rule}”。`,
+    cannotWin: (servers) => `${servers.join('、')} 在请求选票，但联系不上多数派。`,
+    harmless: '在这次运行中，这个错误没有违反安全规则。',
+    noDifference: '在这次运行中，这个错误没有造成任何差别。',
+  },
   stopWatching: '在这里暂停',
   send: '分享这一时刻',
 };

@@ -192,7 +192,6 @@ export const story = {
     readsNothing: '{client} 读到 {key} 没有值。',
     askedAt: '{statement}（请求发于 {ms} ms）。',
     askedInLine: '{statement}（请求发于第 {line} 行）。',
-    read: '读命令“get {key}”',
     failed: '{client} 得知 {command} 失败。',
     stillWaits: '{client} 还没有收到 {command} 的应答，所以无从得知。',
     stopsWaiting: '{client} 不再等待，不知道 {command} 是否生效。',

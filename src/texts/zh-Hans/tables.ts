@@ -3,6 +3,7 @@
 export * from './action-bar.ts';
 export * from './actions.ts';
 export * from './branches.ts';
+export * from './command-history.ts';
 export * from './decisions.ts';
 export * from './departures.ts';
 export * from './diagrams.ts';

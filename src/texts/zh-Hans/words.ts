@@ -21,7 +21,7 @@ const things = {
   installedSnapshot: '应答“已有到索引 {matchIndex} 的全部内容”',
   receivedItems: '应答“已有到索引 {lastIndex} 的快照中 {received} 项”',
   TimeoutNowRequest: '任期 {term} 的 TimeoutNow',
-  ClientRequest: '请求“{operation}”',
+  ClientRequest: '请求 {operation}',
   RegisterClientRequest: 'RegisterClient',
   KeepAliveRequest: '会话 {session} 的保活',
   ClientResponse: '应答“{answer}”',

@@ -82,7 +82,7 @@ it('shows who has an entry, and how a client’s request ended', () => {
   expect(screen.getByText(en.inspector.storedBy(5, 5))).toBeInTheDocument();
   select({ kind: 'client', id: 101 });
   const finished = screen.getByRole('region', { name: en.inspector.finished });
-  expect(finished).toHaveTextContent(consecutive(/set x 3\s*ok\s*3,/, en.inspector.at(1, 1)));
+  expect(finished).toHaveTextContent(consecutive(/x=3\s*History\s*ok/, en.inspector.at(1, 1)));
 });
 
 it('shows both directions of a link', () => {

@@ -42,7 +42,7 @@ it('does not say that servers wait for their timers', () => {
   seekStep(1);
   const { sentence } = describeSituation(
     { timeline: timeline(), step: 1 },
-    { texts: en, name: getCurrentNamer(app()), localize: String },
+    { texts: en, name: getCurrentNamer(app()) },
   );
   expect(sentence).toBe(en.leadership.none);
 });

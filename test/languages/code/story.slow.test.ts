@@ -79,7 +79,7 @@ it('makes a headline of a failure at an idle heartbeat', () => {
 it('concludes nothing from Raft’s rules', () => {
   const { timeline, headlines } = play({ 'commit.set': null }, 590);
   const { spec, steps: step, commitments } = timeline;
-  const situation = describeSituation({ timeline, step }, { texts: en, name: formatAddress, localize: String });
+  const situation = describeSituation({ timeline, step }, { texts: en, name: formatAddress });
 
   expect(commitments.getActualCommitPoint(spec, timeline.worldAt(step))).toBeNull();
   expect(isCommitSafe(spec)).toBe(false);

@@ -61,7 +61,7 @@ it('names a sent command in a whole question', async () => {
   await openAt('two-leaders', 1);
   applyActions(...buildSendActions(timeline().worldAt(0), 1, [{ kind: 'set', key: 'x', value: 1 }]));
   expect(headline()).toHaveTextContent(
-    consecutive(en.scenePlayback.whatIf, patternOf(en.scenePlayback.changes([ANY]), { any: /.*C1.*“set x 1”.*S1/ })),
+    consecutive(en.scenePlayback.whatIf, patternOf(en.scenePlayback.changes([ANY]), { any: /.*C1.*x=1.*S1/ })),
   );
 });
 

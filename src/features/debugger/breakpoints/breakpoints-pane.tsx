@@ -51,7 +51,7 @@ export default function BreakpointsPane() {
       kind="breakpoints"
       labels={labels}
       parse={parseBreakpoint}
-      renderOffers={(words, clear) => <LineOffers words={words} onChosen={clear} />}
+      renderOffers={(phrase, clear) => <LineOffers phrase={phrase} onChosen={clear} />}
       items={breakpoints}
       toItem={(query) => createBreakpoint(createConditionTrigger(query))}
       getLabel={getLabel}

@@ -13,9 +13,12 @@ import { setLineBreakpoint } from '../code/line-breakpoints.ts';
 const MAX_OFFERS = 3;
 /** Anything with digits or operators is a condition that is still being typed. */
 const PLAIN_WORDS = /^[\p{L} .()]{2,}$/u;
+/** A phrase such as "y=3 is deleted" names an entry, whereas a line of the code handles any entry. */
+const COMMAND_IN_PHRASE = /(?:^|\s)\w+=\w+\s+(?:(?:is|was|gets)\s+)?(?=\p{L}|$)|\s\w+=\w+$/u;
 
 /** Offers the lines of the code that match words which are no condition, such as "truncate". */
-export function LineOffers({ words, onChosen }: { readonly words: string; readonly onChosen: () => void }) {
+export function LineOffers({ phrase, onChosen }: { readonly phrase: string; readonly onChosen: () => void }) {
+  const words = phrase.replace(COMMAND_IN_PHRASE, ' ').trim();
   const texts = useFeatureTexts(getListingTexts);
   const { spec } = useCurrentTimeline();
   const isConcealed = useAppState((state) => findConcealment(state) !== null);

@@ -13,8 +13,8 @@ import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openCommandHistory } from '#page/store/view/open-menu.ts';
 import type { Operation } from '#raft/command.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
+import { nameOperation } from '#texts/describe/phrases.ts';
 import { describeCommandOutcome } from '#texts/describe/story/command-history.ts';
-import { nameOperations } from '#texts/describe/story/context.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { layOutOperationHistory, type OperationHistoryLayout } from '../breakpoints/plot.ts';
@@ -100,6 +100,8 @@ function FinishedItem({ operation }: { readonly operation: FinishedOperation }) 
   const { inspector, common } = texts;
   const { outcome, result, index, term, read, startedAtUs, finishedAtUs } = operation;
   const logPosition = read === undefined ? inspector.at(index, term) : inspector.readAt(index, read);
+  // The result of a plain write only repeats its value.
+  const isResultNews = operation.operation.kind !== 'set';
   const line = useHostNamer().script?.findLine(operation.startedStep) ?? null;
   const when = line === null ? inspector.took(formatMs(finishedAtUs - startedAtUs)) : texts.transport.line(line);
   return (
@@ -108,7 +110,7 @@ function FinishedItem({ operation }: { readonly operation: FinishedOperation }) 
       <b className={`outcome-${outcome}`}>{inspector.outcomes[outcome]}</b>
       <span>
         {outcome === 'ok' && result !== null
-          ? [formatCommandResult(result, texts), logPosition, when].join(common.signs.part)
+          ? [...(isResultNews ? [formatCommandResult(result, texts)] : []), logPosition, when].join(common.signs.part)
           : texts.reasons[operation.reason]}
       </span>
       {operation.retries > 0 && <span>{inspector.attempt(operation.retries)}</span>}
@@ -121,7 +123,7 @@ function FinishedItem({ operation }: { readonly operation: FinishedOperation }) 
 function CommandButton({ operation, sentStep }: { readonly operation: Operation; readonly sentStep: number }) {
   const context = useStoryTextContext();
   const { title, short } = context.texts.commandHistory;
-  const command = nameOperations([operation], context);
+  const command = nameOperation(operation);
   if (context.timeline.spec.recorded !== undefined) return <code>{command}</code>;
 
   return (
@@ -253,7 +255,7 @@ function Strip({ strip }: { readonly strip: OperationHistoryLayout }) {
           <title>
             {inspector.span(
               name(call.client),
-              nameOperations([call.operation], { texts }),
+              nameOperation(call.operation),
               call.result === null ? inspector.outcomes.unknown : formatCommandResult(call.result, texts),
             )}
           </title>

@@ -1,7 +1,9 @@
+import { createWeakCache } from '#base/memoize.ts';
 import { getMainStep } from '#story/facts/row-facts.ts';
 import { foldRepetition } from '#story/folds.ts';
 import { BLOCK_STEPS, getFirstStep, listStoryRows } from '#story/rows.ts';
 import { listRowsOf, type StoryItem } from '#story/story.ts';
+import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { describeStoryItem, toPlainText } from '#texts/describe/story/story.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -29,8 +31,6 @@ export class RowSearch {
   private readonly words: readonly string[];
   private readonly context: TextContext;
   private searchedStep = 0;
-  /** The rows of a block that is still growing are read again and again, mostly unchanged. */
-  private readonly verdicts = new WeakMap<StoryItem, boolean>();
 
   constructor(timeline: Timeline, words: readonly string[], context: TextContext) {
     this.timeline = timeline;
@@ -67,16 +67,21 @@ export class RowSearch {
     return [...foldHits, ...rowHits].sort((a, b) => a.step - b.step);
   }
 
-  /** A narrow story names entries by their index, and a wide one by their command. Either wording counts. */
   private matches(item: StoryItem): boolean {
-    const hasWords = (namesByIndex: boolean): boolean => {
-      const context = { ...this.context, timeline: this.timeline, namesByIndex };
-      const text = toSearchText(toPlainText(describeStoryItem(item, context), context));
-      return this.words.every((word) => text.includes(word));
-    };
-
-    const verdict = this.verdicts.get(item) ?? (hasWords(true) || hasWords(false));
-    this.verdicts.set(item, verdict);
-    return verdict;
+    const { texts, name } = this.context;
+    const wordings = cacheWordings(item, [texts, name], () =>
+      listWordings(item, { texts, name, timeline: this.timeline }),
+    );
+    return wordings.some((text) => this.words.every((word) => text.includes(word)));
   }
+}
+
+/** Every keystroke starts a new search over the same rows. */
+const cacheWordings = createWeakCache<StoryItem, readonly string[]>();
+
+/** A narrow story names entries by their index, and a wide one by their command. Either wording counts. */
+function listWordings(item: StoryItem, context: StoryTextContext): string[] {
+  return [true, false].map((namesByIndex) =>
+    toSearchText(toPlainText(describeStoryItem(item, { ...context, namesByIndex }), context)),
+  );
 }

@@ -1,11 +1,11 @@
-import { formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
+import { formatOperation } from '#engine/cluster/command-text.ts';
 import { isClientOrder } from '#engine/cluster/types.ts';
 import { formatRoundedPosition } from '#page/cards/history-list.tsx';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useTextContext } from '#page/store/texts.ts';
 import { openCommandHistory } from '#page/store/view/open-menu.ts';
-import type { Operation } from '#raft/command.ts';
+import { nameOperation } from '#texts/describe/phrases.ts';
 import { fillTemplate } from '#texts/template.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { toSearchText } from '../model/row-search.ts';
@@ -13,7 +13,6 @@ import { toSearchText } from '../model/row-search.ts';
 /** Of more commands with one text, the latest are offered. */
 const MAX_OFFERED_COMMANDS = 3;
 
-const getLabel = (operation: Operation): string => formatCommandLabel({ kind: 'client', operation });
 const toKey = (text: string): string => toSearchText(text).replace(/[\s"]/g, '');
 
 /** Returns the latest commands up to a step that a query spells, as `y=3` or as `set y 3`. */
@@ -24,7 +23,7 @@ function findCommands({ appliedActions }: Timeline, query: string, lastStep: num
   for (const { step, action } of key === '' ? [] : appliedActions.toReversed()) {
     if (step > lastStep || action.do !== 'tell' || !isClientOrder(action.order)) continue;
     const { operation } = action.order;
-    const label = getLabel(operation);
+    const label = nameOperation(operation);
     if (toKey(label) === key || toKey(formatOperation(operation)) === key) found.unshift({ step, label });
     if (found.length === MAX_OFFERED_COMMANDS) break;
   }

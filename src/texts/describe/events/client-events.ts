@@ -1,16 +1,19 @@
-import { formatOperation } from '#engine/cluster/command-text.ts';
+import { nameOperation } from '../phrases.ts';
 import { chooseEventText, type EventDescriberMap } from './event-context.ts';
 import { formatCommandResult } from './message.ts';
 
 /** Describers for the events of client requests, reads and sessions. */
 export const clientEventDescribers = {
   OperationStarted: ({ operation, to }, { name }) =>
-    chooseEventText('OperationStarted', { operation: formatOperation(operation), to: name(to) }),
+    chooseEventText('OperationStarted', { operation: nameOperation(operation), to: name(to) }),
   OperationRests: ({ reason }, { texts }) => chooseEventText('OperationRests', { reason: texts.reasons[reason] }),
   OperationFinished: ({ operation: finished }, { texts }) => {
-    const operation = formatOperation(finished.operation);
+    const operation = nameOperation(finished.operation);
     const { outcome, result, reason } = finished;
     if (outcome === 'ok' && result !== null) {
+      // The result of a plain write only repeats its value.
+      if (finished.operation.kind === 'set' && result.ok)
+        return chooseEventText('operationDone', { operation }, 'writeDone');
       return chooseEventText('operationDone', { operation, result: formatCommandResult(result, texts) });
     }
     return chooseEventText(outcome === 'failed' ? 'operationFailed' : 'operationUnknown', {

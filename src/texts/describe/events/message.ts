@@ -1,9 +1,9 @@
 import { assertNever } from '#base/assert.ts';
-import { formatOperation } from '#engine/cluster/command-text.ts';
 import type { CommandResult } from '#engine/cluster/sessions.ts';
 import type { WireMessage } from '#engine/cluster/types.ts';
 import type { words as english } from '../../en/words.ts';
 import { fillTemplate } from '../../template.ts';
+import { nameOperation } from '../phrases.ts';
 
 /** The texts that describe messages, which are the only event texts that the first render needs. */
 export type MessageTexts = typeof english;
@@ -47,7 +47,7 @@ export function describeWireMessage(message: WireMessage, texts: MessageTexts): 
         ? fillTemplate(things.installedSnapshot, message)
         : fillTemplate(things.receivedItems, message);
     case 'ClientRequest':
-      return fillTemplate(things.ClientRequest, { operation: formatOperation(message.operation) });
+      return fillTemplate(things.ClientRequest, { operation: nameOperation(message.operation) });
     case 'ClientResponse': {
       const answer =
         message.status === 'ok' ? formatCommandResult(message.result, texts) : texts.answers[message.status];

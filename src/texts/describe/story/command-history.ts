@@ -2,26 +2,34 @@ import type { CommandFate } from '#story/commands/fate.ts';
 import type { CommandHistory, CommandRow } from '#story/commands/history.ts';
 import { fillTemplate } from '../../template.ts';
 import { formatListWithAnd } from '../events/event-context.ts';
-import { nameHosts, nameOperations, type StoryTextContext } from './context.ts';
+import { nameOperation } from '../phrases.ts';
+import { nameHosts, type StoryTextContext } from './context.ts';
 import { describeFacts } from './story.ts';
 
-/** Says what has become of a command, and then what holds it up or did. */
+interface Names {
+  readonly command: string;
+  readonly client: string;
+}
+
+/** Says what has become of a command, and then what holds it up or did. Of a read, the value is the news. */
 export function describeCommandOutcome(history: CommandHistory, context: StoryTextContext): string[] {
-  const command = nameOperations([history.command.operation], context);
-  const client = context.name(history.command.client);
-  const fate = describeFate(history.fate, { command, client }, context);
-  return history.obstacle === null ? [fate] : [fate, ...describeObstacle(history, history.obstacle, command, context)];
+  const facts = history.rows.flatMap((row) => row.facts);
+  const answer = facts.find((fact) => fact.kind === 'finishes' && fact.isRead && fact.outcome === 'ok');
+  if (answer !== undefined) return describeFacts([answer], context);
+
+  const names = {
+    command: nameOperation(history.command.operation),
+    client: context.name(history.command.client),
+  };
+  const obstacles = history.obstacles.flatMap((obstacle) => describeObstacle(obstacle, history.fate, names, context));
+  return [describeFate(history.fate, names, context), ...obstacles];
 }
 
 export function describeCommandRow({ facts }: CommandRow, context: StoryTextContext): string {
   return describeFacts(facts, context).filter(Boolean).join(context.texts.betweenSentences);
 }
 
-function describeFate(
-  fate: CommandFate,
-  names: { readonly command: string; readonly client: string },
-  context: StoryTextContext,
-): string {
+function describeFate(fate: CommandFate, names: Names, context: StoryTextContext): string {
   const { fates } = context.texts.commandHistory;
   switch (fate.kind) {
     case 'committed': {
@@ -49,14 +57,14 @@ function describeFate(
 }
 
 function describeObstacle(
-  { fate }: CommandHistory,
-  obstacle: NonNullable<CommandHistory['obstacle']>,
-  command: string,
+  obstacle: CommandHistory['obstacles'][number],
+  fate: CommandFate,
+  names: Names,
   context: StoryTextContext,
 ): string[] {
   const { obstacles } = context.texts.commandHistory;
   const tense = obstacle.isCurrent ? obstacles.current : obstacles.past;
-  const values = { server: context.name(obstacle.server), command };
+  const values = { ...names, server: context.name(obstacle.server) };
   const isRead = fate.kind === 'read';
 
   switch (obstacle.kind) {
@@ -74,6 +82,10 @@ function describeObstacle(
       return [fillTemplate(isRead ? obstacles.crashedBeforeAnswer : obstacles.crashedBeforeCommit, values)];
     case 'noOwnEntry':
       return [fillTemplate(isRead ? obstacles.readNeedsOwnEntry : obstacles.needsOwnEntry, values)];
+    case 'turnedAway':
+      return [fillTemplate(obstacles[obstacle.status], values)];
+    case 'replyLost':
+      return [fillTemplate(obstacles.replyLost, values)];
     case 'undelivered':
       return [fillTemplate(obstacle.isReceiverDown ? obstacles.receiverDown : obstacles.requestLost, values)];
   }

@@ -9,6 +9,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import type { TextContext } from '../../types.ts';
 import { formatHostList, formatListWithAnd } from '../events/event-context.ts';
+import { nameOperation } from '../phrases.ts';
 import { toTemplateValues } from '../template-values.ts';
 
 export interface StoryTextContext extends TextContext {
@@ -108,13 +109,9 @@ export function addObjection(
 /** More commands than this are only counted. */
 const MAX_NAMED_COMMANDS = 3;
 
-export function nameOperations(operations: readonly Operation[], { texts }: Pick<TextContext, 'texts'>): string {
+export function nameOperations(operations: readonly Operation[], { texts }: StoryTextContext): string {
   const { clients } = texts.story;
-  const labels = operations.map((operation) =>
-    operation.kind === 'get'
-      ? fillTemplate(clients.read, { key: operation.key })
-      : formatCommandLabel({ kind: 'client', operation }),
-  );
+  const labels = operations.map(nameOperation);
   const isCounted = labels.length > MAX_NAMED_COMMANDS || new Set(labels).size < labels.length;
   return isCounted ? fillTemplate(clients.several, { size: labels.length }) : formatListWithAnd(labels, texts);
 }

@@ -32,6 +32,7 @@ export interface HeadlineText {
 export function describeHeadline(fact: StoryFact, context: StoryTextContext): HeadlineText {
   const { timeline } = context;
   const text =
+    keepShared(fact, context) ??
     shortenUnderCode(fact, context) ??
     shortenElectionFact(fact, context) ??
     shortenLogFact(fact, context) ??
@@ -45,6 +46,13 @@ export function describeHeadline(fact: StoryFact, context: StoryTextContext): He
   if (text.reason !== undefined || arrival?.kind !== 'receives' || arrival === fact) return text;
   // The outcome of a message says "it", so the message comes first.
   return { main: describeFact(arrival, context), reason: text.main };
+}
+
+/** The short forms of these facts are about one server, but a row says them of several at once. */
+function keepShared(fact: StoryFact, context: StoryTextContext): HeadlineText | null {
+  const isSingular =
+    fact.kind === 'refuses' || fact.kind === 'rejects' || (fact.kind === 'stores' && fact.senderChange !== null);
+  return isSingular && fact.hosts.length > 1 ? { main: describeFact(fact, context) } : null;
 }
 
 /** The usual headlines of these facts say what Raft has done before or does next, which edited code need not. */

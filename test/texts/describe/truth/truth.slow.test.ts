@@ -186,10 +186,7 @@ describe('in random runs with random settings and rules', () => {
         .filter((step) => step <= timeline.steps)
         .sort((a, b) => a - b)
         .flatMap((step) => {
-          const { sentence } = describeSituation(
-            { timeline, step },
-            { texts: en, name: formatAddress, localize: String },
-          );
+          const { sentence } = describeSituation({ timeline, step }, { texts: en, name: formatAddress });
           if (seen.has(sentence)) return [];
           seen.add(sentence);
           return checkSituation(sentence, history.advanceTo(step));

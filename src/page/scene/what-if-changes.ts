@@ -1,0 +1,121 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import { listNotRaftReasons } from '#picture/not-raft.ts';
+import { getVisibleBrokenRules } from '#scenario/types.ts';
+import { describeUserAction } from '#texts/describe/actions.ts';
+import type { TextContext } from '#texts/types.ts';
+import { anchorToTime } from '#timeline/editing/edit.ts';
+import { listScriptReleases } from '#timeline/source-map.ts';
+import type { AppliedAction } from '#timeline/timeline.ts';
+import { getBranchScenario } from '../store/branches/branching.ts';
+import { getSnapshotBranch, isShownToOthers, listLineage } from '../store/current-run.ts';
+import type { AppState, Branch } from '../store/types.ts';
+
+/** Tells the user's changes in a what-if from what its original would have done anyway. */
+
+/** Returns the what-ifs that lead from the original to the current run, each with the run that it branched from. */
+function listForks(state: AppState, original: Branch): (readonly [branch: Branch, parent: Branch])[] {
+  const lineage = listLineage(state);
+  const length = lineage.findIndex(({ id }) => id === original.id);
+  return lineage
+    .slice(0, length)
+    .map((branch, position) => [branch, lineage[position + 1] ?? original] as const)
+    .reverse();
+}
+
+const toSettings = ({ actions: _, script: __, broken: ___, ...settings }: ClusterSpec): object => settings;
+
+/** Whether two runs differ in more than their actions and broken rules. */
+function haveOtherSettings({ timeline: a }: Branch, { timeline: b }: Branch): boolean {
+  return !isDeepEqual(toSettings(a.spec), toSettings(b.spec));
+}
+
+/** Returns the actions that the user has added or moved, as far as the what-if has applied them. */
+export function listOwnActions(state: AppState, original: Branch): AppliedAction[] {
+  const { timeline } = getSnapshotBranch(state);
+  const [first] = listForks(state, original)[0] ?? [];
+  if (first === undefined) return [];
+
+  // Leaving a script first restarts the timers that it had frozen.
+  const { forkStep } = first;
+  const releases = listScriptReleases(original.timeline.spec, timeline.worldAt(forkStep));
+  const isRelease = ({ step, action }: AppliedAction): boolean => isDeepEqual(action, releases[step - forkStep - 1]);
+
+  // An edit keeps a later action's time. After a reload, the two runs have equal actions instead of the same ones.
+  const isKept = (placed: ClusterPlacedAction, planned: ClusterPlacedAction): boolean =>
+    isDeepEqual(placed.action, planned.action) &&
+    [planned, anchorToTime(original.timeline, planned, -1)].some(({ place }) => isDeepEqual(place, placed.place));
+  const planned = original.timeline.spec.actions;
+  const kept = new Set<ClusterAction>(
+    timeline.spec.actions
+      .filter((placed) => planned.some((other) => isKept(placed, other)))
+      .map(({ action }) => action),
+  );
+
+  // The user may do just what the scene would have done next.
+  const isFirstInput = ({ step, action }: AppliedAction): boolean =>
+    step === forkStep + releases.length + 1 &&
+    first.setup === undefined &&
+    planned.every((other) => other.action !== action);
+  return timeline.appliedActions.filter(
+    (applied) => applied.step > forkStep && !isRelease(applied) && (!kept.has(applied.action) || isFirstInput(applied)),
+  );
+}
+
+/** Returns the rules that are broken in the what-if, and not in its original. */
+export function listOwnBrokenRules(state: AppState, original: Branch): ReturnType<typeof getVisibleBrokenRules> {
+  const before = getBranchScenario(state, original).broken ?? [];
+  return getVisibleBrokenRules(state.scenario).filter((rule) => !before.includes(rule));
+}
+
+/** The headline names only this many of the user's most recent actions. */
+const MAX_NAMED_ACTIONS = 3;
+
+function describeOwnActions(state: AppState, own: readonly AppliedAction[], { texts, name }: TextContext): string[] {
+  const { timeline } = getSnapshotBranch(state);
+  const past = own.filter(({ step }) => step <= state.cursor.step);
+  const named = past.slice(-MAX_NAMED_ACTIONS).map(({ action, step }) => {
+    const facts = 'message' in action ? timeline.eventsOf(step).map(({ fact }) => fact) : [];
+    return describeUserAction(action, name, texts, facts.find((fact) => 'envelope' in fact)?.envelope.message);
+  });
+
+  // One change can consist of several actions that read alike.
+  const earlier = past.slice(0, -MAX_NAMED_ACTIONS).map(({ action }) => describeUserAction(action, name, texts));
+  const unnamed = new Set(earlier.filter((change) => !named.includes(change)));
+  return [...new Set(named), ...(unnamed.size > 0 ? [texts.scenePlayback.moreChanges(unnamed.size)] : [])];
+}
+
+/** Returns the line above a what-if's headline: what the user has changed up to the cursor, and whether that is Raft. */
+export function describeWhatIf(
+  state: AppState,
+  original: Branch,
+  context: TextContext,
+): { readonly tag: string; readonly above: string } {
+  const { texts } = context;
+  const { whatIf, changes, bugs, withSettings } = texts.scenePlayback;
+  const { name: title, isDetour = false, timeline } = getSnapshotBranch(state);
+
+  const before = listNotRaftReasons(getBranchScenario(state, original), original.timeline, original.cursor.step, texts);
+  const reasons = listNotRaftReasons(state.scenario, timeline, state.cursor.step, texts);
+  const rules = listOwnBrokenRules(state, original).map((rule) => texts.brokenRules[rule]);
+  const isRaft = rules.length === 0 && reasons.every((reason) => before.includes(reason));
+  const toLine = (question: string) =>
+    isRaft
+      ? { tag: whatIf, above: question }
+      : { tag: texts.topbar.notRaft, above: texts.scenePlayback.inFull(question) };
+
+  // The actions of a counterexample, or of a scene that is replayed under other code, are not the speaker's.
+  const presentsEdit = isShownToOthers(state) && timeline.spec.code?.text !== original.timeline.spec.code?.text;
+  if (isDetour || presentsEdit) return { tag: isRaft ? whatIf : texts.topbar.notRaft, above: title };
+
+  const isFixed = ([branch, parent]: readonly [Branch, Branch]): boolean =>
+    parent.timeline.spec.broken.some((rule) => !branch.timeline.spec.broken.includes(rule));
+  const variants = listForks(state, original).filter((fork) => haveOtherSettings(...fork) || isFixed(fork));
+  const own = listOwnActions(state, original);
+  const actions = [...variants.map(([{ name }]) => withSettings(name)), ...describeOwnActions(state, own, context)];
+
+  if (rules.length > 0) return toLine(bugs(rules, actions));
+  if (actions.length > 0) return toLine(changes(actions));
+  // What is left is an action that was removed, which the what-if's name says.
+  return { tag: whatIf, above: own.length === 0 ? title : '' };
+}
