@@ -45,7 +45,7 @@ export const buildRaftFeature: Feature = {
     card: StackedCardSlot,
     beforeCourse: Invitation,
     homework: HomeworkButton,
-    aboveShareLink: HandInNote,
+    share: HandInNote,
   },
   dialogs: { buildHomework: lazyComponent(() => import('./view/homework-dialog.tsx'), 'dialog') },
   getLayoutNeeds: (state) => (getCodeExercise(state) === undefined ? null : { card: 'abovePicture' }),

@@ -27,6 +27,9 @@ const PLACEHOLDER = '\0';
 /** On a tie, the earlier one wins: a name or a date may contain a comma. */
 const SEPARATORS = ['\t', ';', '|', ','];
 
+/** A comment, Excel's line for the separator, a code fence, or a rule below a header. */
+const NO_STUDENT = /^(?:#\s|sep=|```|[-:=, ]+$)/;
+
 interface TableRow {
   readonly line: number;
   readonly cells: readonly string[];
@@ -50,7 +53,7 @@ export function parseClassList(text: string): ClassList {
     const label = cells.map(cleanCell).filter(Boolean).join(', ');
 
     if (linkCount > 0) rows.push(...links.splice(0, linkCount).map((link) => ({ line, label, link })));
-    else if (position <= headerPosition || /^(?:#\s|sep=)/.test(label)) skippedLines.push(line);
+    else if (position <= headerPosition || NO_STUDENT.test(label)) skippedLines.push(line);
     else rows.push({ line, label, link: null });
   }
   return { rows, skippedLines };

@@ -120,6 +120,19 @@ test('a fault of the student’s own names the later step that deals with its ha
   await expect(page.getByText(build.laterStep(4, build.steps.remember.title))).toBeVisible();
 });
 
+test('on a phone, a passed step keeps the editor, and plays its success on request', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto('./#/build/2');
+  await paste(page, getSolution(2));
+  const watch = page.locator('.build-next').getByRole('button', { name: build.watch });
+  await expect(watch).toBeInViewport();
+  await expect(page.locator('.cm-content')).toBeFocused();
+
+  await watch.click();
+  await expect(page.locator('.cm-content')).toBeHidden();
+  await expect(page.getByRole('button', { name: build.next, exact: true })).toBeInViewport();
+});
+
 test('the task leaves room for the typed line in a low window', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 420 });
   await page.goto('./#/build/6');

@@ -9,7 +9,6 @@ import {
   getStepSubject,
   getStepSuite,
   LAST_STEP,
-  runStepTests,
 } from '#features/build-raft/model/steps.ts';
 import { describeFlaw } from '#features/find-run/command-line/judge-code.ts';
 import { isFlawless, judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
@@ -135,12 +134,12 @@ it('passes a commit index that falls, with a warning', () => {
   expect(judge(7, getSolution(7)).observations.warnings).toEqual([]);
 });
 
-it.each([2, 9])('step %i lets a server ignore vote requests just after its start', (step) => {
+it.each([2, LAST_STEP])('step %i lets a server ignore vote requests just after its start', (step) => {
   const code = change(LAST_STEP, '  votes = []', '  isNew = true\n  votes = []')
     .replace('on start():\n', '$&  heartbeatTimer.start(100)\n')
     .replace('on heartbeatTimeout():\n', '$&  isNew = false\n')
     .replace(/on RequestVote\(.*\n/, '$&  if isNew and role == follower:\n    return\n');
-  expect(isFlawless(runToCompletion(runStepTests(step, code)))).toBe(true);
+  expect(isFlawless(judge(step, code))).toBe(true);
 });
 
 it('links each step to a section of the article', () => {

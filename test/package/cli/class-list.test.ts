@@ -12,6 +12,7 @@ it.each([
   ['commas, typed without quotes', `${LAB},Ada\n${TASK},Bo`],
   ['semicolons below a title', `sep=;\nLab 2;\nWer;Link zur Abgabe\nAda;${LAB}\nBo;${TASK}`],
   ['tabs', `"Ada"\t"${LAB}"\rBo\t${TASK}\t\r`],
+  ['a fenced Markdown table', `\`\`\`\n|Name|Link|\n|---|---|\n|Ada|${LAB}|\n|Bo|${TASK}|\n\`\`\``],
   ['a comment', `# handed in on time\nAda (${LAB})\nBo - ${TASK}`],
 ])('reads %s', (_, text) => {
   expect(read(text)).toEqual([

@@ -71,8 +71,8 @@ export async function openStep(step: number, isReceived: boolean): Promise<void>
 
   let row = 1;
   if (isFlawless(judgement)) {
-    openPane('code');
     playSuccess(step, judgement, exercise);
+    openPane('code');
   } else {
     row = openFailure(chooseExample(step, judgement), exercise);
     expectSuccess(step);

@@ -6,6 +6,7 @@ import { replaceRunByExample } from '#features/find-run/state/example-run.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { CodeExercise } from '#page/store/types.ts';
+import { reorderTabs } from '#page/store/view/view-actions.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getBuildStep, type SuccessClip } from '../model/steps.ts';
@@ -25,10 +26,13 @@ export function playSuccess(step: number, { tests }: Judgement, exercise?: CodeE
   const clip: SuccessClip = getBuildStep(step).success;
   // A program that saves variables of its own does not get the tests that start from given logs.
   const { scenario, settledStep } = tests.find(({ name }) => name === clip.test) ?? at(tests, tests.length - 1);
+  const { tabs } = appStore.getState();
   latest().failingStep = null;
 
   appStore.playhead.withoutFrames(() => {
     replaceRunByExample({ scenario, finding: null, cause: null }, exercise);
+    // Another run opens on its first tab, which on a phone would close the editor.
+    reorderTabs(tabs);
 
     const timeline = currentTimeline(appStore.getState());
     const endUs = findEndUs(clip, timeline, settledStep);

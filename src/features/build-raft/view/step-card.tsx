@@ -6,6 +6,7 @@ import { isFlawless } from '#features/find-run/model/code/judge.ts';
 import { useCodeVerdict } from '#features/find-run/state/code-verdict-store.ts';
 import { Button } from '#page/controls/button.tsx';
 import { PaneHeader } from '#page/controls/pane-header.tsx';
+import { bringTabToFront, isPaneInView } from '#page/layout/panes.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -14,6 +15,7 @@ import { openDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { getBuildStep, LAST_STEP } from '../model/steps.ts';
 import { openOwnWork, replaceLabProgram, runOwnRaft } from '../state/session.ts';
+import { playSuccess } from '../state/success.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { SolutionMenu, StepMenu } from './step-menus.tsx';
 import { useLaterStep } from './use-later-step.ts';
@@ -48,7 +50,7 @@ export default function StepCard({ exercise }: Props) {
       {isReceived ? (
         <ReceivedNote step={step} score={score} />
       ) : (
-        <Task exercise={exercise} isFolded={canFold && isFolded} />
+        <Task exercise={exercise} isFolded={canFold && isFolded} onWatch={() => setIsFolded(true)} />
       )}
       {laterStep !== null && (
         <p className="build-later" role="status">
@@ -59,7 +61,11 @@ export default function StepCard({ exercise }: Props) {
   );
 }
 
-function Task({ exercise, isFolded }: Props & { readonly isFolded: boolean }) {
+interface NextStepProps extends Props {
+  readonly onWatch: () => void;
+}
+
+function Task({ exercise, isFolded, onWatch }: NextStepProps & { readonly isFolded: boolean }) {
   const { build } = useFeatureTexts(getBuildTexts);
   const { name, article } = getBuildStep(exercise.step);
   const { intro, items, hints } = build.steps[name];
@@ -109,7 +115,7 @@ function Task({ exercise, isFolded }: Props & { readonly isFolded: boolean }) {
             <Button onClick={() => openDialog({ kind: 'share' })}>{build.handIn}</Button>
           </div>
         )}
-        <NextStep exercise={exercise} />
+        <NextStep exercise={exercise} onWatch={onWatch} />
       </footer>
     </>
   );
@@ -130,19 +136,31 @@ function TextWithCode({ text }: { readonly text: string }) {
   );
 }
 
-function NextStep({ exercise: { step, untouchedCode } }: Props) {
+function NextStep({ exercise: { step, untouchedCode }, onWatch }: NextStepProps) {
   const { build } = useFeatureTexts(getBuildTexts);
   const verdict = useCodeVerdict();
   const code = useAppState(({ scenario }) => scenario.code ?? '');
   const draft = useDraft();
+  const isPictureHidden = useAppState((state) => !isPaneInView(state, 'cluster'));
   const isTyping = draft?.isOpen === true && draft.text !== draft.running;
   if (verdict === null || !isFlawless(verdict) || isTyping) return null;
+
+  const watch = (): void => {
+    onWatch();
+    bringTabToFront('cluster');
+    playSuccess(step, verdict);
+  };
 
   const isLast = step === LAST_STEP;
   const isAhead = code === untouchedCode && !isLast;
   return (
     <p className="build-next">
       <span>{isAhead ? build.isAhead : build.steps[getBuildStep(step).name].success}</span>
+      {isPictureHidden && (
+        <Button variant="secondary" onClick={watch}>
+          {build.watch}
+        </Button>
+      )}
       <Button variant="primary" onClick={() => (isLast ? runOwnRaft(code) : void openOwnWork(step + 1))}>
         {isLast ? build.run : build.next}
       </Button>

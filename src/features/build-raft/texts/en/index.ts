@@ -167,6 +167,7 @@ export const messages = {
     next: 'Next step',
     handIn: 'Hand in',
     isAhead: 'Your code already passes this step.',
+    watch: 'Watch',
     run: 'Run your Raft',
     ownRaft: 'Your Raft',
     laterStep: (step: number, title: string) => `Step ${step}, “${title}”, deals with what went wrong here.`,

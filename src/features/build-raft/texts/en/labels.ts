@@ -5,6 +5,6 @@ export const labels = {
   start: 'Open the lab',
   resume: 'Continue the lab',
   progress: (passed: number) => `${passed} of 10 steps passed`,
-  handIn: 'To hand in your work, send this link. Whoever opens it sees your code and how many steps it passes.',
+  handIn: 'To hand in your work, send the link above. Whoever opens it sees your code and how many steps it passes.',
   homework: 'Build Raft: students write it, and hand in a link',
 };

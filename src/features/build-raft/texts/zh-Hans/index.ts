@@ -152,6 +152,7 @@ export const messages: typeof english = {
     next: '下一步',
     handIn: '提交作业',
     isAhead: '您的代码已经能通过这一步。',
+    watch: '观看',
     run: '运行您的 Raft',
     ownRaft: '您的 Raft',
     laterStep: (step, title) => `第 ${step} 步“${title}”会解决这里出现的问题。`,

@@ -46,11 +46,12 @@ function checkNewerTerm(step: ServerStep, history: RunHistory, report: Report): 
 
 /**
  * A server may disregard a vote request while it believes that there is a leader (§6). One that has just started may
- * assume so, since it cannot know what it heard before its crash.
+ * assume so, since it cannot know what it heard before its crash. Silence is always the same as losing the request.
  */
 function mayIgnoreCandidate(step: ServerStep, history: RunHistory): boolean {
-  const { spec, run, is, received } = step;
+  const { spec, run, is, received, reply } = step;
   if (received?.type !== 'RequestVoteRequest' || isAccepted(step)) return false;
+  if (reply === null) return true;
 
   const { term, startedAtUs } = history.of(is);
   const hasJustStarted = run.nowUs - startedAtUs <= spec.electionTimeout.lowUs;
