@@ -7,6 +7,7 @@ import { isClaimChoice } from '#scenario/types.ts';
 import { completesCount } from '#story/moment/deciding-messages.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
 import { getAnswerFocus, getSubjectIndex, isRefusedForLeader } from '#story/moment/subject.ts';
+import type { Trail } from '#story/trail.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
 import type { TextContext } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
@@ -143,8 +144,9 @@ interface TableLayerOptions extends TextContext {
 export function createTableLayers(view: MomentView, options: TableLayerOptions): TableLayers {
   const { timeline, step, hidden, subject } = view;
   const { name, texts, reservedColumns = 0, isLimited = false, isHurried } = options;
-  const comparison = findRequestedComparison(view, options) ?? findSubjectComparison(view, options);
-  const history = createHistoryLayer({ timeline, step, hidden, name, texts }, view.trail, isHurried);
+  const found = findRequestedComparison(view, options) ?? findSubjectComparison(view, options);
+  const { comparison, trail } = chooseAccountOfRepair(view, found);
+  const history = createHistoryLayer({ timeline, step, hidden, name, texts }, trail, isHurried);
   const subjectIndex = subject === null ? undefined : getSubjectIndex(subject);
   const named = findNamedEntries(view, options);
   const markedIndexes = [
@@ -168,6 +170,22 @@ export function createTableLayers(view: MomentView, options: TableLayerOptions):
     violatedIndex: findViolatedIndex(view),
     broken: timeline.violations.filter((violation) => violation.step === step),
   };
+}
+
+/**
+ * At a stop, the signs of a finished search and the comparison that it has led to would pile onto the same cells. After
+ * one rejection the comparison says it all, and after several the signs do.
+ */
+function chooseAccountOfRepair(
+  { topic, trail }: MomentView,
+  comparison: LogComparison | undefined,
+): { readonly comparison: LogComparison | undefined; readonly trail: Trail } {
+  const search = trail.searches.find(
+    ({ follower, matched }) => follower === comparison?.own.address && matched !== null,
+  );
+  if (topic.kind !== 'stop' || search === undefined || search.rejected.length === 0) return { comparison, trail };
+  if (search.rejected.length > 1) return { comparison: undefined, trail };
+  return { comparison, trail: { ...trail, searches: trail.searches.filter((other) => other !== search) } };
 }
 
 /** A violation is the headline at its own step, and until the end of its line in a script. */

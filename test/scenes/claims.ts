@@ -32,6 +32,7 @@ const CLAIMS: readonly Claim[] = [
   },
   { says: 'WHO (?:(?:has|have) )?crash(?:es|ed)?\\b(?!.*restarted)', holds: ({ isUp }) => !isUp },
   { says: 'WHO (?:has|have) been shut down', holds: ({ isUp }) => !isUp },
+  { says: 'WHO (?:steps|has stepped) down', holds: (server) => !leads(server, []) },
   { says: 'WHO (?:(?:has|have) )?restart(?:s|ed)?', holds: ({ isUp }) => isUp },
   { says: 'WHO (?:is frozen|freezes)', holds: ({ isFrozen }) => isFrozen },
   {
@@ -68,6 +69,17 @@ function wrongNetworkClaims({ links, hosts }: World, text: string): string[] {
   );
 }
 
+/** The picture has only the word "crashed" for a server that is down, and marks an election that is going on. */
+function unexplainedLooks(servers: readonly DisplayedServer[], text: string): string[] {
+  const shutDown = /(?:has|have) been (?:removed and )?shut down/.exec(text);
+  const lasting = /leader, which (?:therefore )?stays/.exec(text);
+  const isElecting = servers.some(({ isUp, member }) => isUp && member.raft.role === 'candidate');
+  return [
+    ...(shutDown !== null && !text.includes('crash') ? [shutDown[0]] : []),
+    ...(lasting !== null && isElecting ? [lasting[0]] : []),
+  ];
+}
+
 /** Checks statements about small protocol processes, for which the picture shows at least whether they are running. */
 function wrongProcessClaims({ hosts }: World, name: (address: Address) => string, text: string): string[] {
   return hosts.flatMap(({ address, state, up }) => {
@@ -101,5 +113,10 @@ export function findContradictedClaims(world: World, name: (address: Address) =>
         : [match[0]];
     }),
   );
-  return [...wrong, ...wrongProcessClaims(world, name, text), ...wrongNetworkClaims(world, text)];
+  return [
+    ...wrong,
+    ...unexplainedLooks([...servers.values()], text),
+    ...wrongProcessClaims(world, name, text),
+    ...wrongNetworkClaims(world, text),
+  ];
 }

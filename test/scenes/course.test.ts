@@ -3,8 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { readScript } from '#languages/script/describe/script.ts';
 import { listScriptStops } from '#languages/script/describe/script-stops.ts';
 import { en } from '#languages/script/texts/english.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { NAMED_PLAYLISTS, restorePlaylist } from '#scenario/library/playlist.ts';
 import { getChoiceText, type StopJson } from '#scenario/types.ts';
+import { readTexts } from '../picture/figure-inputs.ts';
+import { createFigureInputAt } from '../picture/moments.ts';
 import { loadScene } from './support.ts';
 
 const loadStops = async (id: string): Promise<readonly StopJson[]> => (await loadScene(id)).beats ?? [];
@@ -43,6 +46,19 @@ describe('the course', async () => {
     const { course, 'short-lecture': lecture } = NAMED_PLAYLISTS;
     expect(lecture.filter((scene) => course.some(({ id }) => id === scene.id))).toEqual(course);
   });
+});
+
+it('explains the count that the first question of the course shows on its messages', async () => {
+  const [, count] = /\((\d+)× means/.exec((await loadStops('same-log'))[2]?.text.en ?? '') ?? [];
+  expect(readTexts(buildClusterFigure(createFigureInputAt(await loadScene('same-log'), 370)).marks)).toContain(
+    `${count}×`,
+  );
+});
+
+it('marks the entries that a stop names among the long logs of Figure 3.6', async () => {
+  const naming = (await loadStops('how-could-f-happen')).filter(({ text }) => /entr(?:y|ies) \d/.test(text.en));
+  expect(naming.length).toBeGreaterThan(5);
+  expect(naming.filter(({ focus }) => (focus?.entries ?? focus?.servers) === undefined)).toEqual([]);
 });
 
 it('`path` keeps its questions at the stops under which answers are stored', async () => {

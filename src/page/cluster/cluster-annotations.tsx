@@ -11,6 +11,7 @@ import { showsVotersAsSeats } from '../logs/table-layers.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { getTopic, narrator } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
+import { isPictureMoving } from '../store/playback/drawn-moment.ts';
 import { useSceneTextLocalizer } from '../store/texts.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';
@@ -42,11 +43,13 @@ export default function ClusterAnnotations({
   const network = useMemo(() => buildNetworkFigure(world.links, context), [world.links, context]);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   const layer = useAppState((state) => narrator.peek()?.getRingLayer(state, getTopic(state)));
+  const atUs = useAppState((state) => (isPictureMoving(state) ? undefined : state.cursor.atUs));
   const localize = useSceneTextLocalizer();
 
   const { lines, annotations } = buildClusterAnnotations(world, network, context, {
     timeline,
     step,
+    atUs,
     addMarks,
     drawProcess,
     violators: listViolatingServers(drawn),

@@ -46,6 +46,7 @@ export function buildClusterFigure(
   const { lines, annotations } = buildClusterAnnotations(world, network, context, {
     timeline,
     step,
+    atUs,
     ...overlays,
     drawProcess: buildProcessFigure,
     violators: listViolatingServers({ timeline, step }),

@@ -7,7 +7,7 @@ import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { FigureInput } from '../figure-input.ts';
-import { distance, type Point } from '../layout/point.ts';
+import { type Box, distance, type Point } from '../layout/point.ts';
 import {
   AnnotationLayout,
   addClientStatus,
@@ -21,7 +21,13 @@ import {
   VIOLATION_OCTAGON,
 } from '../marks/annotations.ts';
 import { type FigureMark, withMeaning } from '../marks/mark.ts';
-import type { MessageEmphasis } from '../messages/message-layout.ts';
+import {
+  getGlyphBox,
+  isCrowd,
+  layOutMessages,
+  listDrawnMessages,
+  type MessageEmphasis,
+} from '../messages/message-layout.ts';
 import { getAreasOccupiedByHosts, getHostPosition, type OccupiedAreas } from './cluster-layout.ts';
 import { drawHostPointers, drawRing, listArrowPoints, type NetworkFigure } from './connections.ts';
 import type { DetailLevel } from './detail-level.ts';
@@ -67,6 +73,8 @@ export interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly drawProcess?: typeof buildHostFigure | undefined;
   readonly violators: readonly Address[];
   readonly layer?: RingLayer | undefined;
+  /** The time of a paused picture. Its annotations keep clear of the messages where they are then. */
+  readonly atUs?: number | undefined;
   readonly selected?: Address | null;
   readonly majorities?: readonly LabelledMajority[];
   /** Leaves out each server's list of members, because tallies beside the cluster show the voters. */
@@ -109,7 +117,12 @@ function layOutAnnotations(
   const taken = getOccupiedAreas(world, network, context);
   // Labels avoid message arrows only while paused. During playback, they would jump with every message.
   const arrows = layer === undefined ? [] : listArrowPoints(world, layer, taken.cuts, context);
-  const annotations = new AnnotationLayout(layout, { ...taken, arrows }, isCompact);
+  const annotations = new AnnotationLayout(
+    layout,
+    { ...taken, arrows },
+    isCompact,
+    listRestingGlyphs(world, context, highlights),
+  );
   const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
   const hosts = world.hosts.filter(({ address }) => layer?.asideClients.includes(address) !== true);
 
@@ -163,6 +176,15 @@ function layOutAnnotations(
   if (labelsTimers && detail.hasCaptions && !isAboutMessages && !isStopWithLeader(layer, servers))
     addTimeoutLabel(annotations, world, highlights.timeline, context);
   return { lines, annotations };
+}
+
+/** Faint messages hide nothing. */
+function listRestingGlyphs(world: World, context: ClusterDrawContext, highlights: Highlights): Box[] {
+  const { timeline, step, atUs, layer } = highlights;
+  if (layer === undefined || atUs === undefined) return [];
+
+  const messages = layOutMessages({ ...layer, timeline, world, step, atUs }, context);
+  return messages.filter(({ opacity }) => opacity === 1).map(getGlyphBox);
 }
 
 interface ServerState {

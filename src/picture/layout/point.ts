@@ -94,6 +94,13 @@ export function clampInsideBounds({ x, y }: Point, half: Size, { width, height }
   };
 }
 
+/** Zero if the boxes touch or overlap. */
+export function distanceBetweenBoxes(a: Box, b: Box): number {
+  const across = Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width);
+  const down = Math.max(0, a.y - b.y - b.height, b.y - a.y - a.height);
+  return Math.hypot(across, down);
+}
+
 /** Returns the first item with the lowest cost. */
 export function minBy<T>(items: readonly T[], getCost: (item: T) => number): T | undefined {
   const costs = items.map(getCost);

@@ -1,5 +1,7 @@
 import type { Entry } from '#raft/log.ts';
 import type { ErasedEntries } from '#story/trail.ts';
+import type { FigureMark } from '../marks/mark.ts';
+import type { LogCell } from './log-cell.ts';
 import type { LogRowData } from './log-facts.ts';
 import type { LogGrid } from './log-grid.ts';
 import type { TableNote } from './table-note.ts';
@@ -14,4 +16,6 @@ export interface HistoryLayer {
   readonly formatCommandNumber: (entry: Entry) => string | null;
   readonly getCardGrid: (grid: LogGrid, address: number) => LogGrid;
   readonly draw: (grid: LogGrid, rows: readonly LogRowData[], hasTwoTallies: boolean) => TableNote;
+  /** Draws the entry that these cells have replaced in the line at `y`. Null unless it is a single one, and fits. */
+  readonly drawReplacement: (cells: readonly LogCell[], grid: LogGrid, y: number) => FigureMark | null;
 }

@@ -35,8 +35,6 @@ interface Row {
 
 const PADDING = 10;
 const HEIGHT = 19;
-/** A relation of this height fits between the words of two rows, if those are at least this far apart. */
-const BETWEEN_ROWS = { height: 14, minRowHeight: 24 };
 
 const TWO_LINES = { lineHeight: 12, padding: 6, minRowHeight: 24 };
 
@@ -55,13 +53,9 @@ function drawInTwoLines(lines: readonly [noun: string, relation: string], cell: 
   return { box, isBelowLogs: false, marks: [drawBackdrop(box), ...labels] };
 }
 
-function hasTwoLines(cell: LogCell): boolean {
-  return cell.replacedTerm !== undefined || (cell.command !== '' && cell.isStacked === true);
-}
-
 /**
- * Places the relation at the first position that fits: in the empty cells to the right of either entry, on the edge of
- * the deciding server's cell, or below that cell's column.
+ * Places the relation at the first position that fits: in the empty cells to the right of either entry, or below the
+ * column of the deciding server's cell. Between two rows, it would cover both.
  */
 function placeRelation(
   { own, theirs, relations, isRoutine }: LogComparison,
@@ -74,25 +68,19 @@ function placeRelation(
   if (longest === undefined || (isRoutine && !focused.some(({ index }) => index === own.index))) return null;
 
   const measure = (relation: string): number => estimateTextWidth(relation, grid.fontSize) + PADDING;
-  const draw = (relation: string, middle: Point, isBelowLogs: boolean, height = HEIGHT): PlacedRelation => {
-    const box = boxAround(middle, { width: measure(relation) / 2, height: Math.min(height, grid.rowHeight) / 2 });
-    const label = labelAt(middle, relation, Math.min(grid.fontSize, height - 2), {
+  const draw = (relation: string, middle: Point, isBelowLogs: boolean): PlacedRelation => {
+    const box = boxAround(middle, { width: measure(relation) / 2, height: Math.min(HEIGHT, grid.rowHeight) / 2 });
+    const label = labelAt(middle, relation, grid.fontSize, {
       ...NOTE_TEXT,
       className: 'log-relation',
     });
     return { box, isBelowLogs, marks: [drawBackdrop(box), label] };
   };
 
-  const fitsBetweenRows =
-    grid.rowHeight >= BETWEEN_ROWS.minRowHeight && !rows.some(({ cells }) => cells.some(hasTwoLines));
-  const isAtBoth = fitsBetweenRows && Math.abs(own.address - theirs.address) === 1;
-
   for (const { address, index } of [own, theirs]) {
     const cells = rows.find((row) => row.address === address)?.cells ?? [];
     const next = cells.find((cell) => cell.index === index + 1);
     if (next?.term !== 0) continue;
-    // The empty slot beside the other log's entry is the evidence.
-    if (fitsBetweenRows && next.index === own.index) continue;
 
     const relation = relations.find((each) => next.x + measure(each) <= grid.right);
     if (relation === undefined) continue;
@@ -111,14 +99,9 @@ function placeRelation(
   if (own.index < grid.first || own.index > grid.last) return null;
   const column = getLogCellBox(grid, 0, own.index);
   // Beside a third server's row, it would be read as that server's. A routine one holds for both logs alike.
-  const words = isAtBoth || isRoutine ? longest : name(theirs.address) + texts.common.signs.colon + longest;
+  const words = isRoutine ? longest : name(theirs.address) + texts.common.signs.colon + longest;
   const half = measure(words) / 2;
   const x = clamp(column.x + column.width / 2, half, grid.right - half);
 
-  if (fitsBetweenRows) {
-    // The edge that faces the other entry.
-    const row = rows.findIndex(({ address }) => address === own.address) + Number(theirs.address > own.address);
-    return draw(words, { x, y: grid.top + row * grid.rowHeight }, false, BETWEEN_ROWS.height);
-  }
   return grid.hasCountLine ? draw(words, { x, y: grid.bottom + COUNT_LINE_HEIGHT - HEIGHT / 2 }, true) : null;
 }

@@ -82,10 +82,14 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     counts,
     tallies,
     backdrop: [...drawSelectionBand(table), alignWith('entries', drawFocusBands(table))],
-    rows: drawnRows,
+    rows: footer.showsReplacedEntry === true ? drawnRows.map(withoutReplacedEntries) : drawnRows,
     marks: layers,
     pointers: hasCommitBars ? rows.flatMap(({ member }, row) => drawCommitBar(grid, row, member.raft)) : [],
   };
+}
+
+function withoutReplacedEntries(row: LogsDrawing['rows'][number]): LogsDrawing['rows'][number] {
+  return { ...row, cells: row.cells.map((cell) => ({ ...cell, replacedTerm: undefined })) };
 }
 
 function drawHeadings(

@@ -19,13 +19,13 @@ export function hasTwoTallies({ tallies }: TableLayers): boolean {
 
 /**
  * Draws the counts and one explanation below the logs. In order of priority, that is the history's caption, the
- * comparison's caption, or the key.
+ * comparison's caption, or the key. In a scene, a replaced entry comes before the last two.
  */
 export function drawFooter(
   table: TableContext,
   drawnRows: LogsDrawing['rows'],
   { caption, drawFoot }: TableNote,
-): Record<'counts' | 'notes' | 'explanation', FigureMark[]> {
+): Record<'counts' | 'notes' | 'explanation', FigureMark[]> & { readonly showsReplacedEntry?: boolean } {
   const { grid, counts, texts, tallyDrawing, drawRangeNote } = table;
   const footer = layOutFooter(grid, {
     tallies: tallyDrawing && (tallyDrawing.sentencePlacement ?? 'beside'),
@@ -40,7 +40,9 @@ export function drawFooter(
     return { counts: [], notes: [...footnote, ...notes], explanation: [] };
   }
 
-  const freeLines = notes.length > 0 ? [] : footer.freeLines;
+  const unusedLines = notes.length > 0 ? [] : footer.freeLines;
+  const replacement = drawReplacement(table, drawnRows, unusedLines);
+  const freeLines = unusedLines.slice(replacement === null ? 0 : 1);
   const comparison = drawComparison(table, drawnRows, { ...footer, freeLines });
   const countOptions = {
     focusIndex: pickPriorityIndex(table),
@@ -52,9 +54,26 @@ export function drawFooter(
   };
   return {
     counts: firstLine === 'counts' ? drawStoredCounts(grid, counts, countOptions, texts) : [],
-    notes,
+    notes: replacement === null ? notes : [replacement],
+    showsReplacedEntry: replacement !== null,
     explanation: comparison === null ? drawKey(table, drawnRows, freeLines) : [comparison.mark],
   };
+}
+
+/** The first line below the logs is left to the comparison's relation. */
+function drawReplacement(
+  { grid, history, fullestWorld }: TableContext,
+  drawnRows: LogsDrawing['rows'],
+  [y]: FooterLayout['freeLines'],
+): FigureMark | null {
+  if (fullestWorld === undefined || y === undefined || y < grid.bottom + COUNT_LINE_HEIGHT) return null;
+  return (
+    history?.drawReplacement(
+      drawnRows.flatMap(({ cells }) => cells),
+      grid,
+      y,
+    ) ?? null
+  );
 }
 
 /** Draws a caption in the first free line, if there is one. */

@@ -1,17 +1,19 @@
 import { at } from '#base/assert.ts';
 import type { MatchSearch, SnapshotCatchUp } from '#story/trail.ts';
 import type { TextContext } from '#texts/types.ts';
+import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Point } from '../layout/point.ts';
-import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { countDisplayColumns, estimateTextWidth } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt, labelAt, withMeaning } from '../marks/mark.ts';
 import { inGeneral, type Meaning } from '../marks/meaning.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
 import { drawCellSign, MIN_SIGNED_CELL_WIDTH, placeCellSign } from './cell-sign.ts';
 import { drawEntryCell } from './entry-cell.ts';
+import type { LogCell } from './log-cell.ts';
 import type { LogRowData } from './log-facts.ts';
-import { getColumnEndX, getLogCellBox, type LogGrid } from './log-grid.ts';
-import { describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
+import { getColumnEndX, getLogCellBox, type LogGrid, MONO_LETTER_WIDTH } from './log-grid.ts';
+import { CAPTION_INSET, describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
 
 /** Draws the trail in the server table: a leader's search for the match, and why a follower got a snapshot. */
 
@@ -20,6 +22,8 @@ const ARROW_CLEARANCE = 9;
 const TAG_PADDING = 6;
 /** A snapshot's card gives up this much of its height to a strip of small cells. */
 const STRIP_HEIGHT = 15;
+
+const REPLACED_CELL = { height: 17, padding: 24 };
 
 /** The signs stand at the follower's cells. */
 export function drawSearch(
@@ -57,6 +61,37 @@ function drawStepBack(from: Point | undefined, to: Point): FigureMark[] {
   if (from === undefined || from.x - to.x < 3 * ARROW_CLEARANCE) return [];
   const points = [from.x - ARROW_CLEARANCE, to.x + ARROW_CLEARANCE].map((x) => ({ x, y: to.y }));
   return [{ kind: 'line', points, hasArrow: true, stroke: 'text', thickness: 1.5 }];
+}
+
+/** Within its cell, a replaced entry is a sliver. Below the logs, it is as legible as the others. */
+export function drawReplacement(
+  cells: readonly LogCell[],
+  grid: LogGrid,
+  y: number,
+  { name, texts }: TextContext,
+): FigureMark | null {
+  const replacing = cells.filter(({ replacedTerm }) => replacedTerm !== undefined);
+  const [first] = replacing;
+  if (first?.replacedTerm === undefined) return null;
+
+  const { server, index, replacedTerm: term, replacedCommand: command = '' } = first;
+  if (replacing.some((cell) => cell.index !== index || cell.replacedTerm !== term)) return null;
+
+  const note = texts.trail.replaced(index, replacing.map((cell) => name(cell.server)).join(texts.common.signs.name));
+  const width = (String(term).length + countDisplayColumns(command)) * MONO_LETTER_WIDTH + REPLACED_CELL.padding;
+  const noteX = width + TAG_PADDING;
+  if (CAPTION_INSET + noteX + estimateTextWidth(note, FontSize.caption) > grid.width) return null;
+
+  const { height } = REPLACED_CELL;
+  const marks = [
+    ...drawEntryCell({ term, command, width, height, look: 'neutral' }),
+    captionAt(noteX, height / 2, note, NOTE_TEXT),
+  ];
+  return groupAt({ x: CAPTION_INSET, y: y - height / 2 }, marks, {
+    className: 'replaced-entry',
+    meaning: { kind: 'removedEntry', server, index, term, detail: command },
+    attributes: { role: 'img', 'aria-label': `${command} ${note}` },
+  });
 }
 
 function hasStrips({ oldLog }: SnapshotCatchUp, grid: LogGrid): boolean {

@@ -1,7 +1,7 @@
 import { clamp } from '#base/clamp.ts';
 import { formatCommandLabel, formatConfigurationLabel, formatOperation } from '#engine/cluster/command-text.ts';
 import { type ClientMember, type ClusterHost, ELECTION_TIMER } from '#engine/cluster/types.ts';
-import type { Address } from '#engine/simulation/types.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { Server } from '#raft/server.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
 import {
@@ -15,15 +15,17 @@ import {
 import { getNoteFontSize } from '../cluster/detail-level.ts';
 import { type ClusterDrawContext, describePendingOperations, type TimeGauge } from '../cluster/hosts.ts';
 import { nameJointPhase } from '../cluster/joint-phase.ts';
-import { clientBox, getOutwardAngle } from '../cluster/ring.ts';
+import { clientBox, getOutwardAngle, OUTER_RADIUS, SERVER_RADIUS } from '../cluster/ring.ts';
 import { FontSize } from '../layout/font-size.ts';
 import {
   type Box,
   boxAround,
   boxesOverlap,
   clampInsideBounds,
+  distanceBetweenBoxes,
   distanceToBox,
   expandBox,
+  interpolatePoint,
   ORIGIN,
   type Point,
   polarToPoint,
@@ -47,6 +49,8 @@ import { type Annotation, isClearOfLanes, listClientTagPositions, NOTE_TEXT, typ
 
 const POINT_OWNER_RADIUS = 4;
 const RIVAL_MARGIN = 4;
+/** Unless its owner is this much nearer than any rival, an annotation is tied to it. */
+export const OWNER_LEAD = 4;
 const CLIENT_MARGIN = 14;
 /** A line of text is this much taller than its tag, at the top and at the bottom. */
 const TEXT_OVERHANG = 2;
@@ -63,7 +67,7 @@ const CANDIDATE_OFFSETS = [3, 10]
 /** Places a picture's annotations without overlap. Those added first get the best positions. */
 export class AnnotationLayout {
   readonly marks: FigureMark[] = [];
-  /** Shaded areas, which go below all lines. */
+  /** Shaded areas and ties, which go below all other lines. */
   readonly backdrop: FigureMark[] = [];
   readonly gauges: TimeGauge[] = [];
   readonly taken: OccupiedAreas;
@@ -71,10 +75,13 @@ export class AnnotationLayout {
   readonly noteStyle: Partial<TextMark>;
   /** Whether an annotation has found no place at an owner. */
   isCrowded = false;
+  /** The messages of a paused picture, which are drawn on top of the annotations. */
+  readonly glyphs: readonly Box[];
   private readonly layout: ClusterLayout;
 
-  constructor(layout: ClusterLayout, taken: OccupiedAreas, isCompact = false) {
+  constructor(layout: ClusterLayout, taken: OccupiedAreas, isCompact = false, glyphs: readonly Box[] = []) {
     this.layout = layout;
+    this.glyphs = glyphs;
     this.taken = taken;
     this.noteStyle = { ...NOTE_TEXT, size: isCompact ? FONT_SIZE : getNoteFontSize(layout.ring) };
   }
@@ -98,7 +105,7 @@ export class AnnotationLayout {
 
     for (const form of forms) {
       const box = this.findFreeBox(owner, form, this.taken.cuts, [lastLine]);
-      if (box !== null) return this.place(box, className, form, meaning, { 'data-of': owner });
+      if (box !== null) return this.placeAtOwner(owner, box, className, form, meaning);
     }
     return this.add(owner, className, forms, meaning);
   }
@@ -114,16 +121,17 @@ export class AnnotationLayout {
     for (const form of forms) {
       const box = this.findFreeBox(owner, form, cuts);
       if (box === null) continue;
-      return this.place(box, className, form, meaning, { 'data-of': typeof owner === 'number' ? owner : undefined });
+      return this.placeAtOwner(owner, box, className, form, meaning);
     }
     return null;
   }
 
-  /** Adds an annotation at exactly this centre. Returns false if it does not fit there. */
-  addAt(middle: Point, className: string, form: Annotation, meaning: MarkRole): boolean {
+  /** Adds an annotation at exactly this centre, with a line to `tiedTo` if given. Returns false if it does not fit. */
+  addAt(middle: Point, className: string, form: Annotation, meaning: MarkRole, tiedTo?: Point): boolean {
     const box = boxAround(middle, { width: form.width / 2, height: form.height / 2 });
-    const fits = isAreaFree(box, this.taken) && !isOnArrow(box, this.taken) && !isOnCut(box, this.taken.cuts);
-    if (fits) this.place(box, className, form, meaning);
+    const isOnMessage = isOnArrow(box, this.taken) || this.isOnGlyph(box);
+    const fits = isAreaFree(box, this.taken) && !isOnMessage && !isOnCut(box, this.taken.cuts);
+    if (fits) this.place(box, className, form, meaning, {}, tiedTo);
     return fits;
   }
 
@@ -139,7 +147,49 @@ export class AnnotationLayout {
 
   addTag({ middle, tag }: TagOption, className: string, label: string, meaning: Meaning): void {
     const box = boxAround(middle, { width: tag.width / 2, height: tag.height / 2 });
-    this.place(box, className, tag, meaning, { 'data-of': meaning.server, role: 'img', 'aria-label': label });
+    const attributes = { 'data-of': meaning.server, role: 'img', 'aria-label': label };
+    const tiedTo = meaning.server === undefined ? undefined : this.findTieEnd(meaning.server, box);
+    this.place(box, className, tag, meaning, attributes, tiedTo);
+  }
+
+  private isOnGlyph(box: Box): boolean {
+    return this.glyphs.some((glyph) => boxesOverlap(glyph, box));
+  }
+
+  /** Returns the gap between a box and a client's frame, or a server's circle of this radius. */
+  private measureGapToHost(address: Address, box: Box, radius: number): number {
+    const { layout } = this;
+    const centre = getHostPosition(layout, address);
+    if (isClient(address)) return distanceBetweenBoxes(clientBox(centre, layout.ring), box);
+    return distanceToBox(centre, box) - radius * layout.ring.scale;
+  }
+
+  /** Returns where a tie would reach the owner, or undefined if the annotation is clearly its owner's without one. */
+  private findTieEnd(owner: Address | Point, box: Box): Point | undefined {
+    const { layout } = this;
+    // A rival's timer arc counts, since the owner may have none.
+    const rivalGaps = [...layout.servers, ...layout.clients]
+      .filter((address) => address !== owner)
+      .map((address) => this.measureGapToHost(address, box, OUTER_RADIUS));
+
+    if (typeof owner !== 'number') {
+      const gaps = [...rivalGaps, ...this.glyphs.map((glyph) => distanceBetweenBoxes(glyph, box))];
+      return Math.min(...gaps) < distanceToBox(owner, box) + OWNER_LEAD ? owner : undefined;
+    }
+
+    const ownGap = this.measureGapToHost(owner, box, SERVER_RADIUS);
+    return Math.min(...rivalGaps) < ownGap + OWNER_LEAD ? getHostPosition(layout, owner) : undefined;
+  }
+
+  private placeAtOwner(
+    owner: Address | Point,
+    box: Box,
+    className: string,
+    form: Annotation,
+    meaning: MarkRole,
+  ): Point {
+    const attributes = { 'data-of': typeof owner === 'number' ? owner : undefined };
+    return this.place(box, className, form, meaning, attributes, this.findTieEnd(owner, box));
   }
 
   private place(
@@ -147,11 +197,16 @@ export class AnnotationLayout {
     className: string,
     { marks }: Annotation,
     meaning: MarkRole,
-    attributes: SvgAttributes = {},
+    attributes: SvgAttributes,
+    tiedTo: Point | undefined,
   ): Point {
     const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     this.taken.boxes.push(expandBox(box, 2, 1));
-    this.marks.push(groupAt(middle, marks, { className: `ring-note ${className}`, attributes, meaning }));
+    const allAttributes = { ...attributes, 'data-tied': tiedTo && 'true' };
+    this.marks.push(
+      groupAt(middle, marks, { className: `ring-note ${className}`, attributes: allAttributes, meaning }),
+    );
+    if (tiedTo !== undefined) this.backdrop.push(drawTie(box, tiedTo, meaning));
     return middle;
   }
 
@@ -175,6 +230,8 @@ export class AnnotationLayout {
     const outward = (Math.round(getOutwardAngle(layout.ring, position) / (Math.PI / 2)) * Math.PI) / 2;
     const side = (component: number): number => clamp(2 * component, -1, 1);
 
+    let needingTie: Box | null = null;
+    let covered: Box | null = null;
     for (const { further, turn } of CANDIDATE_OFFSETS) {
       const { x, y } = polarToPoint(ORIGIN, 1, outward + turn);
       const preferred = {
@@ -186,24 +243,36 @@ export class AnnotationLayout {
         half,
       );
       if (!isAreaFree(box, taken) || isOnCut(box, cuts)) continue;
-      if (isOnArrow(box, this.taken) || avoided.some((other) => boxesOverlap(box, other))) continue;
+      if (isOnArrow(box, taken) || avoided.some((other) => boxesOverlap(box, other))) continue;
       // Right beside a client, "leader" would read as that client's role.
       if (clients.some((client) => boxesOverlap(box, client))) continue;
       // It must be clearly closer to its owner than to any neighbour.
       const distance = distanceToBox(position, box);
-      if (rivals.every((rival) => rival === position || distanceToBox(rival, box) > distance + RIVAL_MARGIN))
-        return box;
+      if (rivals.some((rival) => rival !== position && distanceToBox(rival, box) <= distance + RIVAL_MARGIN)) continue;
+
+      if (this.isOnGlyph(box)) covered ??= box;
+      else if (this.findTieEnd(owner, box) === undefined) return box;
+      else needingTie ??= box;
     }
-    return null;
+    return needingTie ?? covered;
   }
+}
+
+/** Draws a line from a box's edge to a point. A host is drawn on top of the part that reaches into it. */
+function drawTie(box: Box, end: Point, meaning: MarkRole): FigureMark {
+  const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const share = Math.min(1, box.width / 2 / Math.abs(end.x - middle.x), box.height / 2 / Math.abs(end.y - middle.y));
+  const points = [interpolatePoint(middle, end, share), end];
+  return { kind: 'line', points, stroke: 'text-2', thickness: 1.2, className: 'label-tie', meaning };
 }
 
 export const STRONG_TEXT = { ink: 'text', isStrong: true } as const;
 
 const FONT_SIZE = FontSize.label;
 const LINE_GAP = 2;
-/** The position after a comma, except inside a list of names such as "P3, P4, P5". */
-const PHRASE_BOUNDARY = /(?<=, |，)(?![A-Z]\d+(?:,|$))/;
+/** The position after a comma, except inside a list of names or commands, such as "P3, P4" or "x=1, x=2, +1". */
+const PHRASE_BOUNDARY = /(?<=, |，)(?!(?:[A-Z+]\d+|\w+=\w+)(?:,|$))/;
+const MAX_STATUS_HEIGHT = 2 * (FONT_SIZE + LINE_GAP);
 
 /** Returns variants of a text annotation in order of preference: wrapped ever narrower. */
 export function buildTextAnnotationVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
@@ -259,6 +328,7 @@ export function addClientStatus(
   const { whole, short, isEssential } = describeClientStatus(client, context);
   const options = [whole, short]
     .flatMap((status) => buildTextAnnotationVariants(status, { ink: 'text' }))
+    .filter(({ height }) => height <= MAX_STATUS_HEIGHT)
     .map((form) => toTag(form, 'line'))
     .flatMap((tag) => listClientTagPositions(context.layout, address, tag).map((middle) => ({ tag, middle })));
 

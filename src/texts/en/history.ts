@@ -4,6 +4,8 @@ export const trail = {
   matched: (rejections: string, index: number) => `${rejections}, and accepted at ${index}`,
   catchUp: (follower: string, index: number, leader: string) =>
     `${follower} needed entry ${index}, which is in ${leader}’s snapshot`,
+  /** Follows the entry's cell. */
+  replaced: (index: number, servers: string) => `was replaced at index ${index} on ${servers}`,
   needed: 'needed',
   deleted: 'deleted',
   snapshot: 'snapshot',

@@ -4,6 +4,7 @@ export const trail: Texts['trail'] = {
   rejected: (follower, indexes) => `${follower} 在索引 ${indexes} 处拒绝`,
   matched: (rejections, index) => `${rejections}，在 ${index} 处接受`,
   catchUp: (follower, index, leader) => `${follower} 需要的条目 ${index} 已在 ${leader} 的快照中`,
+  replaced: (index, servers) => `已在 ${servers} 的索引 ${index} 处被替换`,
   needed: '需要',
   deleted: '已删除',
   snapshot: '快照',
