@@ -51,7 +51,8 @@ describe.each(sampleCases(ALL_SCENES, 4))('$name', ({ name, id, variant }) => {
     // The stops occur in their listed order, each at a different position.
     expect(stops.map(({ stopIndex }) => stopIndex)).toEqual((scenario.beats ?? []).map((_, stopIndex) => stopIndex));
     const places = new Set(stops.map(({ step, atUs }) => `${step} ${atUs}`));
-    expect(places.size).toBe(stops.length);
+    // Only a figure shares the moment of another stop.
+    expect(places.size).toBe(scenario.beats?.filter(({ figure }) => figure === undefined).length ?? 0);
   });
 
   it('violates a safety rule only with a broken rule, and ends with a leader or at rest', async () => {

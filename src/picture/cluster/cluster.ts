@@ -21,13 +21,7 @@ import {
   VIOLATION_OCTAGON,
 } from '../marks/annotations.ts';
 import { type FigureMark, withMeaning } from '../marks/mark.ts';
-import {
-  getGlyphBox,
-  isCrowd,
-  layOutMessages,
-  listDrawnMessages,
-  type MessageEmphasis,
-} from '../messages/message-layout.ts';
+import { getGlyphBox, layOutMessages, type MessageEmphasis } from '../messages/message-layout.ts';
 import { getAreasOccupiedByHosts, getHostPosition, type OccupiedAreas } from './cluster-layout.ts';
 import { drawHostPointers, drawRing, listArrowPoints, type NetworkFigure } from './connections.ts';
 import type { DetailLevel } from './detail-level.ts';

@@ -165,7 +165,10 @@ function drawCount(entry: CountedEntry, { input: { timeline, texts }, world }: R
     captionAt(textX, middle, text, { size: FontSize.label, ink: 'text' }),
   ];
   return {
-    mark: groupAt({ x: 1, y }, marks, { className: 'frame-count' }),
+    mark: groupAt({ x: 1, y }, marks, {
+      className: 'frame-count',
+      meaning: { kind: 'storedCount', index, term, value: count },
+    }),
     width: textX + estimateTextWidth(text, FontSize.label),
     label: texts.table.stored(index, term, count, isCommitted),
   };

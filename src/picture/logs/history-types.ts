@@ -16,6 +16,6 @@ export interface HistoryLayer {
   readonly formatCommandNumber: (entry: Entry) => string | null;
   readonly getCardGrid: (grid: LogGrid, address: number) => LogGrid;
   readonly draw: (grid: LogGrid, rows: readonly LogRowData[], hasTwoTallies: boolean) => TableNote;
-  /** Draws the entry that these cells have replaced in the line at `y`. Null unless it is a single one, and fits. */
+  /** Draws the entries that these cells have replaced in the line at `y`. Null if one line cannot say it. */
   readonly drawReplacement: (cells: readonly LogCell[], grid: LogGrid, y: number) => FigureMark | null;
 }

@@ -23,6 +23,7 @@ const TAG_PADDING = 6;
 /** A snapshot's card gives up this much of its height to a strip of small cells. */
 const STRIP_HEIGHT = 15;
 
+const MAX_REPLACED_ENTRIES = 3;
 const REPLACED_CELL = { height: 17, padding: 24 };
 
 /** The signs stand at the follower's cells. */
@@ -71,26 +72,31 @@ export function drawReplacement(
   { name, texts }: TextContext,
 ): FigureMark | null {
   const replacing = cells.filter(({ replacedTerm }) => replacedTerm !== undefined);
-  const [first] = replacing;
-  if (first?.replacedTerm === undefined) return null;
+  const servers = [...new Set(replacing.map(({ server }) => server))];
+  const entries = [...new Map(replacing.map((cell) => [`${cell.index} ${cell.replacedTerm}`, cell])).values()];
+  if (entries.length === 0 || entries.length > MAX_REPLACED_ENTRIES) return null;
 
-  const { server, index, replacedTerm: term, replacedCommand: command = '' } = first;
-  if (replacing.some((cell) => cell.index !== index || cell.replacedTerm !== term)) return null;
+  const { height, padding } = REPLACED_CELL;
+  const marks: FigureMark[] = [];
+  let x = 0;
+  for (const { server, index, replacedTerm: term = 0, replacedCommand: command = '' } of entries) {
+    const width = (String(term).length + countDisplayColumns(command)) * MONO_LETTER_WIDTH + padding;
+    const meaning: Meaning = { kind: 'removedEntry', server, index, term, detail: command };
+    marks.push(groupAt({ x, y: 0 }, drawEntryCell({ term, command, width, height, look: 'neutral' }), { meaning }));
+    x += width + TAG_PADDING;
+  }
 
-  const note = texts.trail.replaced(index, replacing.map((cell) => name(cell.server)).join(texts.common.signs.name));
-  const width = (String(term).length + countDisplayColumns(command)) * MONO_LETTER_WIDTH + REPLACED_CELL.padding;
-  const noteX = width + TAG_PADDING;
-  if (CAPTION_INSET + noteX + estimateTextWidth(note, FontSize.caption) > grid.width) return null;
+  const separator = texts.common.signs.name;
+  // The servers are named only if each of them has lost all these entries.
+  const isShared = replacing.length === entries.length * servers.length;
+  const { replaced, replacedOn } = texts.trail;
+  const note = isShared ? replacedOn(entries.length, servers.map(name).join(separator)) : replaced;
+  if (CAPTION_INSET + x + estimateTextWidth(note, FontSize.caption) > grid.width) return null;
 
-  const { height } = REPLACED_CELL;
-  const marks = [
-    ...drawEntryCell({ term, command, width, height, look: 'neutral' }),
-    captionAt(noteX, height / 2, note, NOTE_TEXT),
-  ];
-  return groupAt({ x: CAPTION_INSET, y: y - height / 2 }, marks, {
+  const commands = entries.map(({ replacedCommand }) => replacedCommand).join(separator);
+  return groupAt({ x: CAPTION_INSET, y: y - height / 2 }, [...marks, captionAt(x, height / 2, note, NOTE_TEXT)], {
     className: 'replaced-entry',
-    meaning: { kind: 'removedEntry', server, index, term, detail: command },
-    attributes: { role: 'img', 'aria-label': `${command} ${note}` },
+    attributes: { role: 'img', 'aria-label': `${commands} ${note}` },
   });
 }
 

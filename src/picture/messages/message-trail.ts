@@ -127,4 +127,5 @@ function addName(
   for (const { middle, label, path, anchor } of TIED_NAME_GAPS.flatMap(listOptions)) {
     if (annotations.addAt(middle, 'trail-name', label, path.meaning, anchor)) return;
   }
+  if (paths[0] !== undefined) annotations.add(getPointOnPath(paths[0], 0.5), 'trail-name', labels, paths[0].meaning);
 }

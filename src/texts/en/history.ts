@@ -4,8 +4,9 @@ export const trail = {
   matched: (rejections: string, index: number) => `${rejections}, and accepted at ${index}`,
   catchUp: (follower: string, index: number, leader: string) =>
     `${follower} needed entry ${index}, which is in ${leader}’s snapshot`,
-  /** Follows the entry's cell. */
-  replaced: (index: number, servers: string) => `was replaced at index ${index} on ${servers}`,
+  /** These two follow the cells of the entries. */
+  replaced: 'were replaced',
+  replacedOn: (count: number, servers: string) => `${count === 1 ? 'was' : 'were'} replaced on ${servers}`,
   needed: 'needed',
   deleted: 'deleted',
   snapshot: 'snapshot',

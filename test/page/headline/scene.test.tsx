@@ -105,8 +105,8 @@ it('describes a what-if accurately, offers repairs, and returns to the open ques
 });
 
 it('ends with a summary of the scene and a link to the next one', async () => {
-  await openAt('old-term-trap', 12);
-  expect(headline()).toHaveTextContent(/A majority alone does not make/);
+  await openAt('old-term-trap', 13);
+  expect(headline()).toHaveTextContent(/can be lost even from a majority/);
   await userEvent.click(
     await screen.findByRole('button', {
       name: startingWith(en.scenePlayback.nextScene('A majority is not enough')),
@@ -128,7 +128,7 @@ it('leads from a scene to the variant that continues it, and then to the next sc
 });
 
 it('leads to the next scene of the playlist', async () => {
-  await openAt('old-term-trap', 12);
+  await openAt('old-term-trap', 13);
   act(() => appStore.setState({ view: { list: 'old-term-trap,same-log' } }));
   expect(screen.getByRole('button', { name: en.scenePlayback.nextScene('Same log, same state') })).toBeInTheDocument();
   act(() => appStore.setState({ view: { list: 'same-log,old-term-trap' } }));

@@ -52,6 +52,14 @@ it('keeps every message legible in a paused run, and clear of the arrows of earl
   expect([...requests, ...replies].filter((mark) => mark.kind === 'group' && (mark.opacity ?? 1) < 1)).toEqual([]);
 });
 
+it('writes what a client waits for in at most two lines', async () => {
+  const input = await atStop('old-term-trap', 7);
+  for (let width = 300; width <= 640; width += 20) {
+    const lines = readTexts(select(drawRing(input, { width, height: 390 }), /client-words/));
+    expect([1, 2]).toContain(lines.length);
+  }
+});
+
 it('names a candidate whose disc is too small for the word', () => {
   const marks = drawRing(afterScript('servers: 5', 'S1 times out'), { width: 320, height: 220 });
   expect(readTexts(select(marks, /role-word/))).toEqual(['candidate']);
