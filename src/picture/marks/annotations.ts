@@ -254,7 +254,8 @@ export class AnnotationLayout {
       else if (this.findTieEnd(owner, box) === undefined) return box;
       else needingTie ??= box;
     }
-    return needingTie ?? covered;
+    // A word about a host is better partly covered than missing.
+    return needingTie ?? (isHost ? covered : null);
   }
 }
 

@@ -450,6 +450,21 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.log-answer svg',
     sizes: ['smallPhone', 'phone', 'sideways'],
   },
+  'closing-logs': {
+    open: visit('#/scene/last-trap?stop=9'),
+    shows: '.stop-figure svg',
+    sizes: ['smallPhone', 'smallLaptop', 'tallLaptop'],
+  },
+  'closing-rings': {
+    open: visit('#/scene/one-vote-per-term?stop=10&m=embed'),
+    shows: '.stop-figure svg',
+    sizes: ['phone', 'lowLaptop'],
+  },
+  'presented-closing-figure': {
+    open: visit('#/scene/old-term-trap?stop=13&m=stage'),
+    shows: '.stop-figure svg',
+    sizes: PRESENTED,
+  },
   'presenting-long-logs': {
     open: visit(`${toScriptHash(`${FIGURE_7}\nL wins`)}&m=stage`),
     shows: '.log-table',
