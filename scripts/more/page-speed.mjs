@@ -1,62 +1,31 @@
-// npm run more -- page-speed: measures main-thread CPU time per frame of the built page in Chromium, from a trace.
-// Prints figures and asserts nothing.
+// npm run more -- page-speed: measures the built page in Chromium. Prints figures and asserts nothing.
 //
-// It plays five servers with 40 entries and 50 commands a second at 1/100x, 1/10x and 1x; then paused and hidden, where
-// no frames should occur. A frame is all the CPU time of the renderer's main thread between two animation frames:
-// scripts, style, layout and painting. The interval between frames, which also includes drawing, is printed beside it.
-// `page-speed --profile` also breaks the time down by kind of work, and `page-speed 1/10x` measures only that speed.
+// By default it times six inputs up to their paint. `page-speed code scene` selects among them (../lib/time-inputs.mjs),
+// and `motion` turns reduced motion off. `page-speed hold` holds → down, and `page-speed long` steps through a run at
+// event 1,000 and at event 100,000. BASELINE=FOLDER names a built checkout of another version, which takes turns with
+// this one.
 //
-// `page-speed diagram` measures panning and zooming in the space-time diagram with 100,000 events, and its longest
-// task. `page-speed pins` measures how often the picture is updated while a crash is dragged through a run of 3 s,
+// `page-speed diagram` measures the main thread's time per frame while the space-time diagram of 100,000 events is
+// panned and zoomed, with `--profile` by kind of work.
+// `page-speed pins` measures how often the picture is updated while a crash is dragged through a run of 3 s,
 // on the timeline and in the story; `pins story` only in the story.
 // `page-speed script` measures keystrokes in a script of 25 lines.
-import { spawn } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
+import { preview } from 'vite';
 import { startChromium } from '../lib/chromium.mjs';
+import { openForInputs, summarize, timeHeldKey, timeInput, timeInputs } from '../lib/time-inputs.mjs';
 
-const PORT = 4179;
 const SECONDS = 6;
-const ENTRIES = 40;
 const TRACE = '.cache/page-trace.json';
 const withProfile = process.argv.includes('--profile');
-const onlySpeed = process.argv.find((argument) => /^[\d/]+x$/.test(argument));
 const dist = process.env.PAGE_DIST ?? 'dist';
 
-/** 40 commands in the first half second, and 50 a second after that. */
-const actions = Array.from({ length: 2000 }, (_, nth) => ({
-  at: nth < ENTRIES ? 300 + nth * 5 : 500 + (nth - ENTRIES) * 20,
-  do: 'submit',
-  client: 'C1',
-  command: `set k${nth % 5} ${nth}`,
-}));
-const scenario = { raftlight: 1, title: 'Bench', seed: 10, servers: 5, clients: 1, actions };
-
-/**
- * Adds a trace mark to every animation frame in which playback advanced by a step. The page sees 60 frames a second
- * however long they take. Otherwise a slow frame would give the next one more events, and so magnify any noise.
- */
-function markSteps() {
-  let frames = 0;
-  let lastNow = 0;
-  const request = window.requestAnimationFrame.bind(window);
-  const step = () => window.raftlight?.position().step;
-  window.requestAnimationFrame = (callback) =>
-    request((now) => {
-      const before = step();
-      if (now !== lastNow) frames++;
-      lastNow = now;
-      callback((frames * 1000) / 60);
-      if (step() !== before) performance.mark('step');
-    });
-}
+const scenario = { raftlight: 1, title: 'Bench', seed: 10, servers: 5, clients: 1 };
+const submit = (at, nth) => ({ at, do: 'submit', client: 'C1', command: `set k${nth % 5} ${nth}` });
 
 /** Opens a scenario by dropping it onto the page as a file. */
 async function openFile(page, scenario) {
-  for (let tries = 0; tries < 50; tries++) {
-    const there = await page.goto(`http://localhost:${PORT}/`).catch(() => null);
-    if (there !== null) break;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
+  await page.goto(urls[0]);
   await page.waitForFunction(() => 'raftlight' in window);
   await page.evaluate((text) => {
     const data = new DataTransfer();
@@ -75,18 +44,9 @@ async function goTo(page, where) {
   await page.keyboard.press('Enter');
 }
 
-/** Opens the benchmark scenario at a moment when the log has 40 entries. */
-async function open(page) {
-  await openFile(page, scenario);
-  await goTo(page, '535 ms');
-  await page.waitForFunction(() => window.raftlight.position().step > 0);
-  const entries = await page.evaluate(() => Object.values(window.raftlight.state().hosts)[0].disk.log.length);
-  if (entries < ENTRIES) throw new Error(`the run has ${entries} entries at its start, not ${ENTRIES}`);
-}
-
 /** Traces the page until `wait` resolves, and returns the main thread's work split by animation frame. */
 async function measure(browser, page, wait) {
-  await browser.startTracing(page, { path: TRACE, categories: ['toplevel', 'devtools.timeline', 'blink.user_timing'] });
+  await browser.startTracing(page, { path: TRACE, categories: ['toplevel', 'devtools.timeline'] });
   await wait();
   await browser.stopTracing();
   const { traceEvents } = JSON.parse(readFileSync(TRACE, 'utf8'));
@@ -120,14 +80,12 @@ function splitIntoFrames(thread) {
   const frames = starts.map((start, nth) => ({
     ms: 0,
     apartMs: ((starts[nth + 1] ?? start) - start) / 1000,
-    hasStep: false,
   }));
   const frameAt = (ts) => frames[starts.findLastIndex((start) => start <= ts)];
   for (const { ph, name, ts, dur, tdur } of thread) {
     const frame = frameAt(name.endsWith('RunTask') ? ts + dur : ts);
     if (frame === undefined) continue;
     if (ph === 'X' && name.endsWith('RunTask')) frame.ms += (tdur ?? 0) / 1000;
-    if (name === 'step') frame.hasStep = true;
   }
   const longest = Math.max(0, ...tasks.map(({ tdur = 0 }) => tdur / 1000));
   return { frames: frames.slice(1, -1), costs: selfTimeByEvent(thread), longest };
@@ -157,11 +115,10 @@ function percentile(values, share) {
 function report(label, { frames, costs, longest }) {
   const all = frames.map(({ ms }) => ms);
   const apart = frames.map(({ apartMs }) => apartMs);
-  const withStep = frames.filter(({ hasStep }) => hasStep).map(({ ms }) => ms);
   console.log(
     `${label.padEnd(16)} ${String(frames.length).padStart(4)} frames: median ${percentile(all, 0.5)}, p95 ${percentile(all, 0.95)}, p99 ${percentile(all, 0.99)} ms; ` +
       `apart median ${percentile(apart, 0.5)}, p95 ${percentile(apart, 0.95)} ms; ` +
-      `${String(withStep.length).padStart(4)} with steps: median ${percentile(withStep, 0.5)}, p95 ${percentile(withStep, 0.95)} ms; longest task ${longest.toFixed(1)} ms`,
+      `longest task ${longest.toFixed(1)} ms`,
   );
   if (!withProfile) return;
   for (const [name, ms] of costs.slice(0, 14)) console.log(`        ${(ms / frames.length).toFixed(3)} ms  ${name}`);
@@ -202,12 +159,7 @@ async function wheel(page, turns, { deltaX = 0, deltaY = 0, zooms = false }) {
 
 async function benchDiagram(browser) {
   const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
-  const busy = Array.from({ length: 20_000 }, (_, nth) => ({
-    at: 1000 + nth,
-    do: 'submit',
-    client: 'C1',
-    command: `set k${nth % 5} ${nth}`,
-  }));
+  const busy = Array.from({ length: 20_000 }, (_, nth) => submit(1000 + nth, nth));
   await openFile(page, { raftlight: 1, title: 'Diagram', seed: 10, servers: 5, clients: 1, actions: busy });
   await page.getByRole('tab', { name: 'Space and time' }).click();
   await goTo(page, String(DIAGRAM_EVENTS));
@@ -232,7 +184,7 @@ async function benchDiagram(browser) {
 async function benchPins(browser) {
   for (const isStory of process.argv.includes('story') ? [true] : [false, true]) {
     const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
-    const commands = [250, 900, 1600, 2400].map((at, nth) => ({ ...actions[nth], at }));
+    const commands = [250, 900, 1600, 2400].map(submit);
     await openFile(page, { ...scenario, actions: [...commands, { at: 500, do: 'crash', server: 'S1' }] });
     if (!isStory) await page.keyboard.press('p');
     await goTo(page, '3000 ms');
@@ -262,42 +214,6 @@ async function dragPressed([durationMs, isStory]) {
     shown = branchName;
   }
   return { updates, seconds: (performance.now() - start) / 1000 };
-}
-
-/** Runs in the page: simulates the tab becoming hidden or visible. */
-function hide(isHidden) {
-  Object.defineProperty(document, 'hidden', { configurable: true, get: () => isHidden });
-  document.dispatchEvent(new Event('visibilitychange'));
-}
-
-async function bench(browser) {
-  const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
-  await page.addInitScript(markSteps);
-  await open(page);
-  const rest = (ms) => () => page.waitForTimeout(ms);
-  // From the automatic pace, the keys first reach 1/200x.
-  await page.keyboard.press('[');
-  for (const [label, faster] of [
-    ['1/100x', 1],
-    ['1/10x', 3],
-    ['1x', 3],
-  ]) {
-    for (let nth = 0; nth < faster; nth++) await page.keyboard.press(']');
-    if (onlySpeed !== undefined && label !== onlySpeed) continue;
-    await page.keyboard.press('Space');
-    await page.waitForTimeout(1000);
-    report(label, await measure(browser, page, rest(SECONDS * 1000)));
-    await page.keyboard.press('Space');
-  }
-  if (onlySpeed !== undefined) return;
-
-  await page.waitForTimeout(1500);
-  const paused = await measure(browser, page, rest(3000));
-  await page.keyboard.press('Space');
-  await page.evaluate(hide, true);
-  await page.waitForTimeout(1500);
-  const hidden = await measure(browser, page, rest(3000));
-  console.log(`animation frames in 3 s: ${paused.frames.length} paused, ${hidden.frames.length} playing but hidden`);
 }
 
 /** Each keystroke changes a command, so that the whole script is played and drawn again. */
@@ -341,19 +257,46 @@ async function benchScript(browser) {
   const { longest } = await measure(browser, page, () => page.keyboard.type('12345678', { delay: 500 }));
   const [painted, followed] = await page.evaluate(() => [window.paintedMs, window.followedMs]);
   while (painted.length < followed.length) painted.push(16);
-  const summarize = (times) => `median ${percentile(times, 0.5)}, slowest ${percentile(times, 1)} ms`;
-  console.log(`keystroke to its paint: ${summarize(painted)}`);
-  console.log(`keystroke to the redrawn run: ${summarize(followed)}; longest task ${longest.toFixed(1)} ms of CPU`);
+  const describe = (times) => `median ${percentile(times, 0.5)}, slowest ${percentile(times, 1)} ms`;
+  console.log(`keystroke to its paint: ${describe(painted)}`);
+  console.log(`keystroke to the redrawn run: ${describe(followed)}; longest task ${longest.toFixed(1)} ms of CPU`);
 }
 
-const vite = ['node_modules/vite/bin/vite.js', 'preview', '--outDir', dist, '--port', String(PORT), '--strictPort'];
-const server = spawn(process.execPath, [...vite, '--logLevel', 'error'], { stdio: 'inherit' });
+const LONG_RUN_EVENTS = [1000, 100_000];
+
+async function benchLongRun(browser) {
+  const load = { ...submit(500, 1), every: 20, until: 600_000 };
+
+  for (const event of LONG_RUN_EVENTS) {
+    const page = await openForInputs(browser, urls[0], false);
+    await openFile(page, { ...scenario, actions: [load] });
+    await goTo(page, `#${event}`);
+    await page.waitForFunction((step) => window.raftlight.position().step === step, event, { timeout: 120_000 });
+    await page.keyboard.press('s');
+    await page.waitForTimeout(2000);
+
+    const inputs = [];
+    while (inputs.length < 40) inputs.push(await timeInput(page, () => page.keyboard.press('ArrowRight')));
+    console.log(`→ with Code from event ${event}: ${summarize(inputs).text}`);
+    await page.close();
+  }
+}
+
+const { BASELINE } = process.env;
+const folders = BASELINE === undefined ? [dist] : [dist, `${BASELINE}/dist`];
+const serve = (outDir) => preview({ configFile: false, logLevel: 'error', build: { outDir }, preview: { port: 0 } });
+const servers = await Promise.all(folders.map(serve));
+const urls = servers.map(({ resolvedUrls }) => resolvedUrls.local[0]);
+
 const browser = await startChromium();
 try {
   if (process.argv.includes('pins')) await benchPins(browser);
   else if (process.argv.includes('script')) await benchScript(browser);
-  else await (process.argv.includes('diagram') ? benchDiagram(browser) : bench(browser));
+  else if (process.argv.includes('diagram')) await benchDiagram(browser);
+  else if (process.argv.includes('long')) await benchLongRun(browser);
+  else if (process.argv.includes('hold')) for (const url of urls) await timeHeldKey(browser, url);
+  else await timeInputs(browser, urls, process.argv);
 } finally {
   await browser.close();
-  server.kill();
+  for (const server of servers) await server.close();
 }
