@@ -20,8 +20,8 @@ function measureChunks(...names) {
 
 /** In kB. A ceiling is a budget with room for a release's growth. Update `released` with each release. */
 const BUDGETS = [
-  { what: 'before the controls work', size: measureChunks('index'), released: 314.9, ceiling: 322 },
-  { what: 'before a link opens', size: measureChunks('index', 'links'), released: 502.8, ceiling: 508 },
+  { what: 'before the controls work', size: measureChunks('index'), released: 314.9, ceiling: 304 },
+  { what: 'before a link opens', size: measureChunks('index', 'links'), released: 502.8, ceiling: 470 },
   { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 3597, ceiling: 3800 },
 ];
 

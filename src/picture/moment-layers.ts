@@ -17,7 +17,7 @@ import { createRingTrail } from './cluster/ring-trail.ts';
 import { addSideCounts } from './cluster/side-counts.ts';
 import { createEvidencePredicate, createRangeNote, listOutlinedRanges } from './logs/evidence.ts';
 import { createHistoryLayer } from './logs/history-layer.ts';
-import { compareLastEntries, findLogComparison, type LogComparison } from './logs/log-facts.ts';
+import { compareLastEntries, findLogComparison, type LogComparison } from './logs/log-comparison.ts';
 import { createComparisonLayer } from './logs/log-relation.ts';
 import { findNamedEntries } from './logs/named-entries.ts';
 import { findFirstActiveTerm } from './logs/settled.ts';

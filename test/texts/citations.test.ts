@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { RULE_NAMES } from '#raft/rules/catalog.ts';
 import { en } from '#texts/en/index.ts';
-import { ruleSource as chineseRuleSource } from '#texts/zh-Hans/rules.ts';
+import { ruleSource as chineseRuleSource } from '#texts/zh-Hans/rule-sources.ts';
 
 /** The sections of the paper's extended version that describe the protocol. */
 const PAPER_SECTION = /^§(?:5\.[1-6]|5\.4\.[1-3]|[678])$/;

@@ -9,7 +9,7 @@ import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
 import { isInRanges, type OutlinedRange } from './cell-frames.ts';
-import type { LogComparison } from './log-facts.ts';
+import type { LogComparison } from './log-comparison.ts';
 import { getLogCellBox } from './log-grid.ts';
 import { CAPTION_INSET } from './table-note.ts';
 import type { TableLayers } from './table-types.ts';

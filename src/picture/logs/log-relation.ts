@@ -7,7 +7,7 @@ import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type FigureMark, labelAt } from '../marks/mark.ts';
 import { drawBackdrop, NOTE_TEXT } from '../marks/tags.ts';
 import type { LogCell } from './log-cell.ts';
-import type { LogComparison } from './log-facts.ts';
+import type { LogComparison } from './log-comparison.ts';
 import { COUNT_LINE_HEIGHT, getLogCellBox, type LogGrid } from './log-grid.ts';
 
 /** Writes the relation that decided an event, such as "term 2 < 3", at the cells that were compared. */

@@ -5,6 +5,7 @@ export * from './event-titles.ts';
 export * from './first-screen-tables.ts';
 export * from './history.ts';
 export * from './links.ts';
+export * from './rule-sources.ts';
 export * from './story.ts';
 export * from './tallies.ts';
 export * from './violations.ts';

@@ -1,5 +1,5 @@
 import { INVARIANTS, type InvariantName } from '#engine/safety/invariants.ts';
-import { getPrimaryRuleSource, type RuleName } from '#raft/rules/catalog.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
 
 /** Terms that the literature spells differently from the identifiers in the code. */
 const TERMS: readonly (readonly [inName: RegExp, written: string])[] = [
@@ -16,14 +16,6 @@ const TERMS: readonly (readonly [inName: RegExp, written: string])[] = [
 export function ruleTitle(rule: RuleName): string {
   const words = rule.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   return TERMS.reduce((title, [inName, written]) => title.replace(inName, written), words);
-}
-
-export { getPrimaryRuleSource as ruleSource };
-
-/** Formats a rule's title and source, such as `Election rule, §5.2`. */
-export function ruleAndSource(rule: RuleName): string {
-  const title = ruleTitle(rule);
-  return `${title.charAt(0).toUpperCase()}${title.slice(1)}, ${getPrimaryRuleSource(rule)}`;
 }
 
 /** What servers do instead, for each rule that can be broken on purpose. */

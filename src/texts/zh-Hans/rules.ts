@@ -1,4 +1,4 @@
-import { getPrimaryRuleSource, type RuleName } from '#raft/rules/catalog.ts';
+import type { RuleName } from '#raft/rules/catalog.ts';
 
 const TITLES: { readonly [R in RuleName]: string } = {
   persistentState: '持久状态',
@@ -153,20 +153,6 @@ const TITLES: { readonly [R in RuleName]: string } = {
 
 export function ruleTitle(rule: RuleName): string {
   return TITLES[rule];
-}
-
-export function ruleSource(rule: RuleName): string {
-  return getPrimaryRuleSource(rule)
-    .replace('dissertation', '博士论文')
-    .replace('figure', '图')
-    .replace(/chapter (\d+)/, '第 $1 章')
-    .replace('appendix', '附录')
-    .replace('errata of 2015', '2015 年勘误')
-    .replace('errata', '勘误');
-}
-
-export function ruleAndSource(rule: RuleName): string {
-  return `${ruleTitle(rule)}，${ruleSource(rule)}`;
 }
 
 /** 每条可以有意违反的规则被违反时，服务器怎么做。 */

@@ -28,6 +28,7 @@ export * from './playlists.ts';
 export * from './present.ts';
 export * from './protocols/labels.ts';
 export * from './questions.ts';
+export * from './rule-sources.ts';
 export * from './rules.ts';
 export * from './scenes.ts';
 export * from './script-editor.ts';

@@ -4,7 +4,7 @@ import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { type Box, boxesOverlap, isBoxInside, type Size } from '#picture/layout/point.ts';
 import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
-import { findLogComparison } from '#picture/logs/log-facts.ts';
+import { findLogComparison } from '#picture/logs/log-comparison.ts';
 import { createComparisonLayer } from '#picture/logs/log-relation.ts';
 import { drawLogs, flattenLogsDrawing, requestColumns } from '#picture/logs/logs.ts';
 import type { LogViewOptions } from '#picture/logs/table-types.ts';

@@ -2,7 +2,7 @@ import { NO_MAJORITIES } from '#analysis/majorities/majorities.ts';
 import type { Majorities } from '#analysis/majorities/types.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { FigureInput } from '#picture/figure-input.ts';
-import { compareLastEntries } from '#picture/logs/log-facts.ts';
+import { compareLastEntries } from '#picture/logs/log-comparison.ts';
 import { type ComparisonLayer, createComparisonLayer } from '#picture/logs/log-relation.ts';
 import { drawLogs, flattenLogsDrawing } from '#picture/logs/logs.ts';
 import type { Figure } from '#picture/marks/mark.ts';
