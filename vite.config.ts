@@ -117,7 +117,7 @@ export default defineConfig(({ mode }) => ({
       ? [singleFilePlugin()]
       : [
           contentSecurityPolicy(),
-          eagerCompilationPlugin(['core', 'index', 'links']),
+          eagerCompilationPlugin(['core', 'index', 'links', 'commands']),
           earlyScriptPlugin(),
           preloadPlugin(),
           notFoundPagePlugin(),

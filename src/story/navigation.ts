@@ -3,7 +3,7 @@ import { getSettledUs, simulateAhead } from '#timeline/playback/look-ahead.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getMainStep } from './facts/row-facts.ts';
-import { BLOCK_STEPS, getFirstStep, getLastStep, listStoryRows } from './rows.ts';
+import { BLOCK_STEPS, getFirstStep, getLastStep, listStoryRows, type StoryRow } from './rows.ts';
 import { listRowsOf, listStepNumbers, type Story, type StoryItem } from './story.ts';
 
 /** Returns an item's last step before the next row begins. Null for a quiet stretch. */
@@ -32,15 +32,19 @@ const MAX_SEARCHED_BLOCKS = 10;
 /** Returns the step of the nearest row before or after a step, or null if there is none nearby. */
 export function findAdjacentRowStep(timeline: Timeline, from: number, direction: 1 | -1): number | null {
   // A row must be seen to its end, so the search goes beyond the simulated part.
-  const run = direction === 1 ? simulateAhead(timeline, getSettledUs(timeline, timeline.index.atUs(from))) : timeline;
+  const endUs = direction === 1 ? getSettledUs(timeline, timeline.index.atUs(from)) : -Infinity;
+  const { run, lastStep } = simulateAhead(timeline, endUs);
+
+  // Finding a row's main step builds its facts, so rows on the wrong side are ruled out by their ends.
+  const isLater = (row: StoryRow): boolean => getLastStep(row).step > from && getMainStep(row, run).step > from;
+  const isEarlier = (row: StoryRow): boolean => getFirstStep(row).step < from && getMainStep(row, run).step < from;
+
   let step: number | null = from;
-  for (let searched = 0; step !== null && searched < MAX_SEARCHED_BLOCKS; searched++) {
+  for (let searched = 0; step !== null && step <= lastStep && searched < MAX_SEARCHED_BLOCKS; searched++) {
     const start: number = Math.floor(Math.max(0, step - 1) / BLOCK_STEPS) * BLOCK_STEPS;
-    const rows = listStoryRows(run, start + 1, start + BLOCK_STEPS);
-    const targets = rows.map((row) => getMainStep(row, run).step);
-    const found =
-      direction === 1 ? targets.find((target) => target > from) : targets.findLast((target) => target < from);
-    if (found !== undefined) return found;
+    const rows = listStoryRows(run, start + 1, Math.min(lastStep, start + BLOCK_STEPS));
+    const found = direction === 1 ? rows.find(isLater) : rows.findLast(isEarlier);
+    if (found !== undefined) return getMainStep(found, run).step;
     step = findEventfulStep(run, direction === 1 ? start + BLOCK_STEPS : start + 1, direction);
   }
   return null;

@@ -75,3 +75,22 @@ test('keys, menus, panels and a practice question give immediate feedback', { ta
   }
   console.log(times.join('\n'));
 });
+
+test('a link shows its moment without the commands, and keys that are pressed meanwhile take effect in order', async ({
+  page,
+}) => {
+  const letLinksGo = await holdBack(page, '**/assets/links-*.js');
+  const letCommandsGo = await holdBack(page, '**/assets/{commands,texts}-*.js');
+  await page.goto('./#/run?do=crash-S2@300ms&at=400ms', { waitUntil: 'commit' });
+  await page.locator('#root .shell').waitFor({ state: 'attached' });
+
+  await page.keyboard.press('ArrowRight');
+  letLinksGo();
+  await expect(page.locator('[data-server="2"]')).toHaveAttribute('aria-label', /crashed/);
+  for (const key of ['Home', 'Shift+ArrowRight', 'Shift+ArrowRight', 'Control+k']) await page.keyboard.press(key);
+  await page.keyboard.type('heal');
+  letCommandsGo();
+
+  await expect(page.getByRole('dialog').getByRole('combobox')).toHaveValue('heal');
+  expect((await getCursorPosition(page)).step).toBe(2);
+});

@@ -4,7 +4,7 @@ import { findAdjacentRowStep } from '#story/navigation.ts';
 import { listStoryRows } from '#story/rows.ts';
 import { replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { findMovable, findReceivedAt, planMove } from '#timeline/editing/move.ts';
-import { getRunAhead } from '#timeline/playback/look-ahead.ts';
+import { getRunAhead, simulateAhead } from '#timeline/playback/look-ahead.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../run-timeline.ts';
 
@@ -34,6 +34,22 @@ it('steps through every row in both directions, without simulating the run itsel
   ).toEqual([...rows.keys()]);
   expect(rows.at(-1)?.kind).toBe('election');
   expect(visited.slice(1).map((step) => findAdjacentRowStep(timeline, step, -1) ?? 0)).toEqual(visited.slice(0, -1));
+});
+
+it('simulates the future once, and finds the same rows however far it has looked before', () => {
+  const stuck: Scenario = { raftlight: 1, servers: 3, actions: [{ at: 300, do: 'crash', server: 'S1' }] };
+  const [fresh, looked] = [runTimeline(stuck, { steps: 5 }), runTimeline(stuck, { steps: 5 })];
+
+  const copy = simulateAhead(looked, 1_000_000).run;
+  expect(simulateAhead(looked, 5_000_000).run).toBe(copy);
+  expect(looked.steps).toBe(5);
+
+  for (let step = 5; step < 200; step += 7) {
+    for (const timeline of [fresh, looked]) timeline.extendTo({ steps: step });
+    const alone = runTimeline(stuck, { steps: step });
+    expect(findAdjacentRowStep(fresh, step, 1)).toBe(findAdjacentRowStep(alone, step, 1));
+    expect(findAdjacentRowStep(looked, step, 1)).toBe(findAdjacentRowStep(alone, step, 1));
+  }
 });
 
 it('forecasts the steps that the run then takes', () => {

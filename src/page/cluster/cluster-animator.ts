@@ -19,7 +19,7 @@ import {
   nameMovingMessages,
   nameRestingMessages,
 } from '#picture/messages/message-names.ts';
-import { setPageTimeout } from '#scheduler/page-lifetime.ts';
+import { requestPageFrame, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { shouldEase } from '../hooks/motion.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
@@ -57,6 +57,8 @@ export class ClusterAnimator {
   private wasMoving = false;
   /** After a far seek all messages change, so they are drawn in a separate task. */
   private isRenderDeferred = false;
+  /** Whether the latest frame's messages are still to be drawn. */
+  private isStale = false;
 
   /** Subscribes to frames and to the selection. Returns a cleanup function. */
   start(): () => void {
@@ -91,17 +93,16 @@ export class ClusterAnimator {
   show(moment: AnimationFrameState): void {
     const { world, motion } = moment;
     const before = this.moment ?? moment;
-    // A pause reaches the frame before React has rendered the resting picture's emphasis. Drawing now would place and
-    // fade in names that are thrown away at once.
-    const hasStopped = before.motion !== null && motion === null;
-    if (hasStopped || Math.abs(world.step - before.world.step) > FAR_JUMP_STEPS) this.showMessagesLater();
+    if (Math.abs(world.step - before.world.step) > FAR_JUMP_STEPS) this.showMessagesLater();
     const isBetweenEvents = motion !== null && world === this.moment?.world;
     this.moment = moment;
     this.wasMoving = before.motion !== null;
 
     for (const [element, gauge] of this.gauges) this.updateGauge(element, gauge);
     const standsStill = isBetweenEvents && this.context !== null && isFlood(listDrawnMessages(world, this.context));
-    if (!standsStill) this.showMessages();
+    const restsAnew = motion === null && (before.motion !== null || world !== before.world);
+    if (restsAnew) this.showMessagesBeforePaint();
+    else if (!standsStill) this.showMessages();
   }
 
   /** Updates a gauge's element on every frame. Returns a cleanup function. */
@@ -118,6 +119,14 @@ export class ClusterAnimator {
     if (dash !== element.getAttribute('stroke-dasharray')) element.setAttribute('stroke-dasharray', dash);
   }
 
+  /** A new resting moment arrives before React has rendered its emphasis. `setLayout` usually draws both at once. */
+  private showMessagesBeforePaint(): void {
+    this.isStale = true;
+    requestPageFrame(() => {
+      if (this.isStale) this.showMessages();
+    });
+  }
+
   private showMessagesLater(): void {
     this.isRenderDeferred = true;
     setPageTimeout(() => {
@@ -130,6 +139,7 @@ export class ClusterAnimator {
     const { moment: frame, context, taken, focus } = this;
     const layer = this.messages.current;
     if (frame === null || context === null || taken === null || layer === null || this.isRenderDeferred) return;
+    this.isStale = false;
 
     const { timeline, world, displayUs, towardsNext, motion } = frame;
     const { step } = world;

@@ -37,8 +37,7 @@ export function installKeyboardShortcuts(): (find: FindKeyHandler) => void {
     if (handle === null) return;
     // Keep the default action of Esc, so that the browser can close its own popups.
     if (press.key !== 'Esc') event.preventDefault();
-    // In presentation mode, ignore auto-repeat from a clicker button that is held down.
-    if (!event.repeat || !isPresentationMode(appStore.getState())) handle();
+    if (!isUnwantedRepeat(event)) handle();
   };
   document.addEventListener('keydown', onKeyDown, { signal });
 
@@ -46,6 +45,14 @@ export function installKeyboardShortcuts(): (find: FindKeyHandler) => void {
     findHandler = find;
     for (const press of queue.splice(0)) find(press)?.();
   };
+}
+
+/** A repeat that has waited longer than this was queued behind an earlier one. */
+const MAX_REPEAT_DELAY_MS = 50;
+
+/** A clicker's button may be held by accident. Elsewhere, a held key goes only as fast as the page can follow it. */
+function isUnwantedRepeat({ repeat, timeStamp }: KeyboardEvent): boolean {
+  return repeat && (isPresentationMode(appStore.getState()) || performance.now() - timeStamp > MAX_REPEAT_DELAY_MS);
 }
 
 /** Ctrl K would focus the browser's search field, and Space would also press the button that was clicked last. */

@@ -134,6 +134,7 @@ export async function advanceScene(): Promise<void> {
     revealAnswerWithoutGuess(question.stopIndex, skipToNextStop);
   else if (question?.stage === 'resolved' && hasUnreadStopText(state, question)) dismissAnswer(question.stopIndex);
   else if (isNextStopImmediate(state)) playStep(() => state.jumpToStop(1));
+  else if (appStore.playhead.reducedMotion()) state.jumpToStop(1, () => void openNextScene());
   else state.play();
 
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();

@@ -78,7 +78,7 @@ export function findNextWhatIfStep(state: AppState): number | null {
   // A small protocol has no story, so each of its events is a row.
   const hasStory = state.scenario.lesson === undefined;
   const next = hasStory ? findAdjacentRowStep(timeline, step, 1) : step + 1;
-  const run = next !== null && next > timeline.steps ? simulateAhead(timeline, endUs) : timeline;
+  const run = next !== null && next > timeline.steps ? simulateAhead(timeline, endUs).run : timeline;
   if (next !== null && next <= run.steps && run.index.atUs(next) <= endUs) return next;
 
   const outcomeStep = hasStory ? findOutcomeStep(state) : step;
@@ -101,12 +101,12 @@ function findOutcomeStep(state: AppState): number {
   if (timeline.index.atUs(step) > endUs) return step;
 
   const changeStep = getLatestChange(state).step;
-  const run = simulateAhead(timeline, timeline.index.atUs(step) + timeline.spec.electionTimeout.highUs);
-  const ends = listStoryRows(run, Math.max(changeStep, step - BLOCK_STEPS), Math.min(run.steps, step + BLOCK_STEPS))
+  const { run, lastStep } = simulateAhead(timeline, timeline.index.atUs(step) + timeline.spec.electionTimeout.highUs);
+  const ends = listStoryRows(run, Math.max(changeStep, step - BLOCK_STEPS), Math.min(lastStep, step + BLOCK_STEPS))
     .map((row) => ({ main: getMainStep(row, run).step, last: getLastStep(row).step }))
     .filter(({ main }) => main <= step)
     .map(({ main, last }) => Math.max(main + 1, last));
-  return Math.min(run.steps, Math.max(changeStep + 1, ...ends));
+  return Math.min(lastStep, Math.max(changeStep + 1, ...ends));
 }
 
 function getEndUs(state: AppState): number {

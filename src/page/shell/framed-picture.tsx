@@ -1,5 +1,5 @@
 import './frame.css';
-import type { CSSProperties, ReactNode } from 'react';
+import { type CSSProperties, type ReactNode, useLayoutEffect, useState } from 'react';
 import type { World } from '#engine/cluster/types.ts';
 import { takesPart } from '#engine/protocols/process-state.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
@@ -21,6 +21,10 @@ export function FramedPicture({ layout, children }: { readonly layout: Layout; r
   // A scene counts its rows once, so that a server that joins does not rearrange the panes.
   const rows = useAppState((state) => countTableRows(getSceneSurvey(state)?.fullestWorld ?? getWorldAtCursor(state)));
 
+  // The panes mount once the space is divided, still before the paint. They would otherwise be drawn at two sizes.
+  const [isDivided, setDivided] = useState(false);
+  useLayoutEffect(() => setDivided(true), []);
+
   const first = getPreferredSize(main.active, rows, layout);
   const second = getPreferredSize(beside[0]?.active ?? 'logs', rows, layout);
   const { direction, share } = splitPicture(space, first, second);
@@ -32,7 +36,7 @@ export function FramedPicture({ layout, children }: { readonly layout: Layout; r
       data-direction={direction}
       style={{ '--share': `${100 * share}%` } as CSSProperties}
     >
-      {children}
+      {isDivided && children}
     </div>
   );
 }

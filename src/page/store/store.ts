@@ -275,7 +275,8 @@ function navigationActions() {
     },
     pause: () => {
       const cursor = appStore.playhead.settle();
-      appStore.setState({ playing: false, cursor });
+      const state = appStore.getState();
+      if (state.playing || state.cursor !== cursor) appStore.setState({ playing: false, cursor });
     },
     setSpeed: (speed) => appStore.setState({ speed: speed === null ? null : clamp(speed, 0.001, 1) }),
     stepForward: () => {

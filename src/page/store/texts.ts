@@ -12,19 +12,22 @@ import { useAppState } from './hooks.ts';
 import { currentTimeline, showsEveryEvent } from './store.ts';
 import type { AppState } from './types.ts';
 
+/** Most components read this. With a selector that keeps its identity, React does less for each of their renders. */
+const selectLanguage = (state: AppState): Language => state.language;
+
 /** Returns the UI texts in the user's language. */
 export function useTexts(): Texts {
-  return getTexts(useAppState((state) => state.language));
+  return getTexts(useAppState(selectLanguage));
 }
 
 /** Returns a feature's texts in the user's language. `getTexts` comes from the feature's `texts` folder. */
 export function useFeatureTexts<T>(getTexts: (language: Language) => T): T {
-  return getTexts(useAppState((state) => state.language));
+  return getTexts(useAppState(selectLanguage));
 }
 
 /** Returns a function that translates a scenario's text into the user's language, falling back to the original. */
 export function useSceneTextLocalizer(): (text: TranslatedTextJson | string) => string {
-  const language = useAppState((state) => state.language);
+  const language = useAppState(selectLanguage);
   const about = useAppState((state) => state.scenario.about);
   return createSceneTextLocalizer(language, about);
 }

@@ -5,6 +5,7 @@ import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx
 import { FEATURES } from '#features/list.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { listPageCommands } from '#page/commands/page-commands.ts';
+import CommandPaletteDialog from '#page/dialogs/palette-dialog.tsx';
 import { buildMenuEntries } from '#page/menus/menu-entries.ts';
 import { createCommand, createCommandContext } from '#page/store/command.ts';
 import { registerFeatures } from '#page/store/feature.ts';
@@ -53,9 +54,27 @@ it('finds the variants of a scene by the scene’s keywords', async () => {
   expect(screen.getAllByRole('option').filter(({ textContent }) => textContent.includes(title))).toHaveLength(1);
 });
 
-it('ignores letters typed for a dialog that is still loading', async () => {
-  await userEvent.keyboard('{Control>}k{/Control}?');
+it('drops the repeats of a held key that have waited for the page', () => {
+  const repeat = (waitedMs: number) => {
+    const event = new KeyboardEvent('keydown', { key: 'ArrowRight', shiftKey: true, repeat: true, bubbles: true });
+    Object.defineProperty(event, 'timeStamp', { get: () => performance.now() - waitedMs });
+    document.body.dispatchEvent(event);
+  };
+  const { step } = app().cursor;
+
+  repeat(200);
+  expect(app().cursor.step).toBe(step);
+  repeat(-60_000);
+  expect(app().cursor.step).toBe(step + 1);
+});
+
+it('keeps the letters typed for the palette while it loads, and takes none for a shortcut', async () => {
+  await userEvent.keyboard('{Control>}k{/Control}S1 crash?');
   expect(appStore.getState().dialog).toEqual({ kind: 'palette' });
+  render(<CommandPaletteDialog />);
+  expect(screen.getByRole('combobox')).toHaveValue('S1 crash?');
+
+  cleanup();
   closeDialog();
   await userEvent.keyboard('?');
   expect(appStore.getState().dialog).toEqual({ kind: 'help' });

@@ -2,9 +2,7 @@ import { type CSSProperties, memo, useMemo, useState } from 'react';
 import type { Pass, Visit } from '#languages/code/model/language/interpreter.ts';
 import type { Block, Line } from '#languages/code/model/language/lines.ts';
 import { getFunctionName, type Listing } from '#languages/code/model/listing.ts';
-import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
-import { useFeatureTexts } from '#page/store/texts.ts';
 import type { ShownVisit } from '../model/code-path.ts';
 import { countShownLines, isDecisive, pickRound } from '../model/code-path.ts';
 import { useCodeView } from './code-context.ts';
@@ -31,8 +29,8 @@ const NOT_RUN: Pick<Visit, 'passes' | 'calls'> = { passes: [], calls: [] };
 
 /** A line, the functions that it called, and the lines below it. */
 export const CodeBlock = memo(function BlockRows({ block, visit, values, visitedIds, caller, within }: Props) {
-  const { listing: labels, brokenRules } = useFeatureTexts(getListingTexts);
-  const { listing, breakpointIds, openRow } = useCodeView();
+  const { listing, texts, breakpointIds, openRow } = useCodeView();
+  const { listing: labels, brokenRules } = texts;
   const [position, showNextRound] = useRound(visit, values);
   const { passes, calls } = visit ?? NOT_RUN;
   const round = passes[position];
@@ -50,7 +48,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
   const startsPath = visit !== undefined && caller === undefined && block.depth === 0;
   const note = (
     <>
-      <SwitchName line={block} listing={listing} />
+      {block.addedBy !== undefined && <SwitchName line={block} listing={listing} />}
       {mark === 'failed' && <b className="code-switch code-fault">{labels.crashesHere}</b>}
       {visit !== undefined && values !== undefined && <Values visit={visit} round={round} values={values} />}
     </>
@@ -76,10 +74,12 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
           {visit !== undefined && values !== undefined && (
             <MessageButtons visit={visit} values={values} startsPath={startsPath} />
           )}
-          <RestoreButton line={block} />
+          {(block.removedBy ?? block.addedBy) !== undefined && <RestoreButton line={block} />}
         </CodeLine>
       )}
-      <DeviationSentence visit={visit} values={values} />
+      {visit !== undefined && values?.deviation?.visit === visit && (
+        <p className="code-bug code-deviation">{values.deviation.sentence}</p>
+      )}
       {bugs.map(({ name }) => (
         <p key={name} className="code-bug">
           {labels.brokenRule(brokenRules[name])}
@@ -95,26 +95,24 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
           within={block.statement.kind === 'if' ? decision : undefined}
         />
       )}
-      {block.body.map((inner) => (
-        <CodeBlock
-          key={getRowKey(inner)}
-          block={inner}
-          visit={round?.visits.find((each) => each.block === inner)}
-          values={values}
-          visitedIds={visitedIds}
-          caller={caller}
-          within={decision}
-        />
-      ))}
+      {block.body.map((inner) => {
+        // A line that has not run gets no props that change with each event, and so is not rendered again.
+        const innerVisit = round?.visits.find((each) => each.block === inner);
+        return (
+          <CodeBlock
+            key={getRowKey(inner)}
+            block={inner}
+            visit={innerVisit}
+            values={innerVisit && values}
+            visitedIds={visitedIds?.has(inner.id) === true ? visitedIds : undefined}
+            caller={caller}
+            within={innerVisit !== undefined || openRow !== null ? decision : undefined}
+          />
+        );
+      })}
     </>
   );
 });
-
-function DeviationSentence({ visit, values }: Pick<Props, 'visit' | 'values'>) {
-  const deviation = values?.deviation;
-  if (visit === undefined || deviation?.visit !== visit) return null;
-  return <p className="code-bug code-deviation">{deviation.sentence}</p>;
-}
 
 /** Below its call, the first line of a function without parameters would only repeat the call. */
 function repeatsCall(visit: Visit | undefined): boolean {
@@ -148,7 +146,7 @@ const CALLS_PER_PAGE = 10;
 
 /** The functions that one line called. A comprehension can call thousands, so they open a few at a time. */
 function Calls({ calls, row, ...props }: Omit<CallProps, 'call'> & Pick<Visit, 'calls'>) {
-  const { listing: labels } = useFeatureTexts(getListingTexts);
+  const { listing: labels } = useCodeView().texts;
   const [limit, setLimit] = useState(CALLS_PER_PAGE);
   const keyStack = props.values?.keyStack ?? [];
   const shown = [...calls.entries()].filter(([position, call]) => position < limit || keyStack.includes(call));
@@ -171,7 +169,7 @@ function Calls({ calls, row, ...props }: Omit<CallProps, 'call'> & Pick<Visit, '
 
 /** A function below the line that called it. A recursion or a very long call opens level by level. */
 function Call({ call, row, depth, values, within }: CallProps) {
-  const { listing: labels } = useFeatureTexts(getListingTexts);
+  const { listing: labels } = useCodeView().texts;
   const { listing } = useCodeView();
   const [opened, setOpened] = useState<Visit | null>(null);
 
@@ -198,7 +196,7 @@ function Call({ call, row, depth, values, within }: CallProps) {
 
 /** Stands at the first line of each of the user's changes. */
 export function RestoreButton({ line }: { readonly line: Line }) {
-  const { editing } = useFeatureTexts(getListingTexts).listing;
+  const { editing } = useCodeView().texts.listing;
   const { listing, canEdit } = useCodeView();
   const change = line.removedBy ?? line.addedBy;
   if (!canEdit || change?.kind !== 'edit') return null;
@@ -235,7 +233,7 @@ function useRound(visit: Visit | undefined, values: ValueContext | undefined): r
 
 /** Names the switch at the first line of each group that it adds. */
 function SwitchName({ line, listing: { lines } }: { readonly line: Line; readonly listing: Listing }) {
-  const { switches } = useFeatureTexts(getListingTexts).listing;
+  const { switches } = useCodeView().texts.listing;
   const { addedBy } = line;
   if (addedBy?.kind !== 'switch') return null;
 

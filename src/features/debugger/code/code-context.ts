@@ -1,10 +1,13 @@
 import { createContext, use } from 'react';
 import { assert } from '#base/assert.ts';
 import type { Listing } from '#languages/code/model/listing.ts';
+import type { ListingTexts } from '#languages/code/texts/listing.ts';
 
 /** What all lines of the code pane share. It does not change from one event to the next. */
 interface CodeView {
   readonly listing: Listing;
+  /** Hundreds of rows read these here, and so need no subscription to the store. */
+  readonly texts: ListingTexts;
   /** The IDs of the lines that have an enabled breakpoint. Null while line breakpoints are off. */
   readonly breakpointIds: ReadonlySet<string> | null;
   readonly canEdit: boolean;

@@ -1,8 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { Line } from '#languages/code/model/language/lines.ts';
-import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
-import { useFeatureTexts } from '#page/store/texts.ts';
 import { useCodeView } from './code-context.ts';
 import { CodeText, getChangeMark } from './code-text.tsx';
 import { isPartlySelected } from './copy-lines.ts';
@@ -27,8 +25,8 @@ export function canRun({ statement, removedBy }: Line): boolean {
 
 /** A row of the listing. Its margin toggles a breakpoint, and the rest its card. The arrow keys lead from row to row. */
 export function CodeLine({ line, row, depth, mark, note, isTabStop = false, isKey = false, children }: Props) {
-  const { listing: labels } = useFeatureTexts(getListingTexts);
-  const { breakpointIds, openRow, toggleRow, announce } = useCodeView();
+  const { texts, breakpointIds, openRow, toggleRow, announce } = useCodeView();
+  const labels = texts.listing;
   // After a click, Space keeps playing and pausing the run.
   const hasPointerFocus = useRef(false);
   const canBreak = breakpointIds !== null && canRun(line);

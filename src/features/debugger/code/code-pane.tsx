@@ -81,7 +81,8 @@ function StartFault() {
 }
 
 function RaftCode() {
-  const { listing: labels } = useFeatureTexts(getListingTexts);
+  const texts = useFeatureTexts(getListingTexts);
+  const labels = texts.listing;
   const { column, isDebugging } = useLayout();
   const { timeline, step, isPlaying, concealment, listing, paths, noPathReason, faults } = useTracedEvent();
   const deviation = useDeviation({ timeline, step });
@@ -110,13 +111,14 @@ function RaftCode() {
   const context = useMemo(
     () => ({
       listing,
+      texts,
       breakpointIds: concealment === null ? new Set(lineIds) : null,
       canEdit,
       openRow,
       toggleRow,
       announce,
     }),
-    [listing, concealment, lineIds, canEdit, openRow, toggleRow],
+    [listing, texts, concealment, lineIds, canEdit, openRow, toggleRow],
   );
 
   return (

@@ -1,5 +1,5 @@
 import './code-text.css';
-import { Fragment, type ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { formatCode, getLineComment } from '#languages/code/describe/code-lines.ts';
 import { isChangedLine, type Line } from '#languages/code/model/language/lines.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
@@ -26,7 +26,7 @@ function withBreakOpportunities(code: string): ReactNode[] {
 }
 
 /** The code and the comment of a line. */
-export function CodeText({ line }: { readonly line: Line }) {
+export const CodeText = memo(function LineText({ line }: { readonly line: Line }) {
   const texts = useFeatureTexts(getListingTexts);
   const code = useAppState(({ scenario }) => formatCode(line, scenario.rules));
   const comment = getLineComment(line, texts);
@@ -37,14 +37,10 @@ export function CodeText({ line }: { readonly line: Line }) {
       {isChangedLine(line) && <span className="visually-hidden">{spokenChange}</span>}
       <code className="code-source" translate="no">
         {[...code.split(KEYWORD).entries()].map(([position, part]) =>
-          position % 2 === 1 ? (
-            <b key={position}>{part}</b>
-          ) : (
-            <Fragment key={position}>{withBreakOpportunities(part)}</Fragment>
-          ),
+          position % 2 === 1 ? <b key={position}>{part}</b> : withBreakOpportunities(part),
         )}
       </code>
       {comment !== undefined && <span className="code-comment">{`# ${comment}`}</span>}
     </>
   );
-}
+});

@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import { CLAUSE_IDS, CLAUSES, type ClauseId, EXTENSION_BOXES } from '#languages/code/model/paths/clauses.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { getSummaryTexts } from '#languages/code/texts/summary.ts';
@@ -11,7 +12,7 @@ export function getClauseRowKey(id: ClauseId): string {
 }
 
 /** The rules beyond Figure 2 in words, with their sources. */
-export function ExtensionRules() {
+export const ExtensionRules = memo(function RulesInWords() {
   const { listing: labels } = useFeatureTexts(getListingTexts);
   const { summary, ruleSource } = useFeatureTexts(getSummaryTexts);
   const { openRow } = useCodeView();
@@ -31,4 +32,4 @@ export function ExtensionRules() {
       ))}
     </details>
   );
-}
+});

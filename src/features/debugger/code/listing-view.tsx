@@ -36,8 +36,9 @@ export function ListingView({ timeline, step, paths, faults }: Props) {
       ))}
       <div className="code-lines" data-has-path={first !== undefined || undefined}>
         {listing.blocks.map((block) =>
+          // Both forms have the rows as their second child, so that React keeps them when a path comes or goes.
           block === first?.visit.block ? (
-            <div key={block.id} className="code-function code-path">
+            <div key={getRowKey(block)} className="code-function code-path">
               <div
                 className="code-path-name"
                 aria-hidden="true"
@@ -65,6 +66,7 @@ export function ListingView({ timeline, step, paths, faults }: Props) {
             </div>
           ) : (
             <div key={getRowKey(block)} className={block.depth === 0 ? 'code-function' : undefined}>
+              {null}
               <CodeBlock block={block} visitedIds={visitedIds.has(block.id) ? visitedIds : undefined} />
             </div>
           ),

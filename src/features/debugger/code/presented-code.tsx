@@ -42,7 +42,8 @@ export default function PresentedCode() {
 }
 
 function LargeCode() {
-  const { listing: labels } = useFeatureTexts(getListingTexts);
+  const texts = useFeatureTexts(getListingTexts);
+  const labels = texts.listing;
   const { timeline, step, isPlaying, concealment, listing, paths, noPathReason } = useTracedEvent();
   const canEdit = useAppState(allowsEditing);
   const isInHeadline = useAppState((state) => !hasStops(state) && isEventRequested(state));
@@ -59,8 +60,8 @@ function LargeCode() {
   const showsAll = wantsAll || paths.length === 0 || openRow?.startsWith(DECIDING_ROW_PREFIX) === false;
   const showsExcerpt = !showsAll && !isSearching;
   const context = useMemo(
-    () => ({ listing, breakpointIds: null, canEdit, openRow, toggleRow }),
-    [listing, canEdit, openRow, toggleRow],
+    () => ({ listing, texts, breakpointIds: null, canEdit, openRow, toggleRow }),
+    [listing, texts, canEdit, openRow, toggleRow],
   );
 
   return (

@@ -28,7 +28,7 @@ type Delivery =
 export function findDelivery(timeline: Timeline, { step, to, earlierSends }: Send): Delivery {
   const sender = timeline.index.server(step);
   const startUs = timeline.index.atUs(step);
-  const run = simulateAhead(timeline, startUs + MAX_FLIGHT_US);
+  const { run } = simulateAhead(timeline, startUs + MAX_FLIGHT_US);
   const lastStep = run.index.stepAt(startUs + MAX_FLIGHT_US);
 
   // A message may wait for the disk, and leave in a later step.

@@ -4,6 +4,7 @@ import type { TraceEvent } from '#engine/cluster/types.ts';
 import { Button } from '#page/controls/button.tsx';
 import { type ScanProgress, ScanProgressBar, useScans } from '#page/controls/scan-progress.tsx';
 import { useWork } from '#page/hooks/use-work.ts';
+import { takeTypedAhead } from '#page/input/type-ahead.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
@@ -105,7 +106,7 @@ export function EventSearchField({ search }: { readonly search: SearchState }) {
   const input = useRef<HTMLInputElement>(null);
   const [caret, setCaret] = useState(0);
   const id = useId();
-  useFocusOnRequest(input);
+  useFocusOnRequest(input, onChange);
 
   const { from, words } = getQueryCompletions(value, caret, servers);
   const before = value.slice(0, from);
@@ -165,14 +166,18 @@ export function EventSearchField({ search }: { readonly search: SearchState }) {
   );
 }
 
-function useFocusOnRequest(input: { readonly current: HTMLInputElement | null }): void {
+function useFocusOnRequest(
+  input: { readonly current: HTMLInputElement | null },
+  setText: (text: string) => void,
+): void {
   const isRequested = useAppState((state) => state.requestedField === 'eventSearch');
   useEffect(() => {
     if (!isRequested) return;
     input.current?.focus();
     input.current?.select();
+    takeTypedAhead(setText);
     clearFocusRequest();
-  }, [input, isRequested]);
+  }, [input, setText, isRequested]);
 }
 
 /** A running search and its results so far. */

@@ -1,4 +1,12 @@
-import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useMemo, useState } from 'react';
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+  useDeferredValue,
+  useLayoutEffect,
+  useMemo,
+  useState,
+} from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { useElementSize } from '#page/hooks/use-size.ts';
 import { openClickedMark } from '#page/input/pointing.ts';
@@ -64,6 +72,8 @@ export function StoryView({ story, step, events, foundSteps, onOpen, isOpen, bef
   const visible = { top: scrollTop - overscan, bottom: scrollTop + size.height + overscan };
   const controls = { sheet, current, step, visible, onPress };
   const drawn = sheet.drawing.items[current];
+  // The handles are transparent buttons over the drawing, so the paint need not wait for them.
+  const handles = useDeferredValue(<Handles {...controls} />, null);
 
   const goToRow = (target: number): void => {
     const isOnTheWay = (other: number | null): boolean =>
@@ -112,7 +122,7 @@ export function StoryView({ story, step, events, foundSteps, onOpen, isOpen, bef
               />
             )}
             {/* Their labels cost a replay, and the scroll container has the pointer anyway. */}
-            {pointer === null && <Handles {...controls} />}
+            {pointer === null && handles}
             <EventLines {...controls} />
           </>
         )}
