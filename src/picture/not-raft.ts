@@ -23,7 +23,7 @@ export function listNotRaftReasons(
   );
 
   const reasons = [...new Set(rules), ...custom];
-  if (scenario.code !== undefined) reasons.push(texts.edits.code);
+  if (scenario.code !== undefined && timeline.spec.code?.isUnchanged !== true) reasons.push(texts.edits.code);
   if (scenario.secret === true) reasons.push(texts.secretBrokenRule);
   if (findFirstManualEditStep(timeline, step) !== null) reasons.push(texts.edits.byHand);
   if (listOverruledSteps(timeline, step).length > 0) reasons.push(texts.edits.forced);

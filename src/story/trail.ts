@@ -65,6 +65,8 @@ export interface Deposal {
   readonly term: number;
   /** The messages that carried the term, from the server that had it first. */
   readonly path: readonly ClusterEnvelope[];
+  /** Whether the text tells only of the last message, which makes the others earlier ones. */
+  readonly isAboutLastHop?: boolean;
   /** That server, if it is not in the configuration of the former leader. */
   readonly outsider: Address | null;
 }

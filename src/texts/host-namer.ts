@@ -23,6 +23,7 @@ export function getNamerAt(scenario: Scenario, spec: ClusterSpec, step: number):
 
   return scriptNamers(spec, [scenario], () => {
     const script: ScriptLocator = {
+      isBesideCode: spec.code !== undefined,
       findLine: (located) => findScriptLine(spec, located),
       getText: (line) => getScriptLineText(spec, line),
     };

@@ -4,6 +4,8 @@ import type { Texts } from './texts.ts';
 
 /** Says where in its script a step of a run is. */
 export interface ScriptLocator {
+  /** Whether the run has edited code, whose lines the script's could be taken for. */
+  readonly isBesideCode: boolean;
   /** Null for a step after the script. */
   readonly findLine: (step: number) => number | null;
   readonly getText: (line: number) => string;

@@ -130,6 +130,8 @@ export interface ServerProgram {
   readonly hasSnapshots: boolean;
   /** Whether it is its author's own, and no edit of the listing. This changes only how it is shown. */
   readonly isOwn: boolean;
+  /** Whether its lines are those of the listing, as after an edit has been typed away. */
+  readonly isUnchanged: boolean;
   step(task: ServerTask): ServerOutcome;
 }
 

@@ -4,6 +4,7 @@ import { usToMs } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import { parseAddress } from '#engine/cluster/names.ts';
 import type { QueryScalar } from '#scenario/conditions/values.ts';
+import { formatScriptLine } from '#texts/describe/phrases.ts';
 import { describeMilestone, describeValueChange } from '#texts/describe/value-history.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -138,6 +139,6 @@ export function HistoryLink({ step, role, subject = null, children }: LinkProps)
 
 export function formatRoundedPosition({ index }: Timeline, step: number, name: HostNamer, texts: Texts): string {
   const line = name.script?.findLine(step) ?? null;
-  if (line !== null) return texts.transport.line(line);
+  if (line !== null) return formatScriptLine(line, { name, texts });
   return step === 0 ? texts.markCard.start : `${Math.round(usToMs(index.atUs(step)))} ms`;
 }

@@ -13,7 +13,9 @@ import { Button } from '../controls/button.tsx';
 import { getShortcutKey } from '../input/keyboard-layout.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { type CommandContext, createCommandContext, hasKey, isEnabled, type UiCommand } from '../store/command.ts';
+import { isShownToOthers } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { withLoadError } from '../store/resource-loading.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { cancelMenu, closeMenu, pinPreview } from '../store/view/open-menu.ts';
 import type { MenuRequest, MenuTarget } from '../store/view/view-types.ts';
@@ -63,6 +65,12 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
 
   const choose = (command: UiCommand): void => {
     if (isEnabled(command)) runCommand(command.run, request);
+  };
+  // The arrival could answer an open question, and a lecturer moves by stops.
+  const leadsToEnds = !hidden.outcomes && !isShownToOthers(store);
+  const goTo = (end: 'goToSending' | 'goToArrival'): void => {
+    closeMenu();
+    void withLoadError('rest', import('./message-ends.ts')).then((ends) => ends[end](envelope));
   };
   const turnPage = (by: number): void => setIndex((index + by + envelopes.length) % envelopes.length);
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
@@ -127,6 +135,16 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
           {isExpanded ? labels.fewer : texts.menus.more}
         </Button>
       </div>
+      {leadsToEnds && (
+        <div className="message-card-actions">
+          <Button variant="quiet" onClick={() => goTo('goToSending')}>
+            {labels.toSending(name(from))}
+          </Button>
+          <Button variant="quiet" onClick={() => goTo('goToArrival')}>
+            {envelope.doomed ? labels.toLoss : labels.toArrival(name(to))}
+          </Button>
+        </div>
+      )}
       {[...reasons].map((reason) => (
         <p key={reason}>{texts.menus.notNow(reason)}</p>
       ))}

@@ -87,7 +87,14 @@ export function InvariantStatus() {
   const guarantees = rules.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (
     <>
-      <Button ref={button} className={className} aria-label={label} popoverTarget={list} data-short={short}>
+      <Button
+        ref={button}
+        className={className}
+        aria-label={label}
+        title={hasEditedCode ? narration.fewerRules : undefined}
+        popoverTarget={list}
+        data-short={short}
+      >
         <span>{label}</span>
       </Button>
       <div id={list} popover="auto" role="dialog" aria-label={label} className="safety-list" onBeforeToggle={onToggle}>

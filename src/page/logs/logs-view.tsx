@@ -1,6 +1,8 @@
 import './logs.css';
 import { type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
+import { listServerHosts } from '#engine/cluster/hosts.ts';
+import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import { MAX_SERVERS_WITH_ROLES } from '#picture/cluster/ring.ts';
 import { expandBox, type Size } from '#picture/layout/point.ts';
 import { drawLogCell, type LogCell } from '#picture/logs/log-cell.ts';
@@ -69,6 +71,18 @@ function isElectionStep({ timeline, step }: TimelineStep): boolean {
     .some(({ fact }) => 'envelope' in fact && fact.envelope.message.type.startsWith('RequestVote'));
 }
 
+/** Whether a server has a term or a vote that its disk lacks, and is not writing it. Raft never leaves one so. */
+function hasUnsavedVote({ timeline, step }: TimelineStep): boolean {
+  if (hasUnchangedRules(timeline.spec)) return false;
+  return listServerHosts(timeline.worldAt(step)).some(
+    ({ up, writes, disk, state: { raft } }) =>
+      up &&
+      writes.length === 0 &&
+      disk !== null &&
+      (disk.currentTerm !== raft.currentTerm || disk.votedFor !== raft.votedFor),
+  );
+}
+
 function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const drawn = useDisplayedStep('picture');
   const { timeline, step } = drawn;
@@ -97,6 +111,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
       ...((isDebugging || column === 'code') && { term: true }),
       ...(isDebugging && column === 'debugger' && { commitIndex: true }),
       ...(followsVote && { votedFor: true }),
+      ...((isDebugging || column === 'code') && hasUnsavedVote(drawn) && { disk: true }),
       progress,
       ...requestColumns(useAppStateShallow(listSceneColumns)),
       ...useAppState((state) => state.columns),

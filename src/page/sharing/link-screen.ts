@@ -1,4 +1,6 @@
 import { omit } from '#base/omit.ts';
+import { isSameMessage } from '#engine/simulation/choice.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isAboutExistingHosts, type LinkScreen } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { getPaneChoice } from '../layout/layout.ts';
@@ -13,6 +15,7 @@ import { chooseColumns, reorderTabs, showLinkedPanes, showWhyNotAnswer } from '.
 
 /** Converts between the page's state and what a link says about the screen. */
 
+type LinkedPanes = NonNullable<LinkScreen['panes']>;
 type LinkedView = Pick<ViewState, ViewFieldIn<'link'>>;
 
 /** Returns the panes, the selection and the open question, leaving out whatever is in its initial state. */
@@ -71,7 +74,7 @@ function toCurrentTabs(tabs: readonly string[], maximised: string | null): reado
 }
 
 /** Shows a link's panes in the current scene, without changing the saved ones. */
-function showPanes({ isOpen, tabs: linkedTabs, maximised }: NonNullable<LinkScreen['panes']>): void {
+function showPanes({ isOpen, tabs: linkedTabs, maximised }: LinkedPanes): void {
   // Released links name the code by its predecessor, the summary of the rules.
   const tabs = linkedTabs.map((name) => (name === 'rules' ? 'code' : name));
   const state = appStore.getState();
@@ -97,6 +100,18 @@ export function putEventBeforeLists(): void {
   reorderTabs(items.length > 0 ? [...front, openList] : front);
 }
 
+/** A phone's debugger shows one pane in place of the picture, so only the details can show a selected message. */
+function isMessageOutOfSight(selection: LinkScreen['selection'], { isOpen }: LinkedPanes): boolean {
+  const state = appStore.getState();
+  if (selection?.kind !== 'message' || !isOpen || !['phone', 'sideways'].includes(getLayout(state).screen))
+    return false;
+  return messagesInFlight(getWorldAtCursor(state)).some((envelope) => isSameMessage(envelope, selection.ref));
+}
+
+function withDetailsInFront(panes: LinkedPanes): LinkedPanes {
+  return { ...panes, tabs: ['details', ...panes.tabs], maximised: null };
+}
+
 /** Shows the panes, the selection and the question. Returns false if one of them names something that the run lacks. */
 export function showScreen({ panes, selection, whyNot, scriptLine, tie, columns }: LinkScreen): boolean {
   const isValid = (selection === undefined || existsInRun(selection)) && (whyNot === undefined || existsInRun(whyNot));
@@ -105,7 +120,8 @@ export function showScreen({ panes, selection, whyNot, scriptLine, tie, columns 
     showWhyNotAnswer(whyNot);
     showPanes({ isOpen: false, tabs: ['details'], maximised: null });
   }
-  if (panes !== undefined) showPanes(panes);
+  if (panes !== undefined)
+    showPanes(isValid && isMessageOutOfSight(selection, panes) ? withDetailsInFront(panes) : panes);
   if (columns !== undefined) chooseColumns(columns);
   if (scriptLine !== undefined) showScript(scriptLine);
   if (tie !== undefined) chooseTiedStop(tie);

@@ -2,6 +2,7 @@ import { weakMemoize } from '#base/memoize.ts';
 import { formatMs } from '#base/time.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { TranslatedTextJson } from '#scenario/types.ts';
+import { formatScriptLine } from '#texts/describe/phrases.ts';
 import { getHostNamer, getNamerAt } from '#texts/host-namer.ts';
 import { getTexts, type Language } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
@@ -76,7 +77,7 @@ export function useHostNamer(): HostNamer {
 /** Says briefly when a step is: its script line, such as `line 4`, or else its time. */
 export function formatStepPosition({ index }: Timeline, step: number, name: HostNamer, texts: Texts): string {
   const line = name.script?.findLine(step) ?? null;
-  return line === null ? `${formatMs(index.atUs(step))} ms` : texts.transport.line(line);
+  return line === null ? `${formatMs(index.atUs(step))} ms` : formatScriptLine(line, { name, texts });
 }
 
 /** Adds `localize`, which picks the current language from a scene's translated text. */

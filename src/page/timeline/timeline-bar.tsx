@@ -2,6 +2,7 @@ import './timeline-bar.css';
 import { useEffect, useRef, useState } from 'react';
 import { US_PER_MS } from '#base/time.ts';
 import { Icon } from '#picture/svg/icons.tsx';
+import { formatScriptLine } from '#texts/describe/phrases.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
@@ -11,7 +12,7 @@ import { subscribeFrame } from '../store/playback/frame.ts';
 import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { countScriptLines, getReachedLine } from '../store/script/script.ts';
 import { appStore, currentBranch, findVisibleStep } from '../store/store.ts';
-import { useHostNamer, useTexts } from '../store/texts.ts';
+import { useTextContext, useTexts } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 
@@ -107,7 +108,8 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
   // Re-render as a long-running task progresses, so that the event count includes the steps that it simulates.
   useAppState((state) => state.progress);
   const { name, parent } = useAppState(currentBranch);
-  const { script } = useHostNamer();
+  const context = useTextContext();
+  const { script } = context.name;
   const line = script?.findLine(step) ?? null;
   // A script that only sets up logs has lines, but no steps for the namer to locate.
   const isScripted = script !== undefined || linePosition !== null;
@@ -131,7 +133,9 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
     <div className="transport-position">
       <b>{title ?? transport.eventOf(step, lastStep)}</b>
       {isScripted && (
-        <div className="transport-time">{title === null && line !== null ? transport.line(line) : '\u00a0'}</div>
+        <div className="transport-time">
+          {title === null && line !== null ? formatScriptLine(line, context) : '\u00a0'}
+        </div>
       )}
       <div className="transport-time" hidden={isScripted}>
         {title !== null && <span className="transport-event">{transport.event(step)}</span>}

@@ -26,7 +26,7 @@ const HIGHLIGHT_MARGIN = 5;
 const MAX_STATE_LENGTH = 12;
 const REASON_ARROW = { thickness: 2.6 };
 /** Once free play has moved on, the arrow must not outweigh the messages in flight. */
-const PAST_REASON_ARROW = { thickness: 1.4, isStrong: false };
+export const PAST_REASON_ARROW = { thickness: 1.4, isStrong: false };
 
 /** Draws a moment's subject in the cluster: who has acted, and the messages that have decided it or were lost in it. */
 export function addSubjectMarks(

@@ -10,6 +10,7 @@ import { addMessageTrail } from '../messages/message-trail.ts';
 import type { ClusterOverlay } from './cluster.ts';
 import { getHostPosition } from './cluster-layout.ts';
 import { type ClusterDrawContext, TIMER_ARC_RADIUS } from './hosts.ts';
+import { PAST_REASON_ARROW } from './ring-subject.ts';
 
 /** Draws the trail in the cluster: the way of a term that deposed a leader, a snapshot's way, and restarted timers. */
 
@@ -55,15 +56,16 @@ export function createRingTrail({ deposal, snapshots, timerResets, wiped }: Trai
 function addDeposal(annotations: AnnotationLayout, deposal: Deposal | null, context: ClusterDrawContext): FigureMark[] {
   const { name, texts, omits } = context;
   if (deposal === null || omits?.includes('terms')) return [];
-  const { address, term, path, outsider } = deposal;
+  const { address, term, path, outsider, isAboutLastHop = false } = deposal;
 
-  const arrows = path.flatMap((hop) =>
-    addMessageTrail(
-      annotations,
-      { name: texts.cluster.term(term), envelopes: [hop], thickness: TRAIL_THICKNESS },
-      context,
-    ),
-  );
+  const label = texts.cluster.term(term);
+  const arrows = path.flatMap((hop) => {
+    const isEarlier = isAboutLastHop && hop !== path.at(-1);
+    const style = isEarlier
+      ? { ...PAST_REASON_ARROW, name: texts.trail.earlier(label) }
+      : { thickness: TRAIL_THICKNESS, name: label };
+    return addMessageTrail(annotations, { ...style, envelopes: [hop] }, context);
+  });
   annotations.add(
     address,
     'trail-name',

@@ -10,6 +10,7 @@ import type { FigureMark } from '../marks/mark.ts';
 
 const MIN_TIME_DIGITS = 3;
 const TIME_DIGIT_WIDTH = 7.4;
+const TIME_UNIT_WIDTH = 18;
 const TIME_GAP = 8;
 const NARROW_CELL_PADDING = 10;
 const WIDE_CELL_PADDING = 11;
@@ -21,6 +22,8 @@ export interface StoryLayout {
   readonly isStacked: boolean;
   /** The times are right-aligned here. 0 leaves them out. */
   readonly timeRight: number;
+  /** Whether each time has its unit, because the column's heading scrolls away. */
+  readonly hasTimeUnits?: boolean;
   readonly textLeft: number;
   readonly textWidth: number;
   readonly servers: readonly Address[];
@@ -84,7 +87,8 @@ export function computeStoryLayout(
     ...new Set(hosts.flatMap((host) => getRaftState(host)?.log ?? [])),
   ]);
   const lastMs = steps.reduce((latest, { atUs }) => Math.max(latest, Math.round(atUs / 1000)), 0);
-  const timeRight = MARGIN + Math.max(MIN_TIME_DIGITS, String(lastMs).length) * TIME_DIGIT_WIDTH;
+  const timeRight =
+    MARGIN + Math.max(MIN_TIME_DIGITS, String(lastMs).length) * TIME_DIGIT_WIDTH + (prefersText ? TIME_UNIT_WIDTH : 0);
   const textLeft = timeRight + TIME_GAP;
 
   const wantedLane = Math.max(ROOMY_LANE_WIDTH, Math.min(length, MAX_CELLS) * wideCell + 2 * LOG_GAP);
@@ -116,6 +120,7 @@ export function computeStoryLayout(
     width,
     isStacked,
     timeRight,
+    hasTimeUnits: prefersText,
     textLeft,
     textWidth: isStacked ? width - textLeft - MARGIN : besideWidth,
     servers,

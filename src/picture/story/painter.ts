@@ -326,7 +326,8 @@ export class StoryPainter {
   /** Returns a row's time in ms, or its line in a script. A column of line numbers is empty after the last line. */
   private formatMargin(row: StoryRow): string {
     const { atUs, scriptLine } = getMainStep(row, this.story.timeline);
-    return String(this.hasLineNumbers ? (scriptLine ?? '') : Math.round(atUs / 1000));
+    if (this.hasLineNumbers) return String(scriptLine ?? '');
+    return `${Math.round(atUs / 1000)}${this.layout.hasTimeUnits === true ? ' ms' : ''}`;
   }
 
   /** From the top: tags, arrows and their signs, new leaders, and logs. */

@@ -1,4 +1,5 @@
 import { formatFixedMs } from '#base/time.ts';
+import { formatScriptLine } from '#texts/describe/phrases.ts';
 import type { FigureInput } from '../figure-input.ts';
 
 /** Returns the title of a figure of one moment: its name, and the time or the script's line. */
@@ -10,6 +11,8 @@ export function formatFigureTitle(
   const line = name.script?.findLine(step);
   if (line === null) return title;
   return (
-    title + texts.common.signs.part + (line === undefined ? `${formatFixedMs(atUs)} ms` : texts.transport.line(line))
+    title +
+    texts.common.signs.part +
+    (line === undefined ? `${formatFixedMs(atUs)} ms` : formatScriptLine(line, { name, texts }))
   );
 }

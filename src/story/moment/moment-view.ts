@@ -126,6 +126,7 @@ function keepTrailOfSubject(
   // One message can both depose a leader and overwrite its log. The story then tells of one thing at a time.
   const mayDepose = subject?.fact === undefined || subject.fact.kind === 'stepsDown';
   const mayResetTimer = subject?.fact === undefined || ['votes', 'follows'].includes(subject.fact.kind);
+  const deposal = mayDepose && isDeciding(trail.deposal?.path.at(-1)) ? trail.deposal : null;
   // A stop that outlines entries is about those, and not about how they got there.
   const hasOutline = topic.kind === 'stop' && emphasis.ranges !== undefined;
   return {
@@ -135,6 +136,6 @@ function keepTrailOfSubject(
     timerResets: trail.timerResets.filter(({ address }) => mayResetTimer && isAbout(address)),
     // The label of a withheld vote names the new disk itself.
     wiped: trail.wiped.filter((server) => subject?.namedFact?.type !== 'VoteWithheld' || server !== subject.host),
-    deposal: mayDepose && isDeciding(trail.deposal?.path.at(-1)) ? trail.deposal : null,
+    deposal: deposal && { ...deposal, isAboutLastHop: !('stop' in topic) },
   };
 }

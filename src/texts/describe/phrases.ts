@@ -115,3 +115,8 @@ export function getActionLabelByName(action: string, { actions }: Texts): string
 export function translateIgnoredReason(reason: string, { vainReasons }: Texts): string {
   return vainReasons[reason] ?? reason;
 }
+
+/** Names a line of the run's script. Under edited code it is a step, because "line" then means a line of the code. */
+export function formatScriptLine(line: number | string, { name, texts }: TextContext): string {
+  return name.script?.isBesideCode === true ? texts.transport.step(line) : texts.transport.line(line);
+}

@@ -126,6 +126,7 @@ export const transport = {
   pause: 'Pause',
   event: (step: number) => `event ${step}, `,
   line: (line: number | string) => `line ${line}`,
+  step: (line: number | string) => `step ${line}`,
   position: (step: number, steps: number, when: string) => `Event ${step} of ${steps}, ${when}`,
   scrubber: 'Position in time',
   branchHere: (name: string) => `“${name}” begins here`,

@@ -6,6 +6,10 @@ export const messageCard = {
   previous: 'Previous message',
   next: 'Next message',
   fewer: 'Less',
+  toSending: (sender: string) => `← Sent by ${sender}`,
+  toArrival: (receiver: string) => `Arrives at ${receiver} →`,
+  toLoss: 'Go to its loss →',
+  noArrival: 'This message does not arrive in the part of the run that follows.',
 };
 
 /** Texts for the card of a mark, besides those of its kind. */

@@ -1,6 +1,7 @@
 /** Texts for opening, changing and sharing a script. The editor adds its own. */
 export const scriptEditor = {
-  writtenRun: 'This script retells your run, without its timing.',
+  writtenRun:
+    'This script retells your run without its timing and most heartbeats, so followers may learn of a commit at another moment.',
   replacedRun: 'This script starts a new run.',
   completions: 'Completions',
   selectionDeleted: 'Selection deleted',

@@ -117,6 +117,7 @@ export const transport: Texts['transport'] = {
   pause: '暂停',
   event: (step) => `事件 ${step}，`,
   line: (line) => `第 ${line} 行`,
+  step: (line) => `第 ${line} 步`,
   position: (step, steps, when) => `事件 ${step}，共 ${steps} 个，${when}`,
   scrubber: '时间位置',
   branchHere: (name) => `“${name}”从这里开始`,

@@ -8,6 +8,10 @@ export const messageCard: Texts['messageCard'] = {
   previous: '上一条消息',
   next: '下一条消息',
   fewer: '收起',
+  toSending: (sender) => `← 由 ${sender} 发出`,
+  toArrival: (receiver) => `到达 ${receiver} →`,
+  toLoss: '跳到它丢失时 →',
+  noArrival: '在接下来的这段运行中，这条消息不会到达。',
 };
 
 export const markCard: Texts['markCard'] = {

@@ -1,6 +1,6 @@
 /** 脚本编辑器。 */
 export const scriptEditor = {
-  writtenRun: '这个脚本重述您的运行，但不含其时序。',
+  writtenRun: '这个脚本重述您的运行，但不含其时序和大多数心跳，所以跟随者得知提交的时刻可能不同。',
   replacedRun: '此脚本开始了一次新的运行。',
   completions: '补全建议',
   selectionDeleted: '已删除所选内容',

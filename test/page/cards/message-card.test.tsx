@@ -138,3 +138,19 @@ it('numbers entries from prevLogIndex, also in a message that a scenario starts 
   const message = { ...request, prevLogIndex: 3, entries: { log, first: 1, count: 1 } };
   expect(listMessageFields(message, en, String, NOTHING_HIDDEN)).toContainEqual(['entries[]', '4: set x 7 (term 1)']);
 });
+
+it('leads to the message’s sending and to its arrival', async () => {
+  const envelope = messagesInFlight(world()).find(({ from, to }) => from === 1 && to === 2);
+  const follow = async (name: string): Promise<void> => {
+    seekToMs(188);
+    await userEvent.click(heartbeat());
+    await userEvent.click(within(card()).getByRole('button', { name }));
+  };
+
+  await follow(en.messageCard.toArrival('S2'));
+  await waitFor(() => expect(app().cursor.atUs).toBe(envelope?.arriveAtUs));
+  expect(timeline().index.server(app().cursor.step)).toBe(2);
+
+  await follow(en.messageCard.toSending('S1'));
+  await waitFor(() => expect(app().cursor.step).toBe(envelope?.sentStep));
+});

@@ -1,21 +1,24 @@
-import { beforeEach, expect, it } from 'vitest';
+import { assert, beforeEach, expect, it } from 'vitest';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
 import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';
 import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.ts';
-import { openPane } from '#page/layout/panes.ts';
+import { isPaneInView, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts';
 import { toLinkDebug } from '#page/sharing/link-debug.ts';
+import { getScreen, showScreen } from '#page/sharing/link-screen.ts';
 import { restoreDebugQueries } from '#page/sharing/restore-debug-queries.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { lineBreakpointsPort } from '#page/store/ports.ts';
+import { resizeViewport } from '#page/store/view/page-actions.ts';
 import { followServers } from '#page/store/view/view-actions.ts';
 import { appendLinkDebug, withoutLinkOriginal } from '#scenario/links/link.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '../../english.ts';
-import { app, timeline } from '../page.tsx';
+import { app, timeline, world } from '../page.tsx';
 import { Tab } from '../tab.ts';
 
 beforeEach(async () => {
@@ -136,4 +139,22 @@ it('keeps the arrow keys on the followed server', async () => {
     await tab.settle();
     expect(timeline().index.server(app().cursor.step)).toBe(2);
   }
+});
+
+it('shows a phone the fields of the message that was shared from the debugger', async () => {
+  await tab.load('#/run?servers=3&do=set-k-7@400ms&at=402ms');
+  openPane('story');
+  const [envelope] = messagesInFlight(world());
+  assert(envelope !== undefined);
+  app().select({ kind: 'message', ref: toMessageRef(envelope) });
+  const screen = getScreen();
+
+  const { viewport } = app();
+  resizeViewport({ ...viewport, screen: 'phone' });
+  showScreen(screen);
+  expect(isPaneInView(app(), 'details')).toBe(true);
+
+  resizeViewport(viewport);
+  showScreen(screen);
+  expect(isPaneInView(app(), 'story')).toBe(true);
 });

@@ -19,7 +19,9 @@ import { HandlerView } from './handler-view.tsx';
 
 function getEventTitle(step: number, { texts, name }: DebuggerTextContext): string {
   const line = name.script?.findLine(step) ?? null;
-  return line === null ? texts.workbench.event(step) : texts.workbench.lineEvent(line, step);
+  const { event, lineEvent, stepEvent } = texts.workbench;
+  if (line === null) return event(step);
+  return name.script?.isBesideCode === true ? stepEvent(line, step) : lineEvent(line, step);
 }
 
 /** The current event as a list of its checks, where there is no path through the code to show. */

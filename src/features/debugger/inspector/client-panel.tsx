@@ -13,7 +13,7 @@ import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openCommandHistory } from '#page/store/view/open-menu.ts';
 import type { Operation } from '#raft/command.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
-import { nameOperation } from '#texts/describe/phrases.ts';
+import { formatScriptLine, nameOperation } from '#texts/describe/phrases.ts';
 import { describeCommandOutcome } from '#texts/describe/story/command-history.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -102,8 +102,10 @@ function FinishedItem({ operation }: { readonly operation: FinishedOperation }) 
   const logPosition = read === undefined ? inspector.at(index, term) : inspector.readAt(index, read);
   // The result of a plain write only repeats its value.
   const isResultNews = operation.operation.kind !== 'set';
-  const line = useHostNamer().script?.findLine(operation.startedStep) ?? null;
-  const when = line === null ? inspector.took(formatMs(finishedAtUs - startedAtUs)) : texts.transport.line(line);
+  const name = useHostNamer();
+  const line = name.script?.findLine(operation.startedStep) ?? null;
+  const when =
+    line === null ? inspector.took(formatMs(finishedAtUs - startedAtUs)) : formatScriptLine(line, { name, texts });
   return (
     <li>
       <CommandButton operation={operation.operation} sentStep={operation.startedStep} />

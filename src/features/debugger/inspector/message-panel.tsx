@@ -9,7 +9,7 @@ import { InspectorHeader, NameValueSection } from '#page/controls/inspector/insp
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { getMessageNoun } from '#texts/describe/phrases.ts';
+import { formatScriptLine, getMessageNoun } from '#texts/describe/phrases.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 
@@ -57,7 +57,7 @@ function listDeliveryFields(
   if (line !== null)
     return [
       [inspector.fate, inspector.fates[fate]],
-      [inspector.sent, `${texts.transport.line(line)}, #${envelope.sentStep}`],
+      [inspector.sent, `${formatScriptLine(line, { name, texts })}, #${envelope.sentStep}`],
     ];
 
   const ms = (us: number): string => `${formatMs(us)} ms`;

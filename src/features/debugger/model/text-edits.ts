@@ -1,3 +1,4 @@
+import { groupBy } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { type Change, formatLines, type Line } from '#languages/code/model/language/lines.ts';
@@ -87,6 +88,12 @@ function splitInlineBodies(rules: Rules, isEdited: (line: Line) => boolean): str
 /** Returns a line's row in the source text. For a removed line, returns the row where it was removed. */
 export function findRow(rules: Rules, id: string): number {
   return placeLines(rules).findLast((line) => line.id === id)?.firstRow ?? 1;
+}
+
+/** Returns the first row of each of the user's changes, in ascending order. */
+export function listEditedRows(rules: Rules): number[] {
+  const edited = placeLines(rules).filter(({ addedBy, removedBy }) => (removedBy ?? addedBy)?.kind === 'edit');
+  return groupBy(edited, ({ addedBy, removedBy }) => removedBy ?? addedBy).map(([first]) => first.firstRow);
 }
 
 /** Whether a line introduces a name, so that the program may not compile without it. */

@@ -221,7 +221,7 @@ const Line = memo(function Line({ timeline, step, i, top, bottom, event, isCurre
   return (
     <li style={{ top, height: bottom - top }}>
       <Button tabIndex={-1} aria-current={isCurrent ? 'step' : undefined} title={sentence} onClick={go}>
-        <b>#{step}</b> <i>{Math.floor(timeline.index.atUs(step) / US_PER_MS)}</i>{' '}
+        <b>#{step}</b> <i>{Math.floor(timeline.index.atUs(step) / US_PER_MS)} ms</i>{' '}
         {/* A search matches the sentence, so a hit shows it. */}
         <span className={isViolation ? 'story-event against-raft' : 'story-event'}>{i < 0 ? title : sentence}</span>
       </Button>

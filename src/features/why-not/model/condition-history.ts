@@ -75,7 +75,7 @@ export class ConditionLastChangeFinder {
         const earlier = then.get(id);
         if (earlier !== undefined && earlier.onceLeader === now?.onceLeader) held = earlier.holds;
       }
-      if (held !== now?.holds) this.resolve(id, this.from);
+      if (held !== now?.holds || namesOtherEntry(view, now?.claim)) this.resolve(id, this.from);
     }
     this.from--;
   }
@@ -129,4 +129,12 @@ function evaluateClaim(view: ClusterView, claim: ConditionClaim): boolean | null
     default:
       return null;
   }
+}
+
+/** An unmet claim names the entry that the server has instead, so it dates from that entry's arrival. */
+function namesOtherEntry(view: ClusterView, claim: ConditionClaim | undefined): boolean {
+  if (claim?.key !== 'holdsEntry') return false;
+  const log = view.server(claim.server)?.log;
+  const isCompacted = log === undefined || claim.index < log.baseIndex;
+  return !isCompacted && !hasEntry(log, claim) && (log.termAt(claim.index) ?? null) !== claim.termThere;
 }

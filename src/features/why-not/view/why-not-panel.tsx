@@ -51,6 +51,7 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
   const isBusy = outlook?.isComplete === false;
   // Remedies come first as long as one could still save the entry.
   const isPastHelp = fate?.verdict === 'doomed' || fate?.verdict === 'lost';
+  const isTriedInVain = isPastHelp && report?.helping.length === 0;
 
   return (
     <AnswerFrame title={whyNot.title} sentences={sentences} isBusy={outlook?.isKnown === false && !isStopped}>
@@ -60,7 +61,7 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
       <Remedies finding={finding} report={report} nowUs={timeline.index.atUs(step)} />
       {!isPastHelp && <QuestionHistory question={question} />}
       <Collapsed summary={texts.whyAnswers.details} lines={details} />
-      {report !== null && <Collapsed summary={report.summary} lines={report.tried} />}
+      {report !== null && !isTriedInVain && <Collapsed summary={report.summary} lines={report.tried} />}
       {present.conditions.length > 0 && (
         <ConditionList answer={present} outlook={outlook} timeline={timeline} step={step} />
       )}

@@ -39,6 +39,8 @@ function compile(text: string, switches: ListingSwitches): Compiled {
   const { errors, warnings } = checkListing(listing, parsed);
   if (errors.length > 0) return { ...fail(errors), warnings };
 
-  const program: Program = { text, listing, warnings, hasSnapshots, isOwn, step: (task) => stepProgram(listing, task) };
+  const isUnchanged = !isOwn && aligned.every(({ addedBy, removedBy }) => (removedBy ?? addedBy)?.kind !== 'edit');
+  const step: Program['step'] = (task) => stepProgram(listing, task);
+  const program: Program = { text, listing, warnings, hasSnapshots, isOwn, isUnchanged, step };
   return { ...ok(program), warnings };
 }

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
+import { findRaftState } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
 import { ConditionLastChangeFinder } from '#features/why-not/model/condition-history.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
 import { getConditionId, type WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
@@ -39,7 +41,16 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
       if (truth !== holds) wrong.push(line);
       if (!withSince || !STATE_ONLY_CLAIM_KEYS.includes(claim.key)) continue;
       let first = step;
-      while (first > 0 && evaluateClaimFromState(claim, worlds[first - 1] ?? world) === truth) first--;
+      // An unmet claim about an entry also says which one is there instead.
+      const isAlike = (then: World): boolean => {
+        if (claim.key !== 'holdsEntry' || truth) return true;
+        const log = findRaftState(then, claim.server)?.log;
+        return (
+          log === undefined || claim.index < log.baseIndex || (log.termAt(claim.index) ?? null) === claim.termThere
+        );
+      };
+      const isUnchanged = (then: World): boolean => evaluateClaimFromState(claim, then) === truth && isAlike(then);
+      while (first > 0 && isUnchanged(worlds[first - 1] ?? world)) first--;
       if (since.found.get(getConditionId(condition)) !== first) wrong.push(`${line} since ${first}`);
     }
   }

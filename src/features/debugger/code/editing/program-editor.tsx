@@ -14,6 +14,7 @@ import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { setCodeEditorOpen } from '#page/store/view/view-actions.ts';
 import { useCurrentEvent } from '../../event/current-event.ts';
+import { listEditedRows } from '../../model/text-edits.ts';
 import { closeCodeEditor, moveDraftToBasicRaft } from './edit-actions.ts';
 import { editStore, findDraft, setWantsFocus, useDraft } from './edit-store.ts';
 import {
@@ -177,8 +178,24 @@ function EditorTools({ view, provided }: { readonly view: EditorView; readonly p
         ))}
       </PopoverMenu>
       <ProgramTools />
+      <NextEditButton view={view} />
     </div>
   );
+}
+
+/** Moves the caret to each of the user's changes in turn, since the editor scrolls to the event and away from them. */
+function NextEditButton({ view }: { readonly view: EditorView }) {
+  const { showChange } = useFeatureTexts(getListingTexts).listing;
+  const spec = useAppState((state) => currentTimeline(state).spec);
+  if (spec.code === undefined || spec.code.isOwn || spec.code.isUnchanged) return null;
+
+  const showNext = (): void => {
+    const rows = listEditedRows(spec);
+    const caretRow = view.state.doc.lineAt(view.state.selection.main.head).number;
+    showRow(view, rows.find((row) => row > caretRow) ?? rows[0] ?? 1);
+    view.focus();
+  };
+  return <Button onClick={showNext}>{showChange}</Button>;
 }
 
 /** The button disappears with the editor, so the reading view takes over its focus. */

@@ -171,6 +171,7 @@ const watches = {
 const workbench = {
   event: (step: number) => `Event ${step}`,
   lineEvent: (line: number, step: number) => `Script line ${line}, event ${step}`,
+  stepEvent: (line: number, step: number) => `Step ${line}, event ${step}`,
   message: (kind: string, sender: string) => `${kind} from ${sender}`,
   checks: 'Checks and changes',
   notInFigure: (figure: number) => `* Not in Figure ${figure} of the Raft paper.`,

@@ -164,6 +164,7 @@ const watches: (typeof english)['watches'] = {
 
 const workbench: (typeof english)['workbench'] = {
   event: (step) => `事件 ${step}`,
+  stepEvent: (line, step) => `第 ${line} 步，事件 ${step}`,
   lineEvent: (line, step) => `脚本第 ${line} 行，事件 ${step}`,
   message: (kind, sender) => `来自 ${sender} 的“${kind}”`,
   checks: '检查与变化',
