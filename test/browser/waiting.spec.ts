@@ -86,7 +86,7 @@ test('a link shows its moment without the commands, and keys that are pressed me
 
   await page.keyboard.press('ArrowRight');
   letLinksGo();
-  await expect(page.locator('[data-server="2"]')).toHaveAttribute('aria-label', /crashed/);
+  await expect(page.locator('.server-node[data-server="2"]')).toHaveAttribute('aria-label', /crashed/);
   for (const key of ['Home', 'Shift+ArrowRight', 'Shift+ArrowRight', 'Control+k']) await page.keyboard.press(key);
   await page.keyboard.type('heal');
   letCommandsGo();
