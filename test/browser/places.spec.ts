@@ -1,5 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { labels as buildLabels } from '#features/build-raft/texts/en/labels.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { labels as learnLabels } from '#features/learn/texts/en/labels.ts';
 import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
@@ -101,9 +102,10 @@ test('the menu of tools opens each of them', async ({ page }) => {
     [en.menus.editCode, '.cm-editor'],
     [learnLabels.typeLogs, '.log-answer'],
     [learnLabels.symptoms, '.learn-symptom-list'],
+    [buildLabels.title, '.build-card'],
   ] as const) {
     await page.getByRole('button', { name: topbar.tools }).click();
-    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(6);
+    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(7);
     await page.getByRole('menuitem', { name: item }).click();
     await expect(page.locator(shows).first()).toBeVisible();
   }

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { labels as buildLabels } from '#features/build-raft/texts/en/labels.ts';
 import { messages as pictureTexts } from '#features/export/texts/en/index.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
@@ -417,7 +418,16 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.script-sheet',
     sizes: TOUCH,
   },
-  'build-raft': { open: visit('#/build/5'), shows: '.build-task li', sizes: COMMON },
+  'build-raft-homework': {
+    open: async (page) => {
+      await page.goto('./#/teach');
+      await page.getByRole('button', { name: learnTexts.teach.chooseHomework }).click();
+      await page.getByRole('button', { name: buildLabels.homework }).click();
+    },
+    shows: 'dialog .share-link',
+    sizes: ['smallPhone', 'laptop'],
+  },
+  'build-raft': { open: visit('#/build/5'), shows: '.build-task li:first-child', sizes: COMMON },
 
   // Presenting and embedding
   'presenting-question': {

@@ -2,6 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { getSolution } from '#features/build-raft/model/solution.ts';
+import { getStepSubject } from '#features/build-raft/model/steps.ts';
 import { buildProgress, saveProgress } from '#features/build-raft/state/progress.ts';
 import { openOwnWork, runOwnRaft } from '#features/build-raft/state/session.ts';
 import { messages } from '#features/build-raft/texts/en/index.ts';
@@ -10,6 +11,7 @@ import HomeworkDialog from '#features/build-raft/view/homework-dialog.tsx';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { typeIntoDraft } from '#features/debugger/code/editing/follow-program.ts';
 import ShareWarning from '#features/debugger/code/editing/share-warning.tsx';
+import { createTestRun } from '#features/find-run/model/code/tests.ts';
 import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
 import { buildScenarioHash } from '#package/cli/page.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
@@ -93,10 +95,25 @@ it('keeps the marks of an older release until the code changes', async () => {
 });
 
 it('shows the score of received code, and whose it is', async () => {
-  await tab.visit(await buildScenarioHash({ raftlight: 1, servers: 3, code: getSolution(2) }, { build: '3' }));
+  await tab.visit(await buildScenarioHash({ raftlight: 1, servers: 3, code: getSolution(2) }, { build: '7' }));
   await showLab();
   expect(screen.getByText('2 of 10 steps pass.')).toBeVisible();
   expect(screen.getByText(en.edits.receivedCode)).toBeVisible();
+
+  await perform(() => screen.getByText(build.showFailure(3)).click());
+  expect(getCodeExercise(app())).toMatchObject({ step: 3, isReceived: true });
+});
+
+it.each([
+  [2, true],
+  [3, false],
+])('in step %i, pointing to a later step is %s, since only passing code gets that advice', async (step, isAdvised) => {
+  const { scenario } = createTestRun('voteAfterRestart', getStepSubject(2, getSolution(2)), 'leader');
+  await tab.visit(await buildScenarioHash(scenario, { build: String(step) }));
+  await showLab();
+  await perform(() => app().seekTime(140_000));
+  await perform(() => undefined);
+  expect(screen.queryByText(build.laterStep(4, build.steps.remember.title)) !== null).toBe(isAdvised);
 });
 
 it('says that a link has older code than a text with an error', async () => {

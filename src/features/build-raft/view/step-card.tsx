@@ -14,7 +14,7 @@ import type { CodeExercise } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { getBuildStep, LAST_STEP } from '../model/steps.ts';
-import { openOwnWork, replaceLabProgram, runOwnRaft } from '../state/session.ts';
+import { openOwnWork, openStep, replaceLabProgram, runOwnRaft } from '../state/session.ts';
 import { playSuccess } from '../state/success.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { SolutionMenu, StepMenu } from './step-menus.tsx';
@@ -171,6 +171,7 @@ function NextStep({ exercise: { step, untouchedCode }, onWatch }: NextStepProps)
 function ReceivedNote({ step, score }: { readonly step: number; readonly score: number | null }) {
   const { build } = useFeatureTexts(getBuildTexts);
   const code = useAppState(({ scenario }) => scenario.code ?? '');
+  const failingStep = score === null || score === LAST_STEP ? null : score + 1;
 
   return (
     <>
@@ -178,6 +179,9 @@ function ReceivedNote({ step, score }: { readonly step: number; readonly score: 
         <b>{score === null ? build.scoring : build.score(score, LAST_STEP)}</b> {build.received}
       </p>
       <div className="text-buttons">
+        {failingStep !== null && failingStep !== step && (
+          <Button onClick={() => void openStep(failingStep, true)}>{build.showFailure(failingStep)}</Button>
+        )}
         <Button onClick={() => void openOwnWork()}>{build.openOwn}</Button>
         <Button onClick={() => void replaceLabProgram(findDraft()?.text ?? code, step)}>{build.adopt}</Button>
       </div>

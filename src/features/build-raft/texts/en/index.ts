@@ -174,6 +174,7 @@ export const messages = {
     scoring: 'Testing all steps…',
     score: (passed: number, count: number) => `${passed} of ${count} steps pass.`,
     received: 'This code came with a link. Your own work is unchanged.',
+    showFailure: (step: number) => `See why step ${step} fails`,
     openOwn: 'Open my own',
     adopt: 'Continue with this code',
     noStep: (step: string, count: number) => `Build Raft has no step “${step}”. Its steps are 1 to ${count}.`,

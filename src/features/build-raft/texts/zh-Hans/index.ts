@@ -159,6 +159,7 @@ export const messages: typeof english = {
     scoring: '正在测试所有步骤…',
     score: (passed, count) => `通过 ${passed} 步，共 ${count} 步。`,
     received: '这段代码来自链接。您自己的代码没有改变。',
+    showFailure: (step) => `查看第 ${step} 步为什么没通过`,
     openOwn: '打开我自己的',
     adopt: '用这段代码继续',
     noStep: (step, count) => `“动手实现 Raft”没有“${step}”这一步，只有第 1 到 ${count} 步。`,
