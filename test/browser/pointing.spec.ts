@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { boxesOverlap } from '#picture/layout/point.ts';
 import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/template.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
@@ -126,4 +127,27 @@ test.describe('on a phone', () => {
     await figure.locator(locateKind(page, 'leader')).filter({ hasText: 'leader' }).first().tap();
     await expect(page.getByRole('tooltip')).toContainText(en.markKinds.leader.sentence);
   });
+});
+
+test('a click on a message’s name opens its card, which leads to its arrival', async ({ page }) => {
+  await openPage(page, RUN);
+  await waitUntilIdle(page);
+  const before = await getCursorStep(page);
+  await page.mouse.click(...(await getCentre(page.locator('.message-name').first())));
+
+  await page.locator('.message-card-ends button').last().click();
+  await expect.poll(() => getCursorStep(page)).toBeGreaterThan(before);
+});
+
+test('E opens the debugger at Find, where a command leads to its history', async ({ page }) => {
+  await openPage(page, RUN);
+  await waitUntilIdle(page);
+  await page.keyboard.press('e');
+  await waitUntilIdle(page);
+  await expect(page.locator('.workbench-tools input[type="search"]')).toBeFocused();
+
+  await page.keyboard.type('a=1');
+  await page.getByRole('button', { name: fillTemplate(en.commandHistory.title, { command: 'a=1' }) }).click();
+  const committed = fillTemplate(en.commandHistory.fates.committed, { command: 'a=1', count: 1, indexes: '1' });
+  await expect(page.getByRole('dialog')).toContainText(committed);
 });

@@ -136,7 +136,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
         </Button>
       </div>
       {leadsToEnds && (
-        <div className="message-card-actions">
+        <div className="message-card-actions message-card-ends">
           <Button variant="quiet" onClick={() => goTo('goToSending')}>
             {labels.toSending(name(from))}
           </Button>

@@ -31,8 +31,8 @@ export function goToSending(envelope: ClusterEnvelope): void {
 export function goToArrival(envelope: ClusterEnvelope): void {
   const state = appStore.getState();
   const endUs = (envelope.held ? state.cursor.atUs : Math.max(state.cursor.atUs, envelope.arriveAtUs)) + MAX_WAIT_US;
-  const run = simulateAhead(currentTimeline(state), endUs);
-  const transits = listMessageTransits(run, state.cursor.step, run.index.stepAt(endUs));
+  const { run, lastStep } = simulateAhead(currentTimeline(state), endUs);
+  const transits = listMessageTransits(run, state.cursor.step, Math.min(lastStep, run.index.stepAt(endUs)));
   const step = transits.find((transit) => isSameMessage(transit.envelope, envelope))?.endStep ?? null;
 
   if (step !== null && step <= findSteppingLimit(state)) showEvent(step);

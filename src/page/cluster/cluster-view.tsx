@@ -1,10 +1,12 @@
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
-import { toMessageRef } from '#engine/simulation/world.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import type { ClusterLayout } from '#picture/cluster/cluster-layout.ts';
 import type { Size } from '#picture/layout/point.ts';
-import { findMarkAt } from '#picture/marks/drawn-marks.ts';
+import { findMarkAt, type PointedMark } from '#picture/marks/drawn-marks.ts';
 import type { MarkKind } from '#picture/marks/meaning.ts';
+import { getMessageAppearance, getMessageMeaning } from '#picture/messages/message-appearance.ts';
 import { SvgCanvas } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { previewMessage } from '../cards/message-preview.ts';
@@ -27,7 +29,7 @@ import type { ZoomController } from '../input/zoom.ts';
 import { UNTRANSLATED } from '../jsx/translatable.ts';
 import { getStopFocus } from '../scene/focus.ts';
 import { useHasStarted } from '../store/feature.ts';
-import { useAppState } from '../store/hooks.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
@@ -161,10 +163,19 @@ const CONNECTION_MARKS: readonly MarkKind[] = [
   'successor',
 ];
 
+/** A click on a message's name means the message. Of several on its connection, the name is of one with its kind. */
+function findNamedMessage(mark: PointedMark | null): MenuTarget | null {
+  if (mark === null || mark.element.closest('.message-name') === null) return null;
+  const named = messagesInFlight(getWorldAtCursor(appStore.getState())).find((envelope) =>
+    isDeepEqual(getMessageMeaning(envelope, { ...getMessageAppearance(envelope.message), answer: null }), mark.meaning),
+  );
+  return named === undefined ? null : { kind: 'message', ref: toMessageRef(named) };
+}
+
 function handleClick(click: MouseEvent, parts: ClusterAnimator): void {
   const target = click.target as Element;
-  const item = findMenuTarget(target, parts);
   const mark = findMarkAt(click);
+  const item = findNamedMessage(mark) ?? findMenuTarget(target, parts);
 
   // A connection is invisible, so a click on a label above it means the label.
   const isAboveConnection = item?.kind === 'link' && mark !== null && !CONNECTION_MARKS.includes(mark.meaning.kind);

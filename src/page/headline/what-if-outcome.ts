@@ -7,7 +7,7 @@ import { type CommandHistory, traceCommand } from '#story/commands/history.ts';
 import { findLeaderObstacle } from '#story/commands/obstacles.ts';
 import { listStepFacts } from '#story/facts/step-facts.ts';
 import { BLOCK_STEPS, findStoryStep, listStoryRows } from '#story/rows.ts';
-import { describeLeaders, describeLeadership } from '#texts/describe/leadership.ts';
+import { describeLeaders, describeStallCause } from '#texts/describe/leadership.ts';
 import { describeCommandOutcome } from '#texts/describe/story/command-history.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
@@ -62,7 +62,7 @@ function listSentences(state: AppState, original: Branch, context: StoryTextCont
   )?.step;
   const own = trace(timeline, sentStep, step);
   if (own !== null) {
-    const isExplained = own.hasSucceeded || own.obstacles.length > 0;
+    const isExplained = own.fate.kind === 'committed' || own.obstacles.length > 0;
     return [...describeCommandOutcome(own, context), ...(isExplained ? [] : cluster)];
   }
 
@@ -75,7 +75,10 @@ function listSentences(state: AppState, original: Branch, context: StoryTextCont
 /** Says who leads, and why a candidate or an older entry is still waiting. */
 function describeCluster(status: LeadershipStatus, step: number, context: StoryTextContext): string[] {
   const { timeline, texts, name } = context;
-  if (status.cause !== null || status.leaders.length === 0) return [describeLeadership(status, context)];
+  const { leaders, cause } = status;
+  const { outcomes } = texts.scenePlayback;
+  if (leaders.length === 0)
+    return [texts.leadership.none, cause === null ? outcomes.noWinner : describeStallCause(cause, context)];
 
   const world = timeline.worldAt(step);
   const hopeless = listRaftStates(world)
@@ -84,9 +87,10 @@ function describeCluster(status: LeadershipStatus, step: number, context: StoryT
   const { sentence, offer } = describeSituation({ timeline, step }, context);
 
   return [
-    ...describeLeaders(status.leaders, context),
+    ...describeLeaders(leaders, context),
+    ...(cause?.key === 'tooFewRun' ? [describeStallCause(cause, context)] : []),
     ...(offer === 'send' ? [sentence] : []),
-    ...(hopeless.length > 0 ? [texts.scenePlayback.outcomes.cannotWin(hopeless)] : []),
+    ...(hopeless.length > 0 ? [outcomes.cannotWin(hopeless)] : []),
   ];
 }
 

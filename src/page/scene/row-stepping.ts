@@ -1,4 +1,7 @@
+import { getLeadershipStatus } from '#analysis/preconditions/stall.ts';
 import { US_PER_SECOND } from '#base/time.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getMainStep } from '#story/facts/row-facts.ts';
 import { findAdjacentRowStep } from '#story/navigation.ts';
@@ -6,6 +9,7 @@ import { BLOCK_STEPS, getLastStep, listStoryRows } from '#story/rows.ts';
 import { simulateAhead } from '#timeline/playback/look-ahead.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getCurrentRun } from '../store/current-run.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState, RunCursor } from '../store/types.ts';
 import { playNextEvent, playStep } from './played-step.ts';
@@ -60,6 +64,8 @@ export function goToAdjacentRow(direction: 1 | -1): void {
 /** A what-if lasts long enough for a few elections. A cluster without a majority would go on for ever. */
 const MIN_WHAT_IF_US = US_PER_SECOND;
 const WHAT_IF_TIMEOUTS = 3;
+/** An election that can be won is given this many times as long. */
+const ELECTION_FACTOR = 3;
 
 /** Goes to a what-if's next row, and after the last one to its outcome. Returns false from there. */
 export function advanceWhatIf(): boolean {
@@ -106,12 +112,20 @@ function findOutcomeStep(state: AppState): number {
     .map((row) => ({ main: getMainStep(row, run).step, last: getLastStep(row).step }))
     .filter(({ main }) => main <= step)
     .map(({ main, last }) => Math.max(main + 1, last));
-  return Math.min(lastStep, Math.max(changeStep + 1, ...ends));
+
+  // A request that a frozen server only queues has no row.
+  const arrivals = messagesInFlight(timeline.worldAt(changeStep))
+    .filter(({ from, sentStep, held }) => isClient(from) && sentStep === changeStep && !held)
+    .map(({ arriveAtUs }) => run.index.stepAt(arriveAtUs));
+  return Math.min(lastStep, Math.max(changeStep + 1, ...ends, ...arrivals));
 }
 
 function getEndUs(state: AppState): number {
-  const { highUs } = currentTimeline(state).spec.electionTimeout;
-  return getLatestChange(state).atUs + Math.max(MIN_WHAT_IF_US, WHAT_IF_TIMEOUTS * highUs);
+  const { spec } = currentTimeline(state);
+  const durationUs = Math.max(MIN_WHAT_IF_US, WHAT_IF_TIMEOUTS * spec.electionTimeout.highUs);
+  const status = spec.smallProtocol === undefined ? getLeadershipStatus(spec, getWorldAtCursor(state)) : null;
+  const isElectionOpen = status?.leaders.length === 0 && status.cause === null;
+  return getLatestChange(state).atUs + (isElectionOpen ? ELECTION_FACTOR : 1) * durationUs;
 }
 
 /** Returns the moment of the latest action that does not repeat, or that at which the original was left. */

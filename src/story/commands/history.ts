@@ -34,8 +34,6 @@ export interface CommandHistory {
   readonly command: SentCommand;
   readonly rows: readonly CommandRow[];
   readonly fate: CommandFate;
-  /** Whether it is committed or, as a read without an entry, answered. */
-  readonly hasSucceeded: boolean;
   /** What holds it up, or else what did. Once it has succeeded, only a lost reply still counts. */
   readonly obstacles: readonly (CommandObstacle & { readonly isCurrent: boolean })[];
 }
@@ -74,7 +72,7 @@ export function* traceCommand(
   const isAnswered = tracker.finished?.outcome === 'ok';
   const past = tracker.pastObstacles.filter(({ kind }) => !hasSucceeded || (kind === 'replyLost' && !isAnswered));
   const obstacles = (current === null ? past : [current]).map((each) => ({ ...each, isCurrent: each === current }));
-  return { command, rows: rows.sort((a, b) => a.step - b.step), fate, hasSucceeded, obstacles };
+  return { command, rows: rows.sort((a, b) => a.step - b.step), fate, obstacles };
 }
 
 function* findSentStep(timeline: Timeline, entry: EntryId, lastStep: number): Work<number | null> {

@@ -145,6 +145,7 @@ export const scenePlayback = {
     violated: (rule: string) => `This run has violated the safety rule “${rule}”.`,
     cannotWin: (servers: readonly string[]) =>
       `${listed(servers)} ${servers.length === 1 ? 'asks' : 'ask'} for votes, but cannot reach a majority.`,
+    noWinner: 'No new leader has won a majority of the votes yet.',
     harmless: 'The bug has not violated a safety rule in this run.',
     noDifference: 'The bug has made no difference in this run.',
   },

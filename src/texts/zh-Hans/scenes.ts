@@ -119,6 +119,7 @@ export const scenePlayback: Texts['scenePlayback'] = {
   outcomes: {
     violated: (rule) => `这次运行违反了安全规则“${rule}”。`,
     cannotWin: (servers) => `${servers.join('、')} 在请求选票，但联系不上多数派。`,
+    noWinner: '还没有新的领导者得到多数票。',
     harmless: '在这次运行中，这个错误没有违反安全规则。',
     noDifference: '在这次运行中，这个错误没有造成任何差别。',
   },

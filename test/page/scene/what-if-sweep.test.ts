@@ -34,7 +34,9 @@ function listInterventions(now: World, dice: RandomStream): ClusterAction[] {
   const leaders = listRaftStates(now).filter(({ id, role }) => role === 'leader' && running.includes(id));
   const pickServer = (): number => dice.pick([...running, ...leaders.flatMap(({ id }) => running.map(() => id))]);
   const client = now.hosts.find(({ address }) => isClient(address))?.address;
-  const messages = messagesInFlight(now).filter(({ doomed }) => !doomed);
+  const isQueued = (envelope: object): boolean =>
+    now.hosts.some(({ inbox }) => inbox.some((item) => item === envelope));
+  const messages = messagesInFlight(now).filter((envelope) => !envelope.doomed && !isQueued(envelope));
   if (running.length === 0) return [];
 
   const actions: ClusterAction[] = [{ do: 'crash', server: pickServer() }];

@@ -25,8 +25,8 @@ export function readHeadline(): HeadlineContent {
   return buildHeadline(app(), context, { timeline: timeline(), step: app().cursor.step });
 }
 
-/** No what-if of a lecture needs more presses. */
-const MAX_PRESSES = 120;
+/** A broken rule replays the whole scene, and the longest has fewer rows than this. */
+const MAX_PRESSES = 400;
 
 /** Returns the headline at each moment of the open what-if, and stays at the last one. */
 export function readWhatIf(): HeadlineContent[] {

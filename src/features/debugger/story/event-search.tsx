@@ -16,6 +16,7 @@ import { getQueryCompletions } from '#scenario/conditions/complete.ts';
 import type { QueryScope } from '#scenario/conditions/scope.ts';
 import type { QueryServers } from '#scenario/conditions/server-names.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
+import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeQueryError } from '#texts/describe/query-problems.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -176,7 +177,8 @@ function useFocusOnRequest(
     input.current?.focus();
     input.current?.select();
     takeTypedAhead(setText);
-    clearFocusRequest();
+    // In a debugger that is just opening, the field moves into the toolbar and mounts again.
+    requestPageFrame(clearFocusRequest);
   }, [input, setText, isRequested]);
 }
 
