@@ -26,6 +26,8 @@ const CAPTION_LINE_HEIGHT = 24;
 /** The space above and below a frame's picture. */
 const PICTURE_PADDINGS = { row: 7, column: 2 };
 const DIVIDER_HEIGHT = 3;
+/** A clicker cannot scroll, so a picture may shrink to this share of its minimum height first. */
+const MIN_HEIGHT_SHARE = 0.8;
 
 /** Shows the figure of the stop at the cursor. Each frame is a button that goes to its moment. */
 export default function StopFigureView() {
@@ -79,7 +81,7 @@ function Frames({ figure, space, gap, direction, omitsMiddle }: FramesProps) {
     : (space.height - captionHeights.reduce((sum, each) => sum + each)) / frames.length - DIVIDER_HEIGHT;
   const room = {
     width: Math.floor(width > 0 ? width : figure.minSize.width),
-    height: Math.floor(Math.max(figure.minSize.height, height - 2 * padding)),
+    height: Math.floor(Math.max(MIN_HEIGHT_SHARE * figure.minSize.height, height - 2 * padding)),
   };
 
   return (
