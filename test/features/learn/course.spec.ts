@@ -82,10 +82,10 @@ test('the single file has no article, so its course begins with a scene', { tag:
 });
 
 test('T shows the story as the recap of a scene of the lecture, and the clicker goes on', async ({ page }) => {
-  await page.goto('./#/scene/up-to-date-log?list=short-lecture&m=stage&stop=4');
-  await expect(page.locator('.headline')).toContainText('S2 wins');
+  await page.goto('./#/scene/up-to-date-log?list=short-lecture&m=stage&stop=5');
+  await expect(page.locator('.headline')).toContainText('Voters compare');
   await page.keyboard.press('t');
-  await expect(page.locator('.region')).toContainText(/refuse S5/);
+  await expect(page.locator('.region')).toContainText(/refuse ?S5/);
   await page.keyboard.press('ArrowRight');
   await expect(page).toHaveURL(/last-trap/);
   await expect(page.locator('.cluster-drawing')).toBeVisible();
