@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { narrator } from '#page/scene/narration.ts';
 import { loadScriptRuntime } from '#page/script/open.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
@@ -77,7 +77,7 @@ class InputCommand implements fc.AsyncCommand<Model, Tab> {
   }
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
   // Modules stay loaded, so without this a sequence would play differently the first time.
   await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
 });
