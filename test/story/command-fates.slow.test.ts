@@ -109,10 +109,12 @@ function describeHistory(history: CommandHistory, timeline: Timeline): string[] 
   return [...describeCommandOutcome(history, context), ...rows];
 }
 
-const SEEDS = Array.from({ length: sampleSize(1, 200, 8) }, (_, offset) => firstSeed() + offset);
+/** In this run, a broken leader writes commands over each other. */
+const OVERWRITING_SEED = 155;
+const SAMPLED = Array.from({ length: sampleSize(1, 200, 8) }, (_, offset) => firstSeed() + offset);
+const SEEDS = [...new Set([...SAMPLED, OVERWRITING_SEED])];
 
-const seen = new Map<string, number>();
-const count = (what: string): void => void seen.set(what, (seen.get(what) ?? 0) + 1);
+const seen = new Set<string>();
 
 it.each(SEEDS)('states the fate of each command of run %i as a replay finds it', (seed) => {
   const { spec, faultySteps } = createCommandRun(seed);
@@ -144,16 +146,15 @@ it.each(SEEDS)('states the fate of each command of run %i as a replay finds it',
       if (fate.kind === 'committed' && fate.isKnown && spec.broken.length === 0)
         expect(kinds, lines.join('\n')).toContain('commits');
 
-      count(fate.kind === 'replaced' && fate.isFinal ? 'lost' : fate.kind);
-      if (truth.see(history.command.operation).appended.size > 1) count('appended twice');
+      seen.add(fate.kind === 'replaced' && fate.isFinal ? 'lost' : fate.kind);
+      if (truth.see(history.command.operation).appended.size > 1) seen.add('appended twice');
       if (history.rows.some(({ facts }) => facts.some((fact) => fact.kind === 'sends' && fact.isRetry)))
-        count('retried');
+        seen.add('retried');
     }
   }
 });
 
 afterAll(() => {
-  console.log(seen);
   if (!HAS_FULL_SAMPLES) return;
   const cases = [
     'committed',
@@ -166,5 +167,5 @@ afterAll(() => {
     'appended twice',
     'retried',
   ];
-  expect([...seen.keys()].sort()).toEqual(cases.sort());
+  expect([...seen].sort()).toEqual(cases.sort());
 });

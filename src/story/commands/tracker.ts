@@ -1,6 +1,5 @@
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
-import { formatCommand } from '#engine/cluster/command-text.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
@@ -114,11 +113,10 @@ export class CommandTracker {
 
   private observeArrival(step: StoryStep): void {
     const { was, is } = getServerStates(step) ?? {};
-    const isAppended = was !== undefined && is !== undefined && is.log.lastIndex > was.log.lastIndex;
-    if (isAppended || this.entries.length === 0) this.pastObstacles = [];
-    if (!isAppended) return;
+    const index = was === undefined || is === undefined ? null : findWrittenIndex(was.log, is.log);
+    if (index !== null || this.entries.length === 0) this.pastObstacles = [];
+    if (index === null || is === undefined) return;
 
-    const index = was.log.lastIndex + 1;
     this.entries.push({ index, term: is.log.termAt(index) ?? is.currentTerm, command: is.log.entryAt(index)?.command });
   }
 
@@ -182,8 +180,15 @@ export class CommandTracker {
   }
 }
 
+/** Returns where a leader has put a command. Under a broken rule, that can be over its last entry. */
+function findWrittenIndex(was: Log, is: Log): number | null {
+  if (is.lastIndex > was.lastIndex) return was.lastIndex + 1;
+  const last = is.entryAt(is.lastIndex);
+  return last === undefined || last === was.entryAt(is.lastIndex) ? null : is.lastIndex;
+}
+
 /** Under a broken rule, two leaders of one term can put different commands at one index. */
 export function holdsEntry(log: Log | undefined, { index, term, command }: CommandEntry): boolean {
   const entry = log?.entryAt(index);
-  return entry?.term === term && (command === undefined || formatCommand(entry.command) === formatCommand(command));
+  return entry?.term === term && (command === undefined || isDeepEqual(entry.command, command));
 }

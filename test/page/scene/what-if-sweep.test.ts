@@ -1,4 +1,3 @@
-import { appendFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
@@ -92,8 +91,6 @@ function checkWhatIf(
 ): string[] {
   const headlines = readWhatIf();
   const last = headlines.at(-1);
-  const log = process.env['WHAT_IF_LOG'];
-  if (log !== undefined) appendFileSync(log, `\n## ${place}\n${headlines.map(formatHeadline).join('\n')}\n`);
 
   const problems = headlines
     .filter(
