@@ -44,12 +44,15 @@ it.each(SEEDS)('visits the moments of → in reverse with ← in run %i', (seed)
   app().openScenario({ ...defaultScenario, servers: spec.servers }, { kind: 'custom' }, timeline);
   app().openAt(start, 0);
 
-  const press = (direction: 1 | -1): number[] =>
-    Array.from({ length: PRESSES }, () => {
+  const press = (direction: 1 | -1, times: number): number[] =>
+    Array.from({ length: times }, () => {
       goToAdjacentRow(direction);
       return app().cursor.step;
     });
-  const forwards = [start, ...press(1)];
-  expect(forwards).toEqual([...new Set(forwards)].sort((a, b) => a - b));
-  expect(press(-1)).toEqual(forwards.slice(0, -1).reverse());
+  const forwards = [...new Set([start, ...press(1, PRESSES)])];
+  expect(forwards).toEqual(forwards.toSorted((a, b) => a - b));
+  // → may stand still only where the run ends, as when all servers have crashed.
+  if (forwards.length <= PRESSES)
+    expect(runTimeline(spec, { steps: app().cursor.step + 1 }).steps).toBe(forwards.at(-1));
+  expect(press(-1, forwards.length - 1)).toEqual(forwards.slice(0, -1).reverse());
 });
