@@ -316,6 +316,12 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
   return yield* openRunLink(link, navigation);
 }
 
+function getOrigin({ ownScene, scenario, screen }: Extract<PageLink, RunLink>): ScenarioOrigin {
+  if (ownScene !== undefined) return { kind: 'own', id: ownScene };
+  const isDebugged = scenario.code !== undefined && screen !== 'damaged' && screen?.panes?.isOpen === true;
+  return { kind: 'link', ...(isDebugged && { isDebugged }) };
+}
+
 async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<OpenLinkResult> {
   const refusal = link.scenario.script && refuseScript();
   if (refusal) return refusal;
@@ -325,8 +331,7 @@ async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<Op
 
   const loaded = yield* loadValidOriginal(link);
   const original = loaded !== null && revealsSecretRule(loaded.scenario, link.scenario) ? null : loaded;
-  const source: ScenarioOrigin = link.ownScene === undefined ? { kind: 'link' } : { kind: 'own', id: link.ownScene };
-  if (!navigation.open(original?.scenario ?? link.scenario, original?.source ?? source)) return SUPERSEDED;
+  if (!navigation.open(original?.scenario ?? link.scenario, original?.source ?? getOrigin(link))) return SUPERSEDED;
   if (original !== null) branchFromOriginal(original, link);
   else if (link.branch !== null) appStore.getState().renameBranch(1, link.branch);
   const { step, offsetUs } = link.position;

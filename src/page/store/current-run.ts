@@ -134,9 +134,8 @@ type ShownRunState = RunState & Pick<AppState, 'view' | 'scriptDraft'>;
 
 /** A script is a scene while it is shown to others, and for whoever gets it by a link, a playlist or the library. */
 function isScriptShownAsScene(state: ShownRunState): boolean {
-  // No script holds edited code. With it, the link is one to a failing run, whose sender has seen no stops.
-  const isFailingRun = state.source.kind === 'link' && state.scenario.code !== undefined;
-  const isReceived = ['own', 'link', 'scene'].includes(state.source.kind) && !isFailingRun;
+  const { source } = state;
+  const isReceived = source.kind === 'link' ? source.isDebugged !== true : ['own', 'scene'].includes(source.kind);
   return isShownToOthers(state) || (isReceived && state.scriptDraft === null);
 }
 

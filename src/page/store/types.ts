@@ -51,7 +51,8 @@ export interface ScenarioOriginParams {
   scene: { readonly id: string; readonly variant: string | null };
   /** An own scene of the active playlist. */
   own: { readonly id: string };
-  link: object;
+  /** `isDebugged`: its sender ran edited code in the debugger, and so saw a script's run without stops. */
+  link: { readonly isDebugged?: true };
   /** A practice task. It is declared here, not in the feature that opens it, because playback checks for it. */
   task: { readonly name: string };
   file: { readonly name: string };

@@ -10,9 +10,10 @@ import { openText } from '#languages/script/page/editing.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { LogsView } from '#page/logs/logs-view.tsx';
 import { loadScriptRuntime } from '#page/script/open.ts';
+import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { NotRaftWarning } from '#page/shell/not-raft.tsx';
-import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { hasStops } from '#page/store/current-run.ts';
+import { appStore } from '#page/store/store.ts';
 import { formatStepPosition, getCurrentNamer } from '#page/store/texts.ts';
 import { en } from '../../english.ts';
 import { RAFT_CODE } from '../../languages/code/programs.ts';
@@ -66,7 +67,8 @@ it('calls a script’s lines steps beside the code, and shows its recipient no s
   seekStep(timeline().spec.script?.lines[0]?.lastStep ?? 0);
   expect(formatStepPosition(timeline(), app().cursor.step, getCurrentNamer(app()), en)).toBe(en.transport.step(1));
 
-  const shared = toScenarioWithActions(app().scenario, timeline());
-  app().openScenario(shared, { kind: 'link' });
-  expect([shared.script !== undefined, hasStops(app())]).toEqual([true, false]);
+  appStore.setState({ scriptDraft: null });
+  openPane('code');
+  await openUrlHash(await buildLinkHash());
+  expect([app().source.kind, app().scenario.script !== undefined, hasStops(app())]).toEqual(['link', true, false]);
 });

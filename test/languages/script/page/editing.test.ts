@@ -11,7 +11,7 @@ import { writeActionsAsLines } from '#languages/script/page/acting.ts';
 import { editScript, openText } from '#languages/script/page/editing.ts';
 import { getMoment, insertAtCurrentLine } from '#languages/script/page/inserting.ts';
 import { showsLogAnswer } from '#languages/script/page/log-answer-state.ts';
-import { prepareOpening } from '#languages/script/page/opening.ts';
+import { prepareEditor, prepareOpening } from '#languages/script/page/opening.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { goToLine, stepByLine } from '#languages/script/page/stepping.ts';
 import { en as texts } from '#languages/script/texts/english.ts';
@@ -158,6 +158,14 @@ it('opens the example after an untouched first visit, and the run once the user 
 
   getState().applyActions({ do: 'crash', server: 2 });
   expect(await getOrigin()).toBe('run');
+});
+
+it('says what a script that retells a run leaves out', async () => {
+  await startTestPage();
+  openFirstVisitRun();
+  getState().applyActions({ do: 'crash', server: 2 });
+  (await prepareEditor({ kind: 'run' }))();
+  expect(getState().notice?.text).toContain(texts.scriptEditor.writtenRun);
 });
 
 it('answers typed logs with the table while the debugger is open', () => {
