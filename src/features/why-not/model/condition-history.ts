@@ -75,7 +75,7 @@ export class ConditionLastChangeFinder {
         const earlier = then.get(id);
         if (earlier !== undefined && earlier.onceLeader === now?.onceLeader) held = earlier.holds;
       }
-      if (held !== now?.holds || namesOtherEntry(view, now?.claim)) this.resolve(id, this.from);
+      if (held !== now?.holds || namesOtherEntry(view, now.claim)) this.resolve(id, this.from);
     }
     this.from--;
   }
