@@ -1,7 +1,7 @@
 import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { listNotes } from '#story/facts/notes.ts';
-import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
+import { listStepFacts, listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { getCopyReceivers } from '#story/headlines.ts';
 import type { Objection } from '#story/reasons.ts';
@@ -40,12 +40,28 @@ export function describeHeadline(fact: StoryFact, context: StoryTextContext): He
 
   // Raft's reason does not hold for a step that goes against Raft.
   const [note] = describeNotes(listNotes(fact.steps, timeline), context);
-  if (note !== undefined) return { main: text.main, reason: note };
+  if (note !== undefined) return { main: withAnswer(text.main, fact, context), reason: note };
 
   const [arrival] = listUnusualArrivalFacts(fact.steps[0], timeline);
   if (text.reason !== undefined || arrival?.kind !== 'receives' || arrival === fact) return text;
   // The outcome of a message says "it", so the message comes first.
   return { main: describeFact(arrival, context), reason: text.main };
+}
+
+const ANSWERS: readonly StoryFact['kind'][] = [
+  'votes',
+  'refuses',
+  'stores',
+  'rejects',
+  'acceptsHeartbeat',
+  'acknowledges',
+];
+
+/** If a leader steps down and goes against Raft in one step, the note is about its answer, which must be told too. */
+function withAnswer(main: string, { kind, steps }: StoryFact, context: StoryTextContext): string {
+  const facts = kind === 'stepsDown' ? listStepFacts(steps[0], context.timeline) : [];
+  const answer = facts.find((other) => ANSWERS.includes(other.kind));
+  return answer === undefined ? main : main + context.texts.betweenSentences + describeHeadline(answer, context).main;
 }
 
 /** The short forms of these facts are about one server, but a row says them of several at once. */
