@@ -46,7 +46,7 @@ const steps: Record<BuildStepName, StepTexts> = {
       'When you win, and in `heartbeatTimeout` while you lead, send each peer `AppendEntries(currentTerm, me, 0, 0, [], 0)` and call `heartbeatTimer.start(heartbeatInterval)`.',
       'In `electionTimeout`, a leader only resets its election timer.',
       'In `AppendEntries` and `AppendEntriesReply`, first adopt a newer term.',
-      'To an older term’s request, `reply(currentTerm, false, 0)` and `return`. Otherwise become a `follower`, set `currentLeader`, reset your election timer, and reply `true`.',
+      'To an older term’s request, `reply(currentTerm, false, 0)` and `return`. Otherwise become a `follower`, set `currentLeader`, reset your election timer, and `reply(currentTerm, true, 0)`.',
     ],
     hints: [
       'Write one function that starts the heartbeat timer and sends to all peers. Call it when you win, and in `heartbeatTimeout` if you still lead.',
@@ -71,7 +71,7 @@ const steps: Record<BuildStepName, StepTexts> = {
     title: 'Copy the log',
     items: [
       'In `ClientRequest`, a leader calls `log.append(Entry(currentTerm, command))` and `persist()`. Others call `redirect(sender, currentLeader)`.',
-      'When you win, set each `nextIndex[peer]` to `log.lastIndex + 1`. After a successful reply, set `nextIndex[sender]` to `index + 1`.',
+      'When you win, set each `nextIndex[peer]` to `log.lastIndex + 1`. After a successful reply, a leader sets `nextIndex[sender]` to `index + 1`.',
       'Every heartbeat carries entries. With `prev = nextIndex[peer] - 1`, send `AppendEntries(currentTerm, me, prev, log.termAt(prev), log.from(prev + 1), 0)`.',
       'A follower appends each of the `entries` unless `log.has(entry.index)`, calls `persist()`, and replies with the index `prevLogIndex + len(entries)`.',
     ],
@@ -99,7 +99,7 @@ const steps: Record<BuildStepName, StepTexts> = {
     title: 'Repair a log',
     intro: 'After a change of leader, logs can differ.',
     items: [
-      'A follower rejects a request unless `log.termAt(prevLogIndex)` is `prevLogTerm`. It still follows that leader and resets its election timer.',
+      'Unless `log.termAt(prevLogIndex)` is `prevLogTerm`, a follower rejects the request with `reply(currentTerm, false, 0)`. It still follows that leader and resets its election timer.',
       'After a rejection, the leader lowers `nextIndex[sender]` by 1, but not below 1.',
       'Where your entry’s term differs from a new entry’s, call `log.deleteFrom(entry.index)` before you append. Keep entries that match, since a request can arrive late.',
     ],

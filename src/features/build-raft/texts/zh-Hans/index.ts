@@ -35,7 +35,7 @@ const steps: typeof english.build.steps = {
       '当选时，以及仍是领导者时在 `heartbeatTimeout` 中，向每台服务器发送 `AppendEntries(currentTerm, me, 0, 0, [], 0)`，并调用 `heartbeatTimer.start(heartbeatInterval)`。',
       '在 `electionTimeout` 中，领导者只重置选举定时器。',
       '在 `AppendEntries` 和 `AppendEntriesReply` 中，先采用更新的任期。',
-      '对旧任期的请求，`reply(currentTerm, false, 0)` 并 `return`。否则成为 `follower`，设置 `currentLeader`，重置选举定时器，并回复 `true`。',
+      '对旧任期的请求，`reply(currentTerm, false, 0)` 并 `return`。否则成为 `follower`，设置 `currentLeader`，重置选举定时器，并 `reply(currentTerm, true, 0)`。',
     ],
     hints: [
       '写一个函数来启动心跳定时器并向所有服务器发送。当选时调用它；在 `heartbeatTimeout` 中，如果仍是领导者，也调用它。',
@@ -60,7 +60,7 @@ const steps: typeof english.build.steps = {
     title: '复制日志',
     items: [
       '在 `ClientRequest` 中，领导者调用 `log.append(Entry(currentTerm, command))` 和 `persist()`，其他服务器调用 `redirect(sender, currentLeader)`。',
-      '当选时把每个 `nextIndex[peer]` 设为 `log.lastIndex + 1`。收到成功的回复后，把 `nextIndex[sender]` 设为 `index + 1`。',
+      '当选时把每个 `nextIndex[peer]` 设为 `log.lastIndex + 1`。收到成功的回复后，领导者把 `nextIndex[sender]` 设为 `index + 1`。',
       '每次心跳都携带条目。令 `prev = nextIndex[peer] - 1`，发送 `AppendEntries(currentTerm, me, prev, log.termAt(prev), log.from(prev + 1), 0)`。',
       '跟随者追加 `entries` 中不满足 `log.has(entry.index)` 的条目，调用 `persist()`，并在回复中写上索引 `prevLogIndex + len(entries)`。',
     ],
@@ -88,7 +88,7 @@ const steps: typeof english.build.steps = {
     title: '修复日志',
     intro: '更换领导者之后，各份日志可能不同。',
     items: [
-      '如果 `log.termAt(prevLogIndex)` 不是 `prevLogTerm`，跟随者就拒绝请求。它仍然跟随这位领导者，并重置选举定时器。',
+      '如果 `log.termAt(prevLogIndex)` 不是 `prevLogTerm`，跟随者就用 `reply(currentTerm, false, 0)` 拒绝请求。它仍然跟随这位领导者，并重置选举定时器。',
       '被拒绝后，领导者把 `nextIndex[sender]` 减 1，但不低于 1。',
       '自己条目的任期与新条目不同时，先调用 `log.deleteFrom(entry.index)` 再追加。相符的条目要保留，因为请求可能迟到。',
     ],
