@@ -27,7 +27,7 @@ export interface TextContext {
 }
 
 /** A localized explanation of how a rule decided. */
-export interface DecisionExplanation {
+interface DecisionExplanation {
   readonly rule: RuleId;
   readonly why: string;
 }

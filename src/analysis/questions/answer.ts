@@ -1,3 +1,4 @@
+import { createWeakCache } from '#base/memoize.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { formatAddress, parseAddress } from '#engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun } from '#engine/cluster/types.ts';
@@ -83,6 +84,9 @@ export function evaluateQuestion(
   }
 }
 
+/** Several views ask for the displayed answer on every change of the page's state. */
+const cacheAnswer = createWeakCache<Timeline, CorrectAnswer | null>();
+
 /** Evaluates the question of a stop that has been validated. Null if it has none, or an open-ended one. */
 export function evaluateStop(
   timeline: Timeline,
@@ -90,8 +94,10 @@ export function evaluateStop(
   asked: number,
   resolved: number,
 ): CorrectAnswer | null {
-  const question = parseQuestionOfStop(stop, timeline.spec.servers);
-  return question && evaluateQuestion(timeline, question, asked, resolved);
+  return cacheAnswer(timeline, [stop, asked, resolved], () => {
+    const question = parseQuestionOfStop(stop, timeline.spec.servers);
+    return question && evaluateQuestion(timeline, question, asked, resolved);
+  });
 }
 
 function listMatchingServers(holds: Query, scope: QueryScope): Address[] {

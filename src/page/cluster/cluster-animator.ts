@@ -72,21 +72,23 @@ export class ClusterAnimator {
     };
   }
 
-  /** Sets the layout, the occupied areas that hide a name, and the messages to stress. */
-  setLayout(context: ClusterDrawContext, taken?: OccupiedAreas, emphasis: MessageEmphasis = {}): void {
+  /** Sets the layout, the occupied areas that hide a name, and the messages to stress. A stop's `focus` dims the others. */
+  setLayout(
+    context: ClusterDrawContext,
+    taken?: OccupiedAreas,
+    emphasis: MessageEmphasis = {},
+    focus: StopFocus | null = null,
+  ): void {
     const isSameContext = context === this.context;
     if (taken === undefined && isSameContext) return;
+
+    // In motion, the next frame is early enough for the names.
+    const canWait = isSameContext && focus === this.focus && this.moment?.motion !== null;
     this.context = context;
     this.emphasis = emphasis;
-    this.taken = taken ?? getAreasOccupiedByHosts(context.layout);
-    // In motion, the next frame is early enough for the names.
-    if (!isSameContext || this.moment?.motion === null) this.showMessages();
-  }
-
-  /** Puts the messages that a stop is about on top, and dims the others. */
-  setFocus(focus: StopFocus | null): void {
     this.focus = focus;
-    this.showMessages();
+    this.taken = taken ?? getAreasOccupiedByHosts(context.layout);
+    if (!canWait) this.showMessages();
   }
 
   /** Renders a frame. */
@@ -100,8 +102,7 @@ export class ClusterAnimator {
 
     for (const [element, gauge] of this.gauges) this.updateGauge(element, gauge);
     const standsStill = isBetweenEvents && this.context !== null && isFlood(listDrawnMessages(world, this.context));
-    const restsAnew = motion === null && (before.motion !== null || world !== before.world);
-    if (restsAnew) this.showMessagesBeforePaint();
+    if (motion === null) this.showMessagesBeforePaint();
     else if (!standsStill) this.showMessages();
   }
 
@@ -119,7 +120,7 @@ export class ClusterAnimator {
     if (dash !== element.getAttribute('stroke-dasharray')) element.setAttribute('stroke-dasharray', dash);
   }
 
-  /** A new resting moment arrives before React has rendered its emphasis. `setLayout` usually draws both at once. */
+  /** A resting frame arrives before React has rendered its emphasis. `setLayout` usually draws both at once. */
   private showMessagesBeforePaint(): void {
     this.isStale = true;
     requestPageFrame(() => {

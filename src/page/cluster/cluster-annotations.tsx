@@ -58,7 +58,7 @@ export default function ClusterAnnotations({
     omitsConfigurations: useAppState(showsVotersAsSeats),
     majorities: focus?.majorities.map(({ servers, label }) => ({ servers, label: localize(label) })) ?? [],
   });
-  useLayoutEffect(() => parts.setLayout(context, annotations.taken, layer));
+  useLayoutEffect(() => parts.setLayout(context, annotations.taken, layer, focus));
 
   const processes = world.hosts.filter(({ state }) => state.kind === 'process');
   return (

@@ -64,7 +64,6 @@ export function ClusterRing({ drawn, layout, parts, isDragging = false, focus = 
   const ring = useRegroupingMotion(layout, isDragging);
   const [above, setAbove] = useState<SVGGElement | null>(null);
   useLayoutEffect(() => parts.setLayout(context), [parts, context]);
-  useLayoutEffect(() => parts.setFocus(focus), [parts, focus]);
 
   const hosts = [...layout.order, ...layout.clients].flatMap(
     (address) => findHostByAddress(drawn.world, layout, address) ?? [],

@@ -1,12 +1,12 @@
 import { getTexts } from '#texts/index.ts';
 import { typeAhead } from '../input/type-ahead.ts';
 import { getAnswerKeyHandler } from '../scene/quiz.ts';
-import { createCommandContext, type UiCommand } from '../store/command.ts';
+import { createCommandContext, hasKey, type UiCommand } from '../store/command.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore, isAudienceWindow, isPresentationMode } from '../store/store.ts';
 import type { AppStore } from '../store/types.ts';
 import { isCharacter, type KeyPress } from './keyboard-shortcuts.ts';
-import { listPageCommands } from './page-commands.ts';
+import { generatePageCommands } from './page-commands.ts';
 
 /** Returns what a key does at present, or null if it is left to the browser. */
 export function findKeyHandler({ key, typed }: KeyPress): (() => void) | null {
@@ -33,9 +33,10 @@ export function findKeyHandler({ key, typed }: KeyPress): (() => void) | null {
 function findCommand(key: string, state: AppStore): UiCommand | undefined {
   const context = createCommandContext(getWorldAtCursor(state), state);
   const inactiveSection = isPresentationMode(state) ? 'panels' : 'presentation';
-  return listPageCommands(context).find(
-    ({ keys = [], keySection }) => keys.includes(key) && keySection !== inactiveSection,
-  );
+
+  for (const command of generatePageCommands(context))
+    if (hasKey(command, key) && command.keySection !== inactiveSection) return command;
+  return undefined;
 }
 
 /** The key of a disabled command says why it is disabled. */

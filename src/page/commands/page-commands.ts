@@ -65,21 +65,24 @@ import { findScriptBlockedReason } from './workspace.ts';
 
 /** Returns these commands and those of the features. One that has keys must always be listed, so that the help has it. */
 export function listPageCommands(context: CommandContext): readonly UiCommand[] {
-  return [
-    ...withOptions({ keySection: 'time', palette: 'hidden' }, playbackCommands(context)),
-    ...clusterCommands(context),
-    ...appCommands(context),
-    ...playlistCommands(context),
-    ...withOptions({ keySection: 'panels' }, paneCommands(context)),
-    ...stampCommands(context),
-    ...pictureCommands(context),
-    ...jumpCommands(context),
-    ...withOptions({ keySection: 'time' }, steppingCommands(context)),
-    ...withOptions({ keySection: 'presentation', palette: 'hidden' }, presentationCommands(context)),
-    ...languageCommands(context),
-    ...scriptCommands(context),
-    ...getFeatures().flatMap(({ commands }) => commands?.({ kind: 'cluster' }, context) ?? []),
-  ];
+  return [...generatePageCommands(context)];
+}
+
+/** Builds each group only when it is reached, so that a key for stepping does not pay for all menus. */
+export function* generatePageCommands(context: CommandContext): Generator<UiCommand> {
+  yield* withOptions({ keySection: 'time', palette: 'hidden' }, playbackCommands(context));
+  yield* clusterCommands(context);
+  yield* appCommands(context);
+  yield* playlistCommands(context);
+  yield* withOptions({ keySection: 'panels' }, paneCommands(context));
+  yield* stampCommands(context);
+  yield* pictureCommands(context);
+  yield* jumpCommands(context);
+  yield* withOptions({ keySection: 'time' }, steppingCommands(context));
+  yield* withOptions({ keySection: 'presentation', palette: 'hidden' }, presentationCommands(context));
+  yield* languageCommands(context);
+  yield* scriptCommands(context);
+  yield* getFeatures().flatMap(({ commands }) => commands?.({ kind: 'cluster' }, context) ?? []);
 }
 
 function playbackCommands({ store, item }: CommandContext): readonly UiCommand[] {

@@ -10,6 +10,11 @@ export function remeasureElements(): void {
   for (const measure of measurers) measure();
 }
 
+/** A client size is rounded to the nearest pixel. Left so, the observer would correct it at once, with another render. */
+function roundDown(clientPx: number, computed: string): number {
+  return Math.min(clientPx, Math.floor(Number.parseFloat(computed)) || clientPx);
+}
+
 /** Tracks an element's size in whole pixels. Returns `initial` until the element has been measured. */
 export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): readonly [RefObject<E | null>, Size] {
   const ref = useRef<E>(null);
@@ -20,7 +25,9 @@ export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): re
     const update = (width: number, height: number): void =>
       setSize((previous) => (previous.width === width && previous.height === height ? previous : { width, height }));
     const measure = (): void => {
-      if (element.clientWidth > 0) update(element.clientWidth, element.clientHeight);
+      if (element.clientWidth === 0) return;
+      const { width, height } = getComputedStyle(element);
+      update(roundDown(element.clientWidth, width), roundDown(element.clientHeight, height));
     };
 
     // Measure now: ResizeObserver fires a frame later, and until then the page would invite clicks on unrendered

@@ -46,7 +46,7 @@ it('shows a candidate with its votes', async () => {
   expect(tally).toHaveTextContent(en.marks.votes(1, 5));
 });
 
-it('moves a message with virtual time, reusing its DOM node', () => {
+it('moves a message with virtual time, reusing its DOM node', async () => {
   render(<ClusterView />);
   seekToMs(188);
   const heartbeat = screen.getByRole('button', {
@@ -55,14 +55,14 @@ it('moves a message with virtual time, reusing its DOM node', () => {
   const place = () => heartbeat.getAttribute('transform');
   const before = place();
   drawFrame(190_000);
-  expect(place()).not.toBe(before);
+  await expect.poll(place).not.toBe(before);
   expect(
     screen.getByRole('button', {
       name: en.cluster.message('S1', 'S2', fillTemplate(en.things.heartbeat, { term: 1 }), false),
     }),
   ).toBe(heartbeat);
   drawFrame(188_000);
-  expect(place()).toBe(before);
+  await expect.poll(place).toBe(before);
 });
 
 it.each([true, false])(
