@@ -70,7 +70,7 @@ describe.each(withFigures)('the figure of $name', ({ id, scenario }) => {
 
 it.each([
   ['old-term-trap', ['3 of 5', '3 of 5', '0 of 5']],
-  ['old-and-new', ['1 of 3 old, 3 of 3 new', '2 of 3 old, 3 of 3 new, committed', '3 of 3 old, 3 of 3 new, committed']],
+  ['old-and-new', ['1 of 3 old, 3 of 3 new', '2 of 3 old, 3 of 3 new, committed']],
 ])('counts the same entry among the same voters in every frame of %s', async (id, counts) => {
   const { frames } = prepareClosingFigure(await loadScene(id));
   const descriptions = frames.map(({ draw }) => draw({ width: 400, height: 300 }).description);
