@@ -1,18 +1,22 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { US_PER_SECOND } from '#base/time.ts';
+import type { Work } from '#base/work.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { Branch } from '#page/store/types.ts';
 import { refreshViews } from '#page/store/view/page-actions.ts';
 import { markFirstDifference } from '#page/store/view/view-actions.ts';
+import { delay, runWork } from '#scheduler/run-work.ts';
 import { DifferenceFinder, type FirstDifference, findMatchingStep } from '#timeline/editing/comparison.ts';
 import { getSettledUs } from '#timeline/playback/look-ahead.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
-/** Work per task, in steps. Comparing encodes both worlds, so it is much slower than simulating. */
-const SIMULATED_STEPS_PER_TASK = 500;
-const COMPARED_STEPS_PER_TASK = 20;
+type BranchPair = readonly [Branch, Branch];
+
+/** The work between two yields, in steps. Comparing encodes both worlds, so it is much slower than simulating. */
+const SIMULATED_STEPS_PER_BATCH = 500;
+const COMPARED_STEPS_PER_BATCH = 20;
 /** A comparison looks at most this far beyond what has been played. */
 const MAX_AHEAD_US = 10 * US_PER_SECOND;
 /** Minimum wall-clock time between two renders during playback. */
@@ -23,7 +27,7 @@ export function getBesideStep(beside: Timeline): number {
   const { step, atUs } = appStore.playhead.position();
   const state = appStore.getState();
   const branch = state.branches.find(({ timeline }) => timeline === beside);
-  beside.extendTo({ atUs, maxSteps: SIMULATED_STEPS_PER_TASK });
+  beside.extendTo({ atUs, maxSteps: SIMULATED_STEPS_PER_BATCH });
   const matching = findMatchingStep(currentTimeline(state), step, atUs, beside);
   return branch === undefined ? matching : Math.min(matching, getLastComparedStep(branch));
 }
@@ -42,31 +46,45 @@ export function useBesideStep(beside: Timeline): number {
 function followBeside(timeline: Timeline) {
   let drawn = getBesideStep(timeline);
 
-  const subscribe = (onChange: () => void): (() => void) => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let wasPlaying = false;
-    const update = (): void => {
-      timer = undefined;
-      const step = getBesideStep(timeline);
+  /** Moves to the cursor's moment, in time slices if that is far. `wasPlaying` is false after a seek. */
+  function* catchUp(onChange: () => void, wasPlaying: boolean): Work {
+    for (;;) {
       const before = drawn;
-      drawn = step;
+      drawn = getBesideStep(timeline);
       onChange();
+
       const { playing, seekTime } = appStore.getState();
-      const broken = timeline.violations.find((violation) => before < violation.step && violation.step <= step);
-      if (playing && wasPlaying && broken !== undefined) seekTime(broken.atUs);
-      else if (timeline.nextAtUs <= appStore.playhead.displayUs && !timeline.isFull) timer ??= setTimeout(update);
+      const passed = timeline.violations.find(({ step }) => before < step && step <= drawn);
+      if (wasPlaying && playing && passed !== undefined) return seekTime(passed.atUs);
+
+      const isBehind = timeline.nextAtUs <= appStore.playhead.displayUs && !timeline.isFull;
+      if (!isBehind) return;
+      yield;
+    }
+  }
+
+  const subscribe = (onChange: () => void): (() => void) => {
+    let work = new AbortController();
+    let throttle: ReturnType<typeof setTimeout> | undefined;
+
+    const cancel = (): void => {
+      work.abort();
+      clearTimeout(throttle);
+      throttle = undefined;
     };
+    const update = (wasPlaying: boolean): void => {
+      cancel();
+      work = new AbortController();
+      void runWork(catchUp(onChange, wasPlaying), { signal: work.signal });
+    };
+
     const unsubscribe = subscribeFrame(() => {
-      wasPlaying = appStore.getState().playing;
-      if (wasPlaying) timer ??= setTimeout(update, PLAYBACK_INTERVAL_MS);
-      else {
-        clearTimeout(timer);
-        update();
-      }
+      if (appStore.getState().playing) throttle ??= setTimeout(update, PLAYBACK_INTERVAL_MS, true);
+      else update(false);
     });
     return () => {
       unsubscribe();
-      clearTimeout(timer);
+      cancel();
     };
   };
 
@@ -79,43 +97,75 @@ interface DifferenceSearch {
   readonly isSearching: boolean;
 }
 
-/** Simulates both runs equally far, until both have settled, and looks for their first difference, which it also puts on the timeline bar. */
-export function useFirstDifference([first, second]: readonly [Branch, Branch]): DifferenceSearch {
+/** Simulates both runs a little further: two scripts up to their ends, and other runs equally far. Returns whether either grew. */
+function extendPair([first, second]: BranchPair, settledUs: number): boolean {
+  const areScripts = getLastComparedStep(first) !== Infinity && getLastComparedStep(second) !== Infinity;
+  const atUs = Math.max(first.timeline.endUs, second.timeline.endUs, settledUs);
+
+  const extend = (branch: Branch): number => {
+    const limit = areScripts ? { steps: getLastComparedStep(branch) } : { atUs };
+    return branch.timeline.extendTo({ ...limit, maxSteps: SIMULATED_STEPS_PER_BATCH });
+  };
+  return extend(first) + extend(second) > 0;
+}
+
+/** Simulates and compares in turns, until neither has anything left to do. */
+function* searchPair(pair: BranchPair, finder: DifferenceFinder, settledUs: number): Work {
+  for (;;) {
+    const hasGrown = extendPair(pair, settledUs);
+    const hasMore = finder.advance(COMPARED_STEPS_PER_BATCH);
+    if (!hasGrown && !hasMore) return;
+    yield;
+  }
+}
+
+/** Looks for the first difference of two runs until both have settled, and marks it on the timeline bar. */
+export function useFirstDifference([first, second]: BranchPair): DifferenceSearch {
   const a = first.timeline;
   const b = second.timeline;
   const sharedStep = second.parent === first.id ? second.forkStep : 0;
-  const endOfA = getLastComparedStep(first);
-  const endOfB = getLastComparedStep(second);
-  const areScripts = endOfA !== Infinity && endOfB !== Infinity;
   const finder = useMemo(() => new DifferenceFinder(a, b, sharedStep), [a, b, sharedStep]);
   const [, setFound] = useState<FirstDifference | null>(null);
   const [finishedFinder, setFinishedFinder] = useState<DifferenceFinder | null>(null);
 
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a branch also changes with its cursor, which is not needed here.
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    const controller = new AbortController();
+    const { signal } = controller;
     const settledUs = Math.min(Math.max(getSettledUs(a), getSettledUs(b)), Math.max(a.endUs, b.endUs) + MAX_AHEAD_US);
-    const work = (): void => {
-      const limit = { atUs: Math.max(a.endUs, b.endUs, settledUs), maxSteps: SIMULATED_STEPS_PER_TASK };
-      const extend = (run: Timeline, end: number): number =>
-        run.extendTo(areScripts ? { steps: end, maxSteps: SIMULATED_STEPS_PER_TASK } : limit);
-      const hasGrown = extend(a, endOfA) + extend(b, endOfB) > 0;
-      const hasMore = finder.advance(COMPARED_STEPS_PER_TASK);
-      timer = hasGrown || hasMore ? setTimeout(work) : undefined;
+
+    let shownSteps = a.steps + b.steps;
+    const showProgress = (): void => {
       setFound(finder.found);
-      if (timer === undefined) setFinishedFinder(finder);
       markFirstDifference(finder.found?.atUs ?? null);
-      if (hasGrown) refreshViews();
+      if (a.steps + b.steps > shownSteps) refreshViews();
+      shownSteps = a.steps + b.steps;
     };
-    timer = setTimeout(work);
+
+    let isRunning = false;
+    const search = async (): Promise<void> => {
+      isRunning = true;
+      await delay();
+      await runWork(searchPair([first, second], finder, settledUs), { signal, onProgress: showProgress });
+      if (signal.aborted) return;
+
+      showProgress();
+      setFinishedFinder(finder);
+      isRunning = false;
+    };
+
+    // Playback extends the current run beyond what has been compared.
     const unsubscribe = appStore.subscribe(({ revision }, before) => {
-      if (revision !== before.revision && finder.found === null) timer ??= setTimeout(work);
+      if (revision !== before.revision && finder.found === null && !isRunning) void search();
     });
+    void search();
+
     return () => {
       unsubscribe();
-      clearTimeout(timer);
+      controller.abort();
       markFirstDifference(null);
     };
-  }, [finder, a, b, areScripts, endOfA, endOfB]);
+  }, [finder, a, b]);
 
   return { found: finder.found, isSearching: finder.found === null && finishedFinder !== finder };
 }
