@@ -127,7 +127,7 @@ export interface Deviation {
   readonly kind: DeviationKind;
   /** False for what a correct program may do at times, such as refusing a vote. That can only explain harm. */
   readonly isForbidden: boolean;
-  /** For a duty, the step since which it is open. */
+  /** For a duty, the step in which it arose. */
   readonly step: number;
   readonly server: ServerId;
   /** The server's term at that step. */

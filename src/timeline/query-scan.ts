@@ -9,10 +9,16 @@ import type { QueryScalar } from '#scenario/conditions/values.ts';
 import { type StepIndex, StepMark } from './step-index.ts';
 import type { Timeline } from './timeline.ts';
 
-const NONE: readonly InvariantName[] = [];
+/**
+ * Evaluates conditions over the steps of a run, by replaying them. The functions take a range of steps. A scan remembers
+ * how far it has got, so that it can follow a growing run in time slices: hits for a search, readings for a watch, and
+ * the verdict on a claim.
+ */
+
+const NO_VIOLATIONS: readonly InvariantName[] = [];
 const NO_EVENTS: readonly TraceEvent[] = [];
 
-/** Called for every step that could change the query's value. `events` is empty for a query about the state. */
+/** Returns false to end the replay. `events` is empty for a query about the state. */
 type ScopeVisitor = (scope: QueryScope, events: readonly TraceEvent[]) => boolean | undefined;
 
 type QueryNeeds = Pick<Query, 'usesEvents' | 'usesChanges' | 'usesEveryStep' | 'narrowed'>;
@@ -23,19 +29,26 @@ type QueryNeeds = Pick<Query, 'usesEvents' | 'usesChanges' | 'usesEveryStep' | '
  */
 function visitScopes(timeline: Timeline, query: QueryNeeds, from: number, to: number, visitor: ScopeVisitor): void {
   const { usesEvents, usesChanges, usesEveryStep } = query;
-  const isWanted = (step: number): boolean => stepMayMatch(query.narrowed, timeline.index, step);
-  if (from <= 0 && visitor(getQueryScopeAt(timeline, 0), usesEvents ? timeline.eventsOf(0) : NO_EVENTS) === false)
-    return;
+  const mayMatch = (step: number): boolean => stepMayMatch(query.narrowed, timeline.index, step);
+
+  // Step 0 is the initial state, which no replay passes through.
+  if (from <= 0) {
+    const startEvents = usesEvents ? timeline.eventsOf(0) : NO_EVENTS;
+    if (visitor(getQueryScopeAt(timeline, 0), startEvents) === false) return;
+  }
+
   const visit = (run: ClusterRun): boolean | undefined => {
     const { record, step, nowUs, hosts, events } = run;
-    const isSame = record.before === record.after && record.kind !== StepKind.action;
-    if (isSame && !usesEvents && !usesEveryStep) return undefined;
-    if (usesEvents && !isWanted(step)) return undefined;
+    const changesNothing = record.before === record.after && record.kind !== StepKind.action;
+    if (changesNothing && !usesEvents && !usesEveryStep) return undefined;
+    if (usesEvents && !mayMatch(step)) return undefined;
+
     const hostsBefore = usesChanges ? getHostsBefore(run) : undefined;
     return visitor({ step, nowUs, hosts, hostsBefore, event: null, broken: violatedAt(timeline, step) }, events);
   };
+
   // Replaying a step with trace events is ten times slower than without.
-  timeline.visitRuns(from, to, visit, (step) => usesEvents && isWanted(step));
+  timeline.visitRuns(from, to, visit, (step) => usesEvents && mayMatch(step));
 }
 
 const ONLY_STATE: QueryNeeds = {
@@ -70,7 +83,7 @@ export function getQueryScopeAt(timeline: Timeline, step: number): QueryScope {
 }
 
 function violatedAt({ index, violations }: Timeline, step: number): readonly InvariantName[] {
-  if (violations.length === 0 || (step > 0 && (index.marks(step) & StepMark.violation) === 0)) return NONE;
+  if (violations.length === 0 || (step > 0 && (index.marks(step) & StepMark.violation) === 0)) return NO_VIOLATIONS;
   return violations.filter((violation) => violation.step === step).map(({ invariant }) => invariant);
 }
 
@@ -79,8 +92,7 @@ export abstract class RunScan {
   /** The number of steps that take a few milliseconds to scan. */
   abstract readonly batchSize: number;
   protected readonly timeline: Timeline;
-  /** Steps below this one have been scanned. */
-  private seen = 0;
+  private nextStep = 0;
 
   constructor(timeline: Timeline) {
     this.timeline = timeline;
@@ -90,17 +102,17 @@ export abstract class RunScan {
 
   /** The last step that has been scanned, or -1 before the first. */
   get step(): number {
-    return this.seen - 1;
+    return this.nextStep - 1;
   }
 
   /** Scans up to an already simulated step, but at most `limit` steps. Returns whether it got there. */
   scanTo(step: number, limit = Infinity): boolean {
-    const to = Math.min(step, this.seen + limit - 1);
-    if (to >= this.seen) {
-      this.scanSteps(this.seen, to);
-      this.seen = to + 1;
+    const to = Math.min(step, this.nextStep + limit - 1);
+    if (to >= this.nextStep) {
+      this.scanSteps(this.nextStep, to);
+      this.nextStep = to + 1;
     }
-    return this.seen > step;
+    return this.nextStep > step;
   }
 
   /** Scans up to an already simulated step, yielding between batches. */
@@ -153,11 +165,12 @@ export interface QueryHit {
 class HitCollector {
   readonly found: QueryHit[] = [];
   private readonly query: Query;
-  private held: boolean;
+  /** Whether a state condition held after the previous step, so that it is not a new match. */
+  private wasTrue: boolean;
 
-  constructor(query: Query, held: boolean) {
+  constructor(query: Query, wasTrue: boolean) {
     this.query = query;
-    this.held = held;
+    this.wasTrue = wasTrue;
   }
 
   visit(scope: QueryScope, events: readonly TraceEvent[]): undefined {
@@ -169,9 +182,10 @@ class HitCollector {
       return;
     }
     const holds = this.query.read(scope) === true;
-    if (holds && !this.held) this.found.push({ step, i: 0 });
-    // A change is over with its step, so the next one is a new match.
-    this.held = this.query.usesChanges ? this.query.read({ ...scope, hostsBefore: undefined }) === true : holds;
+    if (holds && !this.wasTrue) this.found.push({ step, i: 0 });
+
+    // A condition on a change, such as `changed(S1.role)`, is false again once its step is over.
+    this.wasTrue = this.query.usesChanges ? this.query.read({ ...scope, hostsBefore: undefined }) === true : holds;
   }
 }
 
@@ -186,8 +200,8 @@ export function findHitsBetween(
   to: number,
   limit = Infinity,
 ): QueryHit[] {
-  const held = from > 0 && !query.usesEvents && query.read(getQueryScopeAt(timeline, from - 1)) === true;
-  const hits = new HitCollector(query, held);
+  const wasTrue = from > 0 && !query.usesEvents && query.read(getQueryScopeAt(timeline, from - 1)) === true;
+  const hits = new HitCollector(query, wasTrue);
   visitScopes(timeline, query, from, to, (scope, events) => {
     hits.visit(scope, events);
     return hits.found.length < limit;
@@ -267,7 +281,6 @@ export type ClaimVerdict =
  */
 export class ClaimScan extends QueryScan {
   private readonly changes: ClaimTruth[] = [];
-  private last = -1;
 
   /** The steps at which the condition's truth value changes, starting with step 0. */
   get truths(): readonly ClaimTruth[] {
@@ -294,9 +307,7 @@ export class ClaimScan extends QueryScan {
 
   protected visit(scope: QueryScope, events: readonly TraceEvent[]): undefined {
     const holds = this.holdsAt(scope, events);
-    if (this.last === Number(holds)) return;
-    this.last = Number(holds);
-    this.changes.push({ step: scope.step, holds });
+    if (this.changes.at(-1)?.holds !== holds) this.changes.push({ step: scope.step, holds });
   }
 
   private holdsAt(scope: QueryScope, events: readonly TraceEvent[]): boolean {

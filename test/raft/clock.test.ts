@@ -40,7 +40,7 @@ function firings(stage: TestCluster, server: number): number[] {
 const setClock = (server: number, ratePpm: number) => ({ do: 'setClock', server, ratePpm }) as const;
 
 describe('clocks', () => {
-  test('localClocks: timers run by the clock of their server', () => {
+  test('localClocks: a fast clock makes a timer fire early, and a slow one late', () => {
     expect(firings(new TestCluster(alone).until(250), 1)).toEqual([100, 200]);
     expect(firings(new TestCluster({ ...alone, clocks: [FAST] }).until(250), 1)).toEqual([80, 160, 240]);
     expect(firings(new TestCluster({ ...alone, clocks: [SLOW] }).until(250), 1)).toEqual([125, 250]);
@@ -48,7 +48,7 @@ describe('clocks', () => {
     expect(set).toMatchObject({ server: 1, fact: { dueAtUs: 125_000, delayUs: 100_000 } });
   });
 
-  test('localClocks: a host reads its own clock, with whatever it learns', () => {
+  test('localClocks: every input carries the local time of its host', () => {
     const script: ToyScript = [
       [atTime(0), setClock(1, 2_000_000)],
       [atTime(10), orderAction(2, sendEffect(1, 'hello'))],
@@ -66,7 +66,7 @@ describe('clocks', () => {
     ]);
   });
 
-  test('localClocks: a leader measures by its own clock', () => {
+  test('localClocks: a leader records contacts, rounds and transfers in local time', () => {
     const local = (us: number): number => Math.floor(us * 1.01);
     const stage = ledWithX({
       raft: { checkQuorum: true, leadershipTransfer: true, reads: 'lease', stickiness: true },
@@ -81,7 +81,7 @@ describe('clocks', () => {
     expect((stage.raft(1) as Leader).transfer).toMatchObject({ startedUs: 404_000 });
   });
 
-  test('localClocks: a clock that is set to another rate goes on from what it reads, and so do the timers', () => {
+  test('localClocks: changing the rate keeps the reading, and reschedules running timers', () => {
     const stage = new TestCluster(alone).until(50).act(setClock(1, SLOW)).until(200);
     // 50 ms are left of 100, and take 62.5.
     expect(firings(stage, 1)).toEqual([112.5]);
@@ -96,7 +96,7 @@ describe('clocks', () => {
     expect(stage.act(setClock(1, SLOW)).of('ActionIgnored')).toMatchObject([{ server: 1 }]);
   });
 
-  test('localClocks: what is left of a frozen timer is left by the clock; a paused server’s timers run on', () => {
+  test('localClocks: a frozen timer keeps its remaining local time, and a paused server’s timers keep running', () => {
     const freeze = { do: 'freezeTimer', server: 1, timer: ELECTION_TIMER } as const;
     const thaw = { do: 'unfreezeTimer', server: 1, timer: ELECTION_TIMER } as const;
     const slow = { ...alone, clocks: [SLOW] };
@@ -108,7 +108,7 @@ describe('clocks', () => {
     expect(firings(paused.act({ do: 'resume', server: 1 }).until(200), 1)).toEqual([112.5]);
   });
 
-  test('localClocks: a clock runs on while its server is down, and a disk does not write by it', () => {
+  test('localClocks: a clock keeps running during a crash, and does not affect the latency of a write', () => {
     const stage = new TestCluster({ ...alone, clocks: [FAST] }).crash(1).until(1000).restart(1).until(1200);
     expect(firings(stage, 1)).toEqual([1080, 1160]);
     expect(readClockAt(stage.run.host(1).clock, 1_000_000)).toBe(1_250_000);
@@ -118,7 +118,7 @@ describe('clocks', () => {
     expect(written.map(({ atUs, fact }) => fact.dueAtUs - atUs)).toEqual([7000]);
   });
 
-  test('localClocks: reads whole microseconds, never too early, and never leaves the safe integers', () => {
+  test('localClocks: readings are monotonic safe integers, and a timer is due at the first that reaches it', () => {
     const rate = fc.integer({ min: 100_000, max: 10_000_000 });
     const time = fc.integer({ min: 0, max: 2_000_000_000_000 });
     const changes = fc.array(fc.tuple(fc.integer({ min: 0, max: 1_000_000_000_000 }), rate), { maxLength: 3 });
@@ -147,7 +147,7 @@ describe('clocks', () => {
     expect(BigInt(readClockAt(clockAtRate(1_234_567), 1_999_999_999_999))).toBe(exact / 1_000_000n);
   });
 
-  test('localClocks: a clock that runs true leaves no trace in hashes, and one that does not is told from it', () => {
+  test('localClocks: the state hash includes a clock only if it drifts or has drifted', () => {
     const world = (clocks?: readonly number[]) => new TestCluster({ ...alone, ...(clocks && { clocks }) }).run.world();
     const plain = world();
     expect(stateHash(world([NOMINAL_CLOCK_RATE_PPM]))).toBe(stateHash(plain));

@@ -21,26 +21,32 @@ export interface DisplayedStep extends RenderedStep {
   readonly steps: number;
 }
 
+/** A view that renders in the frame in which the cursor moves. */
+const IMMEDIATELY = null;
+
 /**
- * Minimum wall-clock time between two renders during playback: slow enough to read or hear. The picture renders in the
- * frame of each step, because the messages do, and the two must agree. While a step is played, the picture follows it,
- * and all other views show its end.
+ * How often each kind of view follows the cursor during playback, as the minimum wall-clock time between two renders.
+ * The picture has to agree with the messages, which move in every frame. Text must stay long enough to be read or heard.
  */
-const PLAYBACK_INTERVAL_MS = { picture: null, controls: null, text: 500, speech: 3000 };
+const PLAYBACK_INTERVAL_MS = { picture: IMMEDIATELY, controls: IMMEDIATELY, text: 500, speech: 3000 };
 
 type ViewKind = keyof typeof PLAYBACK_INTERVAL_MS;
 
 /**
- * Returns the step that a view should render. This is the page's redraw policy: during playback, views follow the cursor
- * at the interval of their kind. While paused they follow at once, except that in a long run each text view renders in a
- * task of its own. A different timeline is always shown at once, because the old step means nothing in it.
+ * Returns the step that a view should render, which may lag behind the cursor:
+ *
+ * - During playback, the view is throttled to the interval of its kind.
+ * - In a paused run, it follows at once. If the run is long, each text view waits for a task of its own.
+ * - While a step is animated, the picture follows the animation, and all other views show the step's end.
+ * - Another timeline is always shown at once, because the old step means nothing in it.
  */
 export function useDisplayedStep(kind: ViewKind = 'text'): DisplayedStep {
-  const { subscribe, getSnapshot } = useMemo(() => followCursor(kind), [kind]);
+  const { subscribe, getSnapshot } = useMemo(() => createStepStore(kind), [kind]);
   return useSyncExternalStore(subscribe, getSnapshot);
 }
 
-function followCursor(kind: ViewKind) {
+/** Creates an external store for React, whose snapshot is the step that one view displays. */
+function createStepStore(kind: ViewKind) {
   const readStep = (state: AppState): number => (kind === 'picture' ? getDrawnCursor(state) : state.cursor).step;
   const readCursor = (state: AppState): DisplayedStep => {
     const timeline = currentTimeline(state);
@@ -55,16 +61,19 @@ function followCursor(kind: ViewKind) {
   const isOutdated = (state: AppState): boolean =>
     hasMoved(state) || (state.progress === null && displayed.timeline.steps !== displayed.steps);
 
-  /** Returns how long to wait before the next render, or null to render synchronously. */
+  /** Returns how long to wait before the next render. */
   const getDelayMs = (state: AppState): number | null => {
-    if (currentTimeline(state) !== displayed.timeline) return null;
+    if (currentTimeline(state) !== displayed.timeline) return IMMEDIATELY;
     if (state.playing) return PLAYBACK_INTERVAL_MS[kind];
-    return PLAYBACK_INTERVAL_MS[kind] !== null && isRunLong(state) ? 0 : null;
+
+    const isText = PLAYBACK_INTERVAL_MS[kind] !== IMMEDIATELY;
+    return isText && isRunLong(state) ? 0 : IMMEDIATELY;
   };
 
+  // React may render for another reason before the subscription has seen a move.
   const getSnapshot = (): DisplayedStep => {
     const state = appStore.getState();
-    if (hasMoved(state) && getDelayMs(state) === null) displayed = readCursor(state);
+    if (hasMoved(state) && getDelayMs(state) === IMMEDIATELY) displayed = readCursor(state);
     return displayed;
   };
 
@@ -75,14 +84,18 @@ function followCursor(kind: ViewKind) {
       if (isOutdated(appStore.getState())) displayed = readCursor(appStore.getState());
       onChange();
     };
+
     const schedule = (state: AppState): void => {
       const delayMs = getDelayMs(state);
+      // A pending update keeps its timer, or steady changes would postpone it for ever.
       if (scheduled?.delayMs === delayMs) return;
+
       clearTimeout(scheduled?.timer);
       scheduled = undefined;
-      if (delayMs === null) update();
+      if (delayMs === IMMEDIATELY) update();
       else if (isOutdated(state)) scheduled = { delayMs, timer: setTimeout(update, delayMs) };
     };
+
     // The cursor may have moved between rendering and subscribing.
     schedule(appStore.getState());
     const unsubscribe = appStore.subscribe(schedule);

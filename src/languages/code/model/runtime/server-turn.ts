@@ -16,9 +16,11 @@ import type { Listing } from '../listing.ts';
 import { asEntries, unpackMessage } from './messages.ts';
 import { getEngineVariables, withGivenState } from './variables.ts';
 
-/** What the inputs of one event have used so far. */
+/** What the inputs of one event have used so far. They share one set of limits. */
 interface Usage {
+  /** The event's number. */
   readonly step: number;
+  /** The interpreter's steps. */
   readonly steps: number;
   readonly messages: number;
   readonly writes: number;
@@ -48,7 +50,12 @@ interface SentMessage {
 
 const NO_USAGE: Usage = { step: -1, steps: 0, messages: 0, writes: 0 };
 
-/** A server's working state while a program handles one input. It records what the program does, and changes nothing else. */
+/**
+ * A server's working state while its program handles one input: a message, a timeout, a start or a completed write.
+ *
+ * The interpreter's built-ins record here what the program does, such as assignments, messages, timers and writes. The
+ * server itself stays unchanged. Once the handler has returned, this record becomes its next state and its effects.
+ */
 export class ServerTurn {
   readonly listing: Listing;
   readonly task: ServerTask;
@@ -62,7 +69,7 @@ export class ServerTurn {
   firstValues: Variables;
   /** The line that last changed each variable in this input. */
   readonly changedAt = new Map<string, Line | null>();
-  /** The lowest index at which an entry was removed or replaced. */
+  /** The lowest index at which an entry was removed or replaced, or Infinity. */
   replacedFrom = Infinity;
   /** Whether the log got a base that it did not contain, so that no pending write covers any of it. */
   hasReplacedLog = false;
@@ -85,13 +92,16 @@ export class ServerTurn {
   /** The state machine's trace events. */
   readonly notes: ClusterEffect[] = [];
 
+  /** The line that is running. */
   line: Line | null = null;
   /** The details of the line that is calling, if the input is traced. */
   details: Detail[] | undefined;
+
   private readonly maxLogLength: number;
   private machine: StateMachine;
   private machineDraft: StateMachineDraft | null = null;
-  private ownCopy: Map<string, Value> | null = null;
+  /** Earlier states share `variables`, so the first assignment copies them. */
+  private writableVariables: Map<string, Value> | null = null;
 
   constructor(listing: Listing, task: ServerTask) {
     const { before, input } = task;
@@ -100,8 +110,9 @@ export class ServerTurn {
     this.task = task;
     this.memory = memory;
     this.machine = before.machine;
-    this.raft = countCompletedWrite(task);
+    this.raft = withCompletedWrite(task);
 
+    // A scenario's initial state or a manual edit changes the engine's state behind the program's back.
     const isInSync = memory?.raft === before.raft;
     this.variables = isInSync
       ? memory.variables
@@ -127,6 +138,7 @@ export class ServerTurn {
     return Math.min(this.raft.durableIndex, this.replacedFrom - 1);
   }
 
+  /** Assigns a variable. A new log is compared with the old one, to find out what the disk still covers. */
   write(name: string, value: Value): void {
     if (name !== 'log') return this.set(name, value);
 
@@ -154,12 +166,15 @@ export class ServerTurn {
   private set(name: string, value: Value): void {
     if (this.variables.get(name) === value && !this.changedAt.has(name)) return;
 
-    if (this.ownCopy === null || this.variables !== this.ownCopy) this.ownCopy = new Map(this.variables);
-    this.variables = this.ownCopy.set(name, value);
+    const writable = this.variables === this.writableVariables ? this.writableVariables : new Map(this.variables);
+    this.writableVariables = writable.set(name, value);
+    this.variables = writable;
+
     this.changedAt.set(name, this.line);
     if (value === 'leader' && name === 'role') this.hasLed = true;
   }
 
+  /** The limit grows with the waiting clients, since a leader may have to answer all of them at once. */
   send(to: Address, message: WireMessage, shownFields?: readonly Value[]): void {
     const limit = LIMITS.messages + this.task.before.requests.length;
     const position = this.sent.length;
@@ -198,7 +213,7 @@ export class ServerTurn {
   }
 }
 
-/** A snapshot counts as the entries that it covers. */
+/** The limits of an input grow with the entries that it brings. A snapshot counts as those that it covers. */
 function countReceivedEntries({ input }: ServerTask): number {
   if (input.type !== 'Received') return 0;
 
@@ -207,8 +222,8 @@ function countReceivedEntries({ input }: ServerTask): number {
   return message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
 }
 
-/** `disk.lastIndex` is provided, so the engine's rule decides how much of the log a completed write covers. */
-function countCompletedWrite({ before, input, context }: ServerTask): Server {
+/** Returns the server with its durable index advanced. The program only reads `disk.lastIndex`, so the engine's rule sets it. */
+function withCompletedWrite({ before, input, context }: ServerTask): Server {
   if (input.type !== 'Written' || input.disk === null) return before.raft;
 
   const { currentTerm: term, votedFor, log } = input.disk;
