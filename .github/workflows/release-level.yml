@@ -40,6 +40,9 @@ jobs:
           fetch-depth: 0 # the compatibility tests build released commits
       - run: git config --system --add safe.directory '*'
       - run: npm ci
+      - name: Choose this run's seed
+        # The samples count upwards from their seed, so those of two weeks are far apart.
+        run: echo "SEED=$((GITHUB_RUN_NUMBER * 100000))" | tee -a "$GITHUB_ENV"
       - run: ${{ matrix.run }}
         env:
           TEST_LEVEL: release
