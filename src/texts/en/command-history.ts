@@ -23,7 +23,7 @@ export const commandHistory = {
   rivals: {
     unnamed: 'another entry',
     sameIndex: '{rival} is committed in its place, at index {index}',
-    newerTerm: '{rival} is from a newer term, and is committed before it, at index {index}',
+    newerTerm: '{rival} is from a newer term, and is committed at the earlier index {index}',
   },
   obstacles: {
     current: {
