@@ -23,6 +23,7 @@ export function FramedPicture({ layout, children }: { readonly layout: Layout; r
 
   // The panes mount once the space is divided, still before the paint. They would otherwise be drawn at two sizes.
   const [isDivided, setDivided] = useState(false);
+  // oxlint-disable-next-line react/set-state-in-effect -- follows the measurement in `useElementSize`
   useLayoutEffect(() => setDivided(true), []);
 
   const first = getPreferredSize(main.active, rows, layout);

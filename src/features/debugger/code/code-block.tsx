@@ -42,17 +42,11 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
   const isRemoved = block.removedBy !== undefined;
   const hasRun = visit !== undefined || (!isRemoved && visitedIds?.has(block.id) === true);
   const mark = getMark(visit, values);
+  const deviation = getDeviationSentence(visit, values);
   const bugs = listing.unwrittenBugs.filter(({ places }) => !isRemoved && places.includes(block.id));
 
   const isRedundant = repeatsCall(visit) && mark !== 'failed' && !breakpointIds?.has(block.id);
   const startsPath = visit !== undefined && caller === undefined && block.depth === 0;
-  const note = (
-    <>
-      {block.addedBy !== undefined && <SwitchName line={block} listing={listing} />}
-      {mark === 'failed' && <b className="code-switch code-fault">{labels.crashesHere}</b>}
-      {visit !== undefined && values !== undefined && <Values visit={visit} round={round} values={values} />}
-    </>
-  );
 
   return (
     <>
@@ -62,7 +56,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
           row={row}
           depth={depth}
           mark={hasRun ? mark : undefined}
-          note={note}
+          note={<LineNote block={block} visit={visit} round={round} values={values} />}
           isTabStop={startsPath}
           isKey={isKeyVisit(visit, values)}
         >
@@ -74,12 +68,10 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
           {visit !== undefined && values !== undefined && (
             <MessageButtons visit={visit} values={values} startsPath={startsPath} />
           )}
-          {(block.removedBy ?? block.addedBy) !== undefined && <RestoreButton line={block} />}
+          {isChanged(block) && <RestoreButton line={block} />}
         </CodeLine>
       )}
-      {visit !== undefined && values?.deviation?.visit === visit && (
-        <p className="code-bug code-deviation">{values.deviation.sentence}</p>
-      )}
+      {deviation !== undefined && <p className="code-bug code-deviation">{deviation}</p>}
       {bugs.map(({ name }) => (
         <p key={name} className="code-bug">
           {labels.brokenRule(brokenRules[name])}
@@ -113,6 +105,28 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
     </>
   );
 });
+
+/** What follows a line's code: the switch that added it, a crash, and the values with which it ran. */
+function LineNote(props: Pick<Props, 'block' | 'visit' | 'values'> & { readonly round: Pass | undefined }) {
+  const { block, visit, round, values } = props;
+  const { listing, texts } = useCodeView();
+
+  return (
+    <>
+      {block.addedBy !== undefined && <SwitchName line={block} listing={listing} />}
+      {getMark(visit, values) === 'failed' && <b className="code-switch code-fault">{texts.listing.crashesHere}</b>}
+      {visit !== undefined && values !== undefined && <Values visit={visit} round={round} values={values} />}
+    </>
+  );
+}
+
+function isChanged({ addedBy, removedBy }: Line): boolean {
+  return addedBy !== undefined || removedBy !== undefined;
+}
+
+function getDeviationSentence(visit: Visit | undefined, values: ValueContext | undefined): string | undefined {
+  return visit !== undefined && values?.deviation?.visit === visit ? values.deviation.sentence : undefined;
+}
 
 /** Below its call, the first line of a function without parameters would only repeat the call. */
 function repeatsCall(visit: Visit | undefined): boolean {

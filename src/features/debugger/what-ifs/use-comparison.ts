@@ -55,7 +55,10 @@ function followBeside(timeline: Timeline) {
 
       const { playing, seekTime } = appStore.getState();
       const passed = timeline.violations.find(({ step }) => before < step && step <= drawn);
-      if (wasPlaying && playing && passed !== undefined) return seekTime(passed.atUs);
+      if (wasPlaying && playing && passed !== undefined) {
+        seekTime(passed.atUs);
+        return;
+      }
 
       const isBehind = timeline.nextAtUs <= appStore.playhead.displayUs && !timeline.isFull;
       if (!isBehind) return;
@@ -165,6 +168,7 @@ export function useFirstDifference([first, second]: BranchPair): DifferenceSearc
       controller.abort();
       markFirstDifference(null);
     };
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- as above
   }, [finder, a, b]);
 
   return { found: finder.found, isSearching: finder.found === null && finishedFinder !== finder };
