@@ -22,10 +22,13 @@ export interface FigureFile {
   };
 }
 
+/** `history` stands for the trail and the sessions. */
 type OptionalMark = 'votes' | 'terms' | 'commits' | 'tallies' | 'history';
 
+/** `toy` is the opening cluster, in which a click crashes or restarts a server. */
 type Picture = StoryPicture | RacePicture | MomentsPicture | GroupsPicture | { readonly kind: 'toy' };
 
+/** For a sequence: the story, without times or remarks about Raft's rules, which the reader has not learned yet. */
 export interface StoryPicture {
   readonly kind: 'story';
   readonly fromMs?: number;
@@ -49,12 +52,14 @@ interface Omission {
   readonly if?: string;
 }
 
+/** For what comes first, and by how much: the story's lanes, with time to scale. */
 export interface RacePicture {
   readonly kind: 'race';
   /** The length of the lanes in px. */
   readonly height: number;
 }
 
+/** For a moment or for timers: tables, bars in space and time, and rings that can play. */
 export interface MomentsPicture {
   readonly kind: 'moments';
   readonly panels: readonly {
@@ -67,6 +72,7 @@ export interface MomentsPicture {
   }[];
 }
 
+/** For majorities: two groups among five servers. Conditions name their sizes as `$first`, `$second` and `$shared`. */
 export interface GroupsPicture {
   readonly kind: 'groups';
   /** The server that asks the second group for votes. Without it, the servers have no state. */
