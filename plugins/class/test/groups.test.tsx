@@ -2,12 +2,14 @@ import { act, render } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
 import { Headline } from '#page/headline/headline.tsx';
 import { openSceneByRef } from '#page/scene/playlist.ts';
+import { advanceScene } from '#page/scene/presenting.ts';
 import { findOriginalSceneBranch } from '#page/store/current-run.ts';
 import { appStore, currentTimeline, seekToCursor } from '#page/store/store.ts';
 import { loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { getRoundPosition, NO_OPTION, YES_OPTION } from '../src/model/decisions.ts';
 import type { AnswerCounts } from '../src/model/protocol.ts';
+import { startClassController } from '../src/state/class-controller.ts';
 import { classroomStore, INITIAL_CLASSROOM_STATE } from '../src/state/class-store.ts';
 import {
   applyGroupDecisions,
@@ -51,6 +53,18 @@ async function voteTwice(yes: number): Promise<void> {
   decide();
   decide({}, { [YES_OPTION]: yes }, { [YES_OPTION]: yes });
 }
+
+it('stops at a round of decisions on the way to the next stop, also with reduced motion', async () => {
+  await open('class-is-the-cluster');
+  startClassController();
+  const first = getUpcomingDecisions(appStore.getState(), classroomStore.getState());
+  const getPending = () => getPendingDecisions(appStore.getState(), classroomStore.getState());
+
+  for (let presses = 0; presses < 3 && getPending().length === 0; presses++) await advanceScene();
+
+  expect(first).not.toEqual([]);
+  expect(getPending()).toEqual(first);
+});
 
 const VOTED_TWICE = en.theClass.votedTwice('S2 and S3', 'S1', 'S5', 1);
 

@@ -134,9 +134,9 @@ export async function advanceScene(): Promise<void> {
     revealAnswerWithoutGuess(question.stopIndex, skipToNextStop);
   else if (question?.stage === 'resolved' && hasUnreadStopText(state, question)) dismissAnswer(question.stopIndex);
   else if (isNextStopImmediate(state)) playStep(() => state.jumpToStop(1));
-  else if (appStore.playhead.reducedMotion()) state.jumpToStop(1, () => void openNextScene());
   else state.play();
 
+  // Without motion, playback still has to start, because that is when a feature can schedule an earlier pause.
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
 }
 
