@@ -87,8 +87,8 @@ export function computeStoryLayout(
     ...new Set(hosts.flatMap((host) => getRaftState(host)?.log ?? [])),
   ]);
   const lastMs = steps.reduce((latest, { atUs }) => Math.max(latest, Math.round(atUs / 1000)), 0);
-  const timeRight =
-    MARGIN + Math.max(MIN_TIME_DIGITS, String(lastMs).length) * TIME_DIGIT_WIDTH + (prefersText ? TIME_UNIT_WIDTH : 0);
+  const unitWidth = prefersText ? TIME_UNIT_WIDTH : 0;
+  const timeRight = MARGIN + Math.max(MIN_TIME_DIGITS, String(lastMs).length) * TIME_DIGIT_WIDTH + unitWidth;
   const textLeft = timeRight + TIME_GAP;
 
   const wantedLane = Math.max(ROOMY_LANE_WIDTH, Math.min(length, MAX_CELLS) * wideCell + 2 * LOG_GAP);
@@ -102,7 +102,8 @@ export function computeStoryLayout(
   const neededCells = length > MAX_CELLS ? MIN_CELLS + 1 : Math.min(length, MIN_CELLS);
   const minLane = prefersText ? TIGHT_LANE_WIDTH : MIN_LANE_WIDTH;
   const commandLane = Math.max(minLane, neededCells * wideCell + LOG_GAP);
-  const fitsCommands = wideCell > narrowCell && width >= getWidth(TIGHT_TEXT_WIDTH, commandLane);
+  // The unit takes its room from the text, so that it never costs the cells their commands.
+  const fitsCommands = wideCell > narrowCell && width >= getWidth(TIGHT_TEXT_WIDTH - unitWidth, commandLane);
   const neededLane = fitsCommands ? commandLane : MIN_LANE_WIDTH;
   const besideWidth = Math.max(
     fitsCommands ? 0 : Math.min(MIN_TEXT_WIDTH, width - getWidth(0, TIGHT_LANE_WIDTH)),
