@@ -167,7 +167,8 @@ test('Learn and Teach have the main actions that the manual shows', { tag: '@rel
   const thumbnails = page.locator('.place-picture > svg');
   await page.goto('./#/learn');
   await expect(page.getByText(learnTexts.course.start(1))).toBeVisible();
-  await expect(thumbnails).toHaveCount(11);
+  // Only the thumbnails in sight are drawn: those of part one.
+  await expect(thumbnails).toHaveCount(8);
   await savePicture(page, 'learn');
 
   await page.goto('./#/teach');

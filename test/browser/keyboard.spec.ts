@@ -48,6 +48,7 @@ test('a lecture can be presented by keyboard alone: answers, blank screen, point
   const isLast = async () =>
     (await page.locator('.headline').innerText()).includes('All servers now have the entry from term 3');
   await pressUntil(page, 'PageDown', isLast);
+  await pressUntil(page, 'PageDown', () => page.locator('.stop-figure').isVisible());
   await page.keyboard.press('PageDown');
   await expect.poll(() => page.url()).toContain(next?.id);
   await expect(heading).toHaveText(/What is the last index on S1 that can never be replaced/);

@@ -63,7 +63,9 @@ test('without panels, an election is announced once', { tag: '@release' }, async
   for (const { text } of ((await getPageScenario(page)).beats ?? []).filter(({ question }) => question === undefined)) {
     const here = page.locator('.headline', { hasText: text.en.slice(0, 30) });
     await pressUntil(page, 'ArrowRight', () => here.isVisible());
-    const others = page.locator('.shell :is(p, h2, h3, li):not(.visually-hidden, .headline *, .answers *)');
+    const others = page.locator(
+      '.shell :is(p, h2, h3, li):not(.visually-hidden, .headline *, .answers *, .stop-figure *)',
+    );
     expect(await others.filter({ visible: true, hasText: /vote|lead|elect(?!ion$)/ }).allInnerTexts()).toEqual([]);
   }
 });

@@ -77,9 +77,9 @@ test('the top bar shows Learn, Scenes, Teach, Tools, Share and Menu from the fir
     topbar.scenes,
     topbar.places.teach,
     topbar.tools,
+    topbar.share,
     topbar.more,
   ]);
-  await expect(page.getByRole('button', { name: topbar.share })).toBeVisible();
   await page.evaluate(() => document.fonts.load('500 15px "IBM Plex Sans Variable"'));
   const edges = () =>
     ways.filter({ visible: true }).evaluateAll((all) => all.map((way) => way.getBoundingClientRect().left));

@@ -151,6 +151,10 @@ for (const [index, inputs] of sequences.entries()) {
   }, async ({ page }) => {
     await openPage(page, `#/run?script=${encodeURIComponent(SCRIPTS[index % SCRIPTS.length] ?? '')}`);
     await expect(getEditor(page)).toBeVisible();
+    // The history entry is first written when something changes, which a sequence's first input need not do.
+    await getEditor(page).blur();
+    await playInput(page, { kind: 'seek', pick: 0 });
+    await settle(page);
 
     for (const input of inputs) {
       await test.step(JSON.stringify(input), async () => {

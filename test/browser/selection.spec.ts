@@ -52,7 +52,7 @@ const SELECTIONS: readonly {
     what: 'a client',
     atMs: 400,
     thing: { kind: 'client', id: 101 },
-    shows: ['set x 1', 'add x 2', 'set y 7', inspector.finished],
+    shows: ['x=1', 'x+2', 'y=7', inspector.finished],
   },
   {
     what: 'a link',

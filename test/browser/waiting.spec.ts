@@ -59,7 +59,7 @@ test('keys, menus, panels and a practice question give immediate feedback', { ta
   await measure('→ in a scene', key('ArrowRight'), null, atRest);
   await measure('← in a scene', key('ArrowLeft'), null);
   await measure('the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape'));
-  await measure('the menu More', click('.topbar [aria-haspopup]:last-child'), '[role=menu]', key('Escape'));
+  await measure('the menu More', click('.topbar nav [aria-haspopup]:last-child'), '[role=menu]', key('Escape'));
   await measure('Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape'));
   await measure('the workbench', key('p'), '.story-pane, .story-hidden', key('p'));
   const toQuestions = click('.place a[href$="questions"]');

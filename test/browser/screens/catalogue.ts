@@ -319,7 +319,11 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: ['phone', 'laptop'],
     isDark: true,
   },
-  playlist: { open: visit('#/scene/two-leaders?list=lecture-45'), shows: 'a[href="#/learn"]', sizes: TOUCH },
+  playlist: {
+    open: visit('#/scene/two-leaders?list=lecture-45'),
+    shows: `nav[aria-label="${en.playlists.region}"]`,
+    sizes: TOUCH,
+  },
   task: { open: visit('#/task/remove-an-entry'), shows: '.task-main', sizes: COMMON },
   'question-about-a-snapshot': {
     open: atQuestion('#/scene/too-far-behind?list=course-2'),
@@ -396,6 +400,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   'script-refused': { open: visit(toScriptHash(REFUSED_STEP)), shows: '.script-note', sizes: ['phone', ...TOUCH] },
   'script-versions': {
     open: inRun(toScriptHash(REFUSED_STEP), async (page) => {
+      await page.getByRole('tab', { name: en.shell.story }).click();
       await page.getByRole('button', { name: en.workbench.change('B appends index 1') }).press('Delete');
       await page.locator('.cm-line').last().click();
       await click(page, en.branches.compare);

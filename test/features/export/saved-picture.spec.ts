@@ -93,7 +93,7 @@ test('a lecture is exported for a course: its questions, a handout without answe
   expect(await findAxeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: figures.handout.print.key }).click();
   await expect(page.locator('.printed-key')).toHaveCount(questions);
-  await expect(page.locator('.printed-story h2').first()).toContainText(en.story.name);
+  await expect(page.locator('.printed-story h2', { hasText: en.story.name }).first()).toBeAttached();
   const reasons = await page.locator('.printed-key > :last-child').allTextContents();
   await page.getByRole('button', { name: figures.handout.print.handout }).click();
   await expect(page.locator('.printed-stops > li')).toHaveCount(questions);

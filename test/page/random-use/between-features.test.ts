@@ -1,4 +1,4 @@
-import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { applyEdit } from '#languages/script/page/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
@@ -28,7 +28,7 @@ async function play(...inputs: readonly Input[]): Promise<void> {
   for (const input of inputs) await playInput(tab, input);
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
   await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
 });
 beforeEach(() => {

@@ -16,6 +16,7 @@ import { getCurrentRun, hasStops } from '#page/store/current-run.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { canonicalScenario } from '#scenario/format.ts';
+import { en } from '#texts/en/index.ts';
 import { app, timeline, world } from '../page.tsx';
 import type { Tab } from '../tab.ts';
 import { pressKey } from './play-input.ts';
@@ -50,6 +51,13 @@ function readHeadline(): string {
   return ['question', 'answer', 'stop', 'broken'].includes(kind) || verdict !== undefined ? `${verdict} ${main}` : '';
 }
 
+/** Leaves out *Side by side*, which depends on the debugger's tab. An edit of code changes that, and undoing it does not. */
+function readWayBack(): string[] {
+  const { body } = new DOMParser().parseFromString(renderOnce(<WhatIfActions />), 'text/html');
+  const labels = [...body.querySelectorAll('button')].map((button) => button.textContent);
+  return labels.filter((label) => label !== en.branches.compare);
+}
+
 const readMoment = () => ({ ...app().cursor, stateHash: stateHash(world()), line: getScriptLine(app()) });
 const readWork = (): string => JSON.stringify(canonicalScenario(toScenarioWithActions(app().scenario, timeline())));
 
@@ -62,7 +70,7 @@ export function observe() {
     text: app().scriptDraft,
     notes: readNotes().map(({ line, kind, message }) => `${line} ${kind} ${message}`),
     headline: readHeadline(),
-    wayBack: renderOnce(<WhatIfActions />),
+    wayBack: readWayBack(),
     mode: app().view.mode,
     form: app().sceneEditor,
     debug: toLinkDebug(app()),

@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, render } from '@testing-library/react';
 import fc from 'fast-check';
-import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { loadScriptRuntime } from '#page/script/open.ts';
 import { AppShell } from '#page/shell/shell.tsx';
 import { imitateTranslation } from '../../imitate-translation.ts';
@@ -63,7 +63,7 @@ function listBareTexts(page: HTMLElement): string[] {
   return bare;
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
   // Modules stay loaded, so without this a sequence would play differently the first time.
   await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
 });
