@@ -136,7 +136,7 @@ export async function advanceScene(): Promise<void> {
   else if (isNextStopImmediate(state)) playStep(() => state.jumpToStop(1));
   else state.play();
 
-  // Without motion, playback still has to start, because that is when a feature can schedule an earlier pause.
+  // With reduced motion, playback starts before the skip, so that a feature can schedule an earlier pause.
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
 }
 

@@ -102,7 +102,7 @@ export function computeStoryLayout(
   const neededCells = length > MAX_CELLS ? MIN_CELLS + 1 : Math.min(length, MIN_CELLS);
   const minLane = prefersText ? TIGHT_LANE_WIDTH : MIN_LANE_WIDTH;
   const commandLane = Math.max(minLane, neededCells * wideCell + LOG_GAP);
-  // The unit takes its room from the text, so that it never costs the cells their commands.
+  // The text column shrinks by the unit's width, so that adding the unit does not hide the commands in the cells.
   const fitsCommands = wideCell > narrowCell && width >= getWidth(TIGHT_TEXT_WIDTH - unitWidth, commandLane);
   const neededLane = fitsCommands ? commandLane : MIN_LANE_WIDTH;
   const besideWidth = Math.max(

@@ -22,13 +22,13 @@ export interface FigureFile {
   };
 }
 
-/** `history` stands for the trail and the sessions. */
+/** `history` adds the clients' sessions and the marks of recent events, such as erased entries. */
 type OptionalMark = 'votes' | 'terms' | 'commits' | 'tallies' | 'history';
 
 /** `toy` is the opening cluster, in which a click crashes or restarts a server. */
 type Picture = StoryPicture | RacePicture | MomentsPicture | GroupsPicture | { readonly kind: 'toy' };
 
-/** For a sequence: the story, without times or remarks about Raft's rules, which the reader has not learned yet. */
+/** Draws the story without times. It omits remarks about Raft's rules, which the reader has not learned yet. */
 export interface StoryPicture {
   readonly kind: 'story';
   readonly fromMs?: number;
@@ -52,14 +52,14 @@ interface Omission {
   readonly if?: string;
 }
 
-/** For what comes first, and by how much: the story's lanes, with time to scale. */
+/** Draws the story's lanes with time to scale, to show which event comes first and by how much. */
 export interface RacePicture {
   readonly kind: 'race';
   /** The length of the lanes in px. */
   readonly height: number;
 }
 
-/** For a moment or for timers: tables, bars in space and time, and rings that can play. */
+/** Draws a panel for each moment: a server table, a space-time diagram with bars, or a playable cluster. */
 export interface MomentsPicture {
   readonly kind: 'moments';
   readonly panels: readonly {
@@ -72,7 +72,7 @@ export interface MomentsPicture {
   }[];
 }
 
-/** For majorities: two groups among five servers. Conditions name their sizes as `$first`, `$second` and `$shared`. */
+/** Draws two groups among five servers. Conditions can use their sizes: `$first`, `$second` and `$shared`. */
 export interface GroupsPicture {
   readonly kind: 'groups';
   /** The server that asks the second group for votes. Without it, the servers have no state. */

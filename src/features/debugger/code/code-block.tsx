@@ -106,7 +106,7 @@ export const CodeBlock = memo(function BlockRows({ block, visit, values, visited
   );
 });
 
-/** What follows a line's code: the switch that added it, a crash, and the values with which it ran. */
+/** Annotates a line with the switch that added it, a crash marker, and its values in the current event. */
 function LineNote(props: Pick<Props, 'block' | 'visit' | 'values'> & { readonly round: Pass | undefined }) {
   const { block, visit, round, values } = props;
   const { listing, texts } = useCodeView();

@@ -168,7 +168,7 @@ export function useFirstDifference([first, second]: BranchPair): DifferenceSearc
       controller.abort();
       markFirstDifference(null);
     };
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- as above
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- moving a branch's cursor must not restart the search
   }, [finder, a, b]);
 
   return { found: finder.found, isSearching: finder.found === null && finishedFinder !== finder };
