@@ -74,10 +74,18 @@ const served = {
       ),
       chunkGroup('what-if', 8, 'page/headline/received-changes.tsx'),
       // Scripts and demonstrations need these without the menus and the panels. Each further file costs a phone time.
-      chunkGroup('driver', 7, 'languages/driver/model/play.ts', 'story/story.ts'),
-      chunkGroup('source-lines', 6, 'languages/script/model/source-lines.ts'),
+      chunkGroup('driver', 7, 'languages/driver/model/play.ts'),
+      // The menus and the panels share these with the parser, and must not wait for all of it.
+      chunkGroup(
+        'source-lines',
+        6,
+        'languages/script/model/source-lines.ts',
+        'scenario/conditions/operands.ts',
+        'texts/describe/query-problems.ts',
+        'texts/describe/events/decisions.ts',
+      ),
       chunkGroup('parser', 5, 'languages/script/page/open-script.ts', 'languages/script/page/open-compiled.ts'),
-      chunkGroup('diagram', 4, 'picture/space-time/diagram.ts'),
+      chunkGroup('diagram', 4, 'picture/space-time/diagram.ts', 'texts/describe/story/story.ts'),
       chunkGroup('menus', 3, 'page/menus/context-menu.tsx'),
       // A route page needs these styles, and must not wait for the panels that also import them.
       chunkGroup('forms', 2, 'page/styles/controls.css', 'page/styles/dialogs.css'),
@@ -86,6 +94,8 @@ const served = {
       chunkGroup('scene-list', 2, 'page/search/use-search.ts', 'page/search/scene-entries.ts'),
       // Nor must a comparison of what-ifs.
       chunkGroup('debugger-texts', 2, 'features/debugger/texts/index.ts'),
+      // Nor must the cluster's zoom, which loads with every picture.
+      chunkGroup('zoom', 2, 'page/input/zoom.ts'),
       chunkGroup(
         'panels',
         1,

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { minifySync, type Plugin, type Rolldown } from 'vite';
+import { resolve } from 'node:path';
+import { minifySync, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { isRemoved } from './chunks.ts';
 
 /** Every lazy module waits for these texts, except for those of the part `links`. */
@@ -29,9 +30,9 @@ const SCENE_FILE = /^assets\/scenes\/(.+)-(.{8})\.js$/;
 function listFiles(bundle: Rolldown.OutputBundle, module: string): readonly string[] {
   if (isRemoved(module)) return [];
 
-  const chunk = Object.values(bundle).find(
-    (file) => file.type === 'chunk' && file.moduleIds.some((id) => id.endsWith(`/${module}`)),
-  );
+  // The whole path must match, because a plugin has a folder `src` with files of the same names.
+  const id = normalizePath(resolve(module));
+  const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && file.moduleIds.includes(id));
   if (chunk === undefined) throw new Error(`scripts/vite/preload.ts names ${module}, which is in no chunk`);
 
   // The loop also visits the files that it adds.

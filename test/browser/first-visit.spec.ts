@@ -215,16 +215,18 @@ test.describe('before the app runs', () => {
 
   for (const [kind, hash, ...files] of [
     ['scene', '#/scene/split-vote', /\/scenes\/split-vote-.{8}\.js/],
-    ['run', '#/run?do=crash-S2@300ms&at=400ms', /\/links-.*\.js/],
-    ['script', '#/run?script=S1%20wins', /\/script-pane-.*\.js/],
-    ['demonstration', '#/experiment/bug-voteTwice', /\/demonstration-page-.*\.js/, /\/mistake-diff-.*\.js/],
+    ['run', '#/run?do=crash-S2@300ms&at=400ms', /\/links-.{8}\.js/],
+    ['script', '#/run?script=S1%20wins', /\/script-pane-.{8}\.js/],
+    ['demonstration', '#/experiment/bug-voteTwice', /\/demonstration-page-.{8}\.js/, /\/mistake-diff-.{8}\.js/],
   ] as const) {
-    test(`a link to a ${kind} says what is opening, and requests its files`, async ({ page }) => {
+    test(`a link to a ${kind} says what is opening, and requests its files but no panels`, async ({ page }) => {
+      const requested: string[] = [];
+      page.on('request', (request) => requested.push(request.url()));
       const letGo = await holdBack(page, '**/assets/index-*.js');
-      const requested = Promise.all(files.map((file) => page.waitForRequest(file)));
       await page.goto(`./${hash}`, { waitUntil: 'commit' });
       await expect(page.locator('#opening span:visible')).toHaveText(html.opening[kind]);
-      await requested;
+      for (const file of [...files, /\/commands-.{8}\.js/]) await expect.poll(() => requested.join(' ')).toMatch(file);
+      expect(requested.join()).not.toMatch(/\/(menus|panels)-/);
 
       letGo();
       await waitUntilIdle(page);
