@@ -134,13 +134,16 @@ it('passes a commit index that falls, with a warning', () => {
   expect(judge(7, getSolution(7)).observations.warnings).toEqual([]);
 });
 
-it.each([2, LAST_STEP])('step %i lets a server ignore vote requests just after its start', (step) => {
-  const code = change(LAST_STEP, '  votes = []', '  isNew = true\n  votes = []')
-    .replace('on start():\n', '$&  heartbeatTimer.start(100)\n')
-    .replace('on heartbeatTimeout():\n', '$&  isNew = false\n')
-    .replace(/on RequestVote\(.*\n/, '$&  if isNew and role == follower:\n    return\n');
-  expect(isFlawless(judge(step, code))).toBe(true);
-});
+it.each(atLevel('release') ? [2, LAST_STEP] : [2])(
+  'step %i lets a server ignore vote requests just after its start',
+  (step) => {
+    const code = change(LAST_STEP, '  votes = []', '  isNew = true\n  votes = []')
+      .replace('on start():\n', '$&  heartbeatTimer.start(100)\n')
+      .replace('on heartbeatTimeout():\n', '$&  isNew = false\n')
+      .replace(/on RequestVote\(.*\n/, '$&  if isNew and role == follower:\n    return\n');
+    expect(isFlawless(judge(step, code))).toBe(true);
+  },
+);
 
 it('links each step to a section of the article', () => {
   const headings = readFileSync('src/features/article/article.md', 'utf8').match(/(?<=^## )[\w ]+/gm) ?? [];

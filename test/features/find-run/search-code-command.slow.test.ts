@@ -3,6 +3,13 @@ import { listCodeTests } from '#features/find-run/model/code/tests.ts';
 import { editCode, HARMLESS_DEVIATION, makeCostly, RAFT_CODE } from '../../languages/code/programs.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
+/** Each look at the clock finds it this much later. */
+function useFastClock(msPerCall: number): void {
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += msPerCall));
+  onTestFinished(() => clock.mockRestore());
+}
+
 it('judges a file of code alone, and saves a run that fails again', async () => {
   const files = { 'my.py': editCode({ 'vote.persist': null }) };
   const { exit, output, io } = await runCliInMemory('search --code my.py -o found.json', files);
@@ -18,7 +25,9 @@ it.each([
   ['stuck', 3, { 'commit.set': null }],
   ['slower', 0, { 'replicate.send': null }],
 ])('gives the verdict %s the exit code %i', async (verdict, exitCode, changes) => {
-  const { exit, output } = await runCliInMemory('search a.json --json --seconds 999', {
+  useFastClock(1000);
+
+  const { exit, output } = await runCliInMemory('search a.json --json', {
     'a.json': { code: editCode(changes) },
   });
   expect(JSON.parse(output)).toMatchObject({ verdict });
@@ -33,8 +42,10 @@ it('reports the cause with its line', async () => {
 });
 
 it('passes code without harm, with its forbidden steps and the lines that never ran', async () => {
+  useFastClock(1000);
+
   const code = HARMLESS_DEVIATION.replace('on start():', 'on start():\n  if len(peers) > 8:\n    log = []');
-  const { exit, output } = await runCliInMemory('search --code my.py --json --seconds 999', { 'my.py': code });
+  const { exit, output } = await runCliInMemory('search --code my.py --json', { 'my.py': code });
   expect(exit).toBe(0);
   expect(JSON.parse(output)).toMatchObject({
     verdict: 'nothingFound',
@@ -51,13 +62,6 @@ it('gives no verdict that rests on an undeclared name', async () => {
   expect(exit).toBe(2);
   expect(errors).toContain('Declare a variable named currentTerm');
 });
-
-/** Each look at the clock finds it this much later. */
-function useFastClock(msPerCall: number): void {
-  let nowMs = 0;
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += msPerCall));
-  onTestFinished(() => clock.mockRestore());
-}
 
 async function searchForOneSecond(code: string) {
   const { exit, output } = await runCliInMemory('search --code my.py --json --seconds 1', { 'my.py': code });

@@ -70,6 +70,17 @@ function agreesIfNegated(key: string, handled: HandledInput) {
 
 /** How many seeds may pass before a rare mistake has made a difference. */
 const MAX_SEEDS = 600;
+/** Seeds in which the rarest mistakes make a difference. Trying them first saves the search. */
+const PINNED_SEEDS: { [Name in BrokenRuleName]?: number } = {
+  countStaleAcks: 175,
+  emptyLogOnCoveredPrefix: 34,
+  ignoreTermInAnswers: 35,
+  installOldSnapshot: 38,
+  keepConflictingLog: 35,
+  longerLogWins: 38,
+  refuseCoveredPrefix: 34,
+  replayCoveredEntries: 63,
+};
 /** Without this switch, a leader has written an entry before any follower has it. */
 const NEEDED_SWITCHES: { [Name in BrokenRuleName]?: object } = { countUnwritten: { parallelLeaderWrite: true } };
 
@@ -80,13 +91,17 @@ it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])(
     const needsSnapshots = getListing({ preVote: true }, { broken: [name] }).unwrittenBugs.length > 0;
     let hasMattered = false;
 
-    for (let seed = 1; seed <= minSeeds || (!hasMattered && seed <= MAX_SEEDS); seed++) {
+    const checkSeed = (seed: number): void => {
       const switches = { snapshotEntries: needsSnapshots ? 1 + (seed % 3) : 0, ...NEEDED_SWITCHES[name] };
       for (const handled of listInputs(createRandomRun(seed, { broken: [name] }, switches))) {
         requirePath(handled, seed);
         hasMattered ||= 'reason' in traceInput(getListing(handled.context.config), handled);
       }
-    }
+    };
+
+    const pinned = PINNED_SEEDS[name];
+    if (pinned !== undefined) checkSeed(pinned);
+    for (let seed = 1; seed <= minSeeds || (!hasMattered && seed <= MAX_SEEDS); seed++) checkSeed(seed);
     expect(hasMattered).toBe(true);
   },
 );
