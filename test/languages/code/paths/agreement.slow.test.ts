@@ -89,19 +89,22 @@ it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])(
   (name) => {
     const minSeeds = sampleSize(4, 48, 8);
     const needsSnapshots = getListing({ preVote: true }, { broken: [name] }).unwrittenBugs.length > 0;
-    let hasMattered = false;
 
-    const checkSeed = (seed: number): void => {
+    const listCheckedInputs = (seed: number) => {
       const switches = { snapshotEntries: needsSnapshots ? 1 + (seed % 3) : 0, ...NEEDED_SWITCHES[name] };
-      for (const handled of listInputs(createRandomRun(seed, { broken: [name] }, switches))) {
-        requirePath(handled, seed);
-        hasMattered ||= 'reason' in traceInput(getListing(handled.context.config), handled);
-      }
+      const inputs = listInputs(createRandomRun(seed, { broken: [name] }, switches));
+      for (const handled of inputs) requirePath(handled, seed);
+      return inputs;
     };
+    const differsFromRaft = (handled: HandledInput) =>
+      'reason' in traceInput(getListing(handled.context.config), handled);
 
     const pinned = PINNED_SEEDS[name];
-    if (pinned !== undefined) checkSeed(pinned);
-    for (let seed = 1; seed <= minSeeds || (!hasMattered && seed <= MAX_SEEDS); seed++) checkSeed(seed);
+    let hasMattered = pinned !== undefined && listCheckedInputs(pinned).some(differsFromRaft);
+    for (let seed = 1; seed <= minSeeds || (!hasMattered && seed <= MAX_SEEDS); seed++) {
+      const inputs = listCheckedInputs(seed);
+      hasMattered ||= inputs.some(differsFromRaft);
+    }
     expect(hasMattered).toBe(true);
   },
 );
