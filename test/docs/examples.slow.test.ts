@@ -7,6 +7,7 @@ import { editCode, RAFT_CODE } from '../languages/code/programs.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 import { listManualPages } from '../project-files.ts';
 import { splitArguments } from '../split-arguments.ts';
+import { listCodeBlocks, listShellLines } from './code-blocks.ts';
 
 /**
  * Runs every script, scenario and command line in the manual's code blocks, in a folder that contains only the files
@@ -19,18 +20,15 @@ const PAGES = ['README.md', ...listManualPages()];
 /** Stand-ins for the reader's own logs in the manual's examples. */
 const LOGS = 'plugins/diagnose/test/logs/hashicorp-cluster';
 
-const COMMAND = /^(?:\$ )?(?:(?:npx )?raftlight|npm run --silent sim --) (.*?)(?: +#.*)?$/;
+const COMMAND = /^(?:\$ )?(?:(?:npx )?raftlight|npm run --silent sim --) (.*)$/;
 
 const TARBALL = `raftlight-${PACKAGE.version}.tgz`;
 
 /** The commands that this file cannot run, each with the reason. */
 const NOT_RUN_HERE: Readonly<Record<string, string>> = {
-  'npm ci && npm start': 'It reinstalls the dependencies of the running tests, and serves until it is stopped.',
-  'npm run dev': 'It serves until it is stopped.',
-  'npm run format': 'It rewrites the checkout. `npm test` runs the same check without writing.',
+  'npm ci': 'It reinstalls the dependencies of the running tests.',
+  'npm start': 'It serves until it is stopped.',
   'npm test': 'It runs this file.',
-  'npm run test:all': 'It runs this file.',
-  'npm run test:update': 'It runs this file.',
   'npm run more -- tarball': 'It needs a full build. `npm run test:package` packs a tarball.',
   [`npm install path/to/${TARBALL}`]: 'The path is a placeholder. `npm run test:package` installs a tarball.',
   'npm install --allow-git=root git+https://example.org/raftlight.git':
@@ -38,14 +36,9 @@ const NOT_RUN_HERE: Readonly<Record<string, string>> = {
   'RAFTLIGHT_URL=https://example.org/raftlight/ npm run build': 'It overwrites the build that the browser tests use.',
   "RAFTLIGHT_PASSWORD='at least twelve characters' npx raftlight class --host 127.0.0.1 --no-open":
     'It serves until it is stopped. The tests of the class plugin start their own server.',
-  'RAFT_TRACE=my.jsonl go test -count=1 -run TestBackup; raftlight logs my.jsonl': "It needs the reader's own Raft.",
+  'RAFT_TRACE=my.jsonl go test -count=1 -run TestBackup': "It needs the reader's own Raft.",
+  'raftlight logs my.jsonl': "It needs the reader's own Raft.",
 };
-
-function listCodeBlocks(page: string) {
-  return [...readFileSync(page, 'utf8').matchAll(/^```(\w*) ?(\S*)\n([\s\S]*?)^```/gm)].map(
-    ([, language = '', file = '', text = '']) => ({ language, file, text }),
-  );
-}
 
 /** Returns the commands in a code block, each with the output that the manual shows for it. */
 function listCommands(text: string) {
@@ -53,19 +46,8 @@ function listCommands(text: string) {
   return text.split(hasOutput ? /^(?=\$ )/m : /(?<=\n)/).flatMap((part) => {
     const [first = '', ...printed] = part.trimEnd().split('\n');
     const [, line] = COMMAND.exec(first) ?? [];
-    return line === undefined ? [] : [{ line, printed: printed.join('\n') }];
+    return line === undefined || Object.hasOwn(NOT_RUN_HERE, first) ? [] : [{ line, printed: printed.join('\n') }];
   });
-}
-
-/** Returns everything that a page's code blocks tell the reader to type, without prompts and comments. */
-function listShellLines(page: string): string[] {
-  const lines = listCodeBlocks(page).flatMap(({ language, text }) =>
-    text
-      .trimEnd()
-      .split('\n')
-      .filter((line) => language === 'sh' || line.startsWith('$ ')),
-  );
-  return lines.map((line) => line.replace(/^\$ | +# .*$/g, ''));
 }
 
 /** Converts the expected output to a pattern, in which `...` matches whatever the manual omits. */
@@ -132,7 +114,9 @@ describe('the examples in the manual behave as documented', () => {
   });
 
   it('every other command has a reason why it is not run', () => {
-    const others = PAGES.flatMap(listShellLines).filter((line) => !COMMAND.test(line) && line !== 'npm run more');
+    const others = PAGES.flatMap(listCodeBlocks)
+      .flatMap(listShellLines)
+      .filter((line) => !COMMAND.test(line));
     expect(others.length).toBeGreaterThan(0);
     expect(others.filter((line) => !Object.hasOwn(NOT_RUN_HERE, line))).toEqual([]);
   });
