@@ -37,6 +37,9 @@ jobs:
           - name: Oldest supported Node
             node: 20
             run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test test:build test:package
+          - name: Newest Node
+            node: latest
+            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test test:build test:package
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
