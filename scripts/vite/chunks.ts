@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 
 interface Graph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
@@ -28,6 +28,11 @@ export function isRemoved(file: string): boolean {
 /** Vite's module IDs have forward slashes on every system. */
 function toModuleId(path: string): string {
   return path.replaceAll('\\', '/');
+}
+
+/** Returns the ID of an existing file. Vite resolves symbolic links and junctions, which `process.cwd()` on Windows keeps. */
+export function resolveModuleId(path: string): string {
+  return toModuleId(realpathSync.native(path));
 }
 
 /**

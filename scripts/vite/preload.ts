@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { minifySync, normalizePath, type Plugin, type Rolldown } from 'vite';
-import { isRemoved } from './chunks.ts';
+import { minifySync, type Plugin, type Rolldown } from 'vite';
+import { isRemoved, resolveModuleId } from './chunks.ts';
 
 /** Every lazy module waits for these texts, except for those of the part `links`. */
 const TEXTS = 'src/texts/en/index.ts';
@@ -31,7 +30,7 @@ function listFiles(bundle: Rolldown.OutputBundle, module: string): readonly stri
   if (isRemoved(module)) return [];
 
   // The whole path must match, because a plugin has a folder `src` with files of the same names.
-  const id = normalizePath(resolve(module));
+  const id = resolveModuleId(module);
   const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && file.moduleIds.includes(id));
   if (chunk === undefined) throw new Error(`scripts/vite/preload.ts names ${module}, which is in no chunk`);
 

@@ -1,6 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { expect, it } from 'vitest';
-import { createChunkGroup } from '../../scripts/vite/chunks.ts';
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { createChunkGroup, resolveModuleId } from '../../scripts/vite/chunks.ts';
 
 it('finds the modules of a chunk from a Windows path', () => {
   const imports: Record<string, string[]> = { 'D:/app/src/main.ts': ['D:/app/src/a.ts', 'D:/app/src/page/api/b.ts'] };
@@ -21,4 +24,12 @@ it('imports scenes with forward slashes where paths are joined with backslashes'
     console.log(scenes().load('\\0virtual:scenes'));`;
   const source = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
   expect(source).toContain('import("/src/scenes/split-vote.json")');
+});
+
+it('gives a module the same ID behind a junction', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raftlight-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  symlinkSync(resolve('src'), join(folder, 'linked'), 'junction');
+
+  expect(resolveModuleId(join(folder, 'linked/page/main.tsx'))).toBe(resolveModuleId('src/page/main.tsx'));
 });
