@@ -1,3 +1,4 @@
+import { isWildcardAddress } from '../read/names.ts';
 import type { LogObservationCollector } from '../read/observation-collector.ts';
 import { parseGoDurationUs } from '../read/time.ts';
 import type { LogFact, LogFileFormat, LoggedErrorKind, LoggedRaftRole, MembershipChangeKind } from '../recording.ts';
@@ -377,7 +378,7 @@ function parseConfiguration(value: LogFieldGetter, { names }: LogObservationColl
 function recordRole(value: LogFieldGetter, notes: LogObservationCollector): void {
   const role = value('role').toLowerCase() as LoggedRaftRole;
   const [, address] = /^Node at (\S+) \[/.exec(value('node', role)) ?? [];
-  if (address !== undefined) notes.setWriter(address);
+  if (address !== undefined && !isWildcardAddress(address)) notes.setWriter(address);
   notes.record({ type: 'role', role, term: parseTerm(value) }, { role });
   const peer = role === 'follower' ? value('leader-id', 'leader-address', 'leader') : '';
   if (peer !== '') notes.record({ type: 'leaderKnown', peer, term: null });

@@ -1,3 +1,4 @@
+import { isWildcardAddress } from '../read/names.ts';
 import type { LogObservationCollector } from '../read/observation-collector.ts';
 import { isRecord, type UnknownJsonObject, type UnwrappedLogLine } from '../read/server-line.ts';
 import type { LogFileFormat } from '../recording.ts';
@@ -45,8 +46,11 @@ export function recordKnownLogMessage(
     if (found === null) continue;
 
     const rest = copy.slice(at);
-    const value: LogFieldGetter = (...names) =>
-      names.reduce((known, name) => known || (found.groups?.[name] ?? getFieldValue(rest, fields, name)), '');
+    const readField = (name: string): string => {
+      const written = found.groups?.[name] ?? getFieldValue(rest, fields, name);
+      return isWildcardAddress(written) ? '' : written;
+    };
+    const value: LogFieldGetter = (...names) => names.reduce((known, name) => known || readField(name), '');
     const result = note(value, notes, rest);
     // A truncated line may lack the peer that it refers to.
     if (result === false || (typeof result === 'object' && 'peer' in result && result.peer === '')) return null;

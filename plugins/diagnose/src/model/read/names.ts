@@ -10,6 +10,13 @@ interface KnownServer {
 /** Matches IDs that are meaningless to people: a UUID or etcd's hexadecimal hash. */
 const OPAQUE_ID = /^[0-9a-f]{12,16}$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
+const WILDCARD_ADDRESS = /^(?:https?:\/\/)?(?:(?:\[::\]|0\.0\.0\.0)(?::\d+)?|:\d+)\/?$/;
+
+/** Whether an address means "all interfaces", such as `[::]:8300`. Many servers can have it, so it identifies none. */
+export function isWildcardAddress(address: string): boolean {
+  return WILDCARD_ADDRESS.test(address);
+}
+
 /**
  * Resolves server identities. Logs refer to a server by its ID in one line, its address in another and its name in a
  * third.
