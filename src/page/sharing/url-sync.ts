@@ -51,6 +51,9 @@ import {
 /** Delay between a state change and the URL update, in wall-clock milliseconds. */
 const URL_UPDATE_DELAY_MS = 250;
 
+/** Safari refuses history writes for up to 30 s after the 100th, so the retries of a refused write outlast that. */
+const REFUSED_WRITE_RETRY = { delayMs: 2000, maxAttempts: 16 };
+
 /** Far below the limits of Chromium (2 MB) and Firefox (1 MB), although Chromium displays only the first 32 kB. */
 const MAX_ADDRESS_LENGTH = 65_536;
 
@@ -82,6 +85,8 @@ interface CurrentEntry {
   opening: PendingNavigation | null;
   /** Whether the next update writes the moment, although the run is playing. */
   isAddressWanted: boolean;
+  /** The number of consecutive writes that the browser has refused. */
+  refusedWrites: number;
 }
 
 /** Returns the URL without its hash. Drops the query string once the user has overridden the link's language. */
@@ -94,8 +99,11 @@ function getBasePath(): string {
  * route. The history entry also stores the whole session, because a link carries only one branch.
  */
 export async function startUrlSync(startFresh: () => void, isStarted: boolean): Promise<void> {
-  const entry: CurrentEntry = { shown: null, opening: null, isAddressWanted: false };
-  const update = createSerialScheduler(() => sync(entry));
+  const entry: CurrentEntry = { shown: null, opening: null, isAddressWanted: false, refusedWrites: 0 };
+  const update = createSerialScheduler(async () => {
+    await sync(entry);
+    if (needsRetry(entry)) update(REFUSED_WRITE_RETRY.delayMs);
+  });
   let isFollowing = false;
   const follow = (): void => {
     if (isFollowing) return;
@@ -161,8 +169,9 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   };
   addEventListener('pagehide', onPageHide, { signal });
 
-  lateBindings.saveBeforeReload = () =>
-    entry.opening === null && writeHistoryEntry(false, getEntryState(), location.href);
+  lateBindings.saveBeforeReload = () => {
+    if (entry.opening === null) writeHistoryEntry(false, getEntryState(), location.href);
+  };
   onPageEnd(() => delete lateBindings.saveBeforeReload);
 
   // Show the linked run as soon as it is there, since seeking to its moment can take long.
@@ -223,6 +232,11 @@ function abandonFailedLink(entry: CurrentEntry): void {
   retryFailedLoads();
 }
 
+/** Some frames refuse every write, so the retries are limited. */
+function needsRetry({ refusedWrites, opening }: CurrentEntry): boolean {
+  return opening === null && refusedWrites > 0 && refusedWrites <= REFUSED_WRITE_RETRY.maxAttempts;
+}
+
 /** Writes the current moment to the history, followed by the open route, so that "back" returns to the moment. */
 async function sync(entry: CurrentEntry): Promise<void> {
   abandonFailedLink(entry);
@@ -230,7 +244,12 @@ async function sync(entry: CurrentEntry): Promise<void> {
   const write = (isNew: boolean, hash: string): void => {
     if (entry.opening !== null) return;
     // When embedded, do not push entries: the back button belongs to the host page.
-    writeHistoryEntry(isNew && !isEmbedded(appStore.getState()), getEntryState(), getBasePath() + hash);
+    const isAccepted = writeHistoryEntry(
+      isNew && !isEmbedded(appStore.getState()),
+      getEntryState(),
+      getBasePath() + hash,
+    );
+    entry.refusedWrites = isAccepted ? 0 : entry.refusedWrites + 1;
   };
 
   const { playing, progress, editId } = appStore.getState();
@@ -241,6 +260,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
   const isWritten =
     playing &&
     !entry.isAddressWanted &&
+    !needsRetry(entry) &&
     editId === entry.shown?.editId &&
     (!hasUserActions(timeline) || history.state !== null);
   entry.isAddressWanted = false;
@@ -251,7 +271,8 @@ async function sync(entry: CurrentEntry): Promise<void> {
     const now = appStore.getState();
     if (location.hash !== before || currentTimeline(now) !== timeline || now.editId !== editId) return;
     write(urlRoute !== null || needsNewEntry(entry.shown, now), hash);
-    entry.shown = now;
+    // Until the write succeeds, the entry still shows the earlier state, which Back must lead to.
+    if (!needsRetry(entry)) entry.shown = now;
   }
 
   const { route, resultLinks } = appStore.getState();
@@ -431,20 +452,21 @@ function clearUnloadState(): void {
 
 /**
  * Pushes or replaces a history entry. Browsers may refuse (file URLs, opaque origins, rate or size limits), in which
- * case this retries with the URL alone and then gives up.
+ * case this retries with the URL alone. Returns false if that is refused too.
  */
-function writeHistoryEntry(isNew: boolean, state: EntryState, address: string): void {
+function writeHistoryEntry(isNew: boolean, state: EntryState, address: string): boolean {
   const text = JSON.stringify(state);
-  if (!isNew && text === history.state && address === location.href.slice(location.origin.length)) return;
+  if (!isNew && text === history.state && address === location.href.slice(location.origin.length)) return true;
   for (const data of [text, null]) {
     try {
       if (isNew) history.pushState(data, '', address);
       else history.replaceState(data, '', address);
-      return;
+      return true;
     } catch {
       // Retry without the state, or give up.
     }
   }
+  return false;
 }
 
 /** Entries are stored as JSON text, which browsers clone ten times faster than objects. Objects are accepted too. */
