@@ -126,3 +126,19 @@ test('the group of answers stays in place from a wrong guess to its feedback', a
   await expect(page.locator('.answers-reply')).toBeVisible();
   expect((await answers.boundingBox())?.y).toBeCloseTo(y, 0);
 });
+
+test('a field of the scene editor grows with its text, also in a browser without field-sizing', async ({ page }) => {
+  await openPage(page, '');
+  await runPaletteCommand(page, en.menus.author);
+  const field = page.locator('.author textarea').first();
+  await field.evaluate((element) => element.style.setProperty('field-sizing', 'fixed'));
+
+  await field.fill('The leader crashes, and the others elect a new one. '.repeat(6));
+
+  const { clientHeight, scrollHeight } = await field.evaluate(({ clientHeight, scrollHeight }) => ({
+    clientHeight,
+    scrollHeight,
+  }));
+  expect(clientHeight).toBeGreaterThan(60);
+  expect(scrollHeight).toBeLessThanOrEqual(clientHeight + 1);
+});

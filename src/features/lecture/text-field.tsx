@@ -25,21 +25,25 @@ export function SceneTextField({ label, isInline = false, text = { en: '' }, onC
   const localize = useSceneTextLocalizer();
   const language = useAppState((state) => state.language);
   const key = language in text ? language : 'en';
+  const value = localize(text);
+  const placeholder = isInline ? label : undefined;
 
   return (
     <div className="author-line">
       <label htmlFor={id} className={isInline ? 'visually-hidden' : undefined}>
         {label}
       </label>
-      <textarea
-        {...textarea}
-        id={id}
-        rows={1}
-        onKeyDown={focusNextOnEnter}
-        placeholder={isInline ? label : undefined}
-        value={localize(text)}
-        onChange={(event) => onChange({ ...text, [key]: event.target.value })}
-      />
+      <div className="author-text" data-text={value === '' ? placeholder : value}>
+        <textarea
+          {...textarea}
+          id={id}
+          rows={1}
+          onKeyDown={focusNextOnEnter}
+          placeholder={placeholder}
+          value={value}
+          onChange={(event) => onChange({ ...text, [key]: event.target.value })}
+        />
+      </div>
     </div>
   );
 }

@@ -97,7 +97,11 @@ export function hasUnsavedWork(): boolean {
 
 function confirmLeaving(event: BeforeUnloadEvent): void {
   retryFailedWrites();
-  if (hasUnsavedWork()) event.preventDefault();
+  if (!hasUnsavedWork()) return;
+
+  event.preventDefault();
+  // oxlint-disable-next-line typescript/no-deprecated -- Before version 119, Chrome ignores `preventDefault` here.
+  event.returnValue = true;
 }
 
 export function reportUnsavedWork(): void {

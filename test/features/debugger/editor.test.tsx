@@ -109,6 +109,11 @@ it('says that the storage is full, and asks before the tab closes', () => {
   expect(app().notice?.text).toBe(en.missing.notSaved);
   expect(mayLeave()).toBe(false);
 
+  // Chrome 114 to 118 read only this property.
+  const legacyEvent = Object.defineProperty(new Event('beforeunload'), 'returnValue', { value: '', writable: true });
+  dispatchEvent(legacyEvent);
+  expect(legacyEvent).toHaveProperty('returnValue', true);
+
   write.mockRestore();
   saveScript('S2 wins', 'S1 wins');
   expect(mayLeave()).toBe(true);
