@@ -17,6 +17,7 @@ const ARTICLE_FOLDER = 'src/features/article';
 /** What the feature's `renderPages` returns for each page. Declared here, because the feature can be removed. */
 interface Page {
   readonly path: string;
+  readonly aliasPaths?: readonly string[];
   readonly title: string;
   readonly description: string;
   readonly body: string;
@@ -112,7 +113,8 @@ function emitPages(base: string | null): Plugin {
         this.emitFile({ type: 'asset', fileName, source });
 
       for (const page of pages) {
-        emit(`${page.path}index.html`, renderDocument(page, assets, base));
+        const html = renderDocument(page, assets, base);
+        for (const path of [page.path, ...(page.aliasPaths ?? [])]) emit(`${path}index.html`, html);
         for (const file of page.files ?? []) emit(page.path + basename(file), readFileSync(file));
       }
       if (base === null) return;

@@ -84,6 +84,7 @@ function runNode(...args: string[]): string {
 test('the command line runs edited code, notes its deviation, and describes a small protocol', async () => {
   const { hash } = await createCodeLink();
   expect(runNode('lib/raftlight.js', 'story', hash)).toContain(DEVIATION_NOTE);
+  expect(runNode('lib/raftlight.js', 'picture', hash, '--view', 'story')).toContain(DEVIATION_NOTE);
 
   expect(runNode('lib/raftlight.js', 'story', `scene:${PROTOCOL_SCENE}`)).toMatch(/ sends /);
 });

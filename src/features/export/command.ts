@@ -14,6 +14,7 @@ import { createFigureInput } from '#picture/figure-input.ts';
 import type { FigureTheme } from '#picture/marks/mark.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { deviationNotesPort } from '#story/deviations.ts';
 import { type Language, listLanguages, loadTexts, matchLanguageTag } from '#texts/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -107,6 +108,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
   }
 
   await (isSmallProtocol ? loadProtocolTexts(language) : loadTexts(language));
+  await deviationNotesPort.load();
   const moment = { step: timeline.steps, atUs };
   const subject = createFigureInput(
     scenario,

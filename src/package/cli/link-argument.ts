@@ -1,10 +1,13 @@
+import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { US_PER_MS } from '#base/time.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
+import { listRunStops } from '#languages/script/describe/run-stops.ts';
+import { en as scriptTexts } from '#languages/script/texts/english.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { findRuleWarnings } from '#scenario/checks/check-rules.ts';
 import { findUnusedLinkInput } from '#scenario/checks/unused-input.ts';
-import { scheduledActionToJson, triggerFromJson } from '#scenario/json/action-json.ts';
+import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { LinkFeatureRequest, LinkMoment, LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import { type PageLink, parseLink } from '#scenario/links/link.ts';
@@ -12,12 +15,11 @@ import { applyScenarioPatch, type LinkScreen } from '#scenario/links/link-screen
 import type { LinkPosition, LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { getStops, type Scenario } from '#scenario/types.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { describeLinkMistakes, describeUnusedInput } from '#texts/describe/problems.ts';
 import { en as texts } from '#texts/en/index.ts';
 import { resolveLinkVariant } from '#timeline/older-links/former-run.ts';
-import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { extendWithProgress, type ProgressIo } from './io.ts';
 import { readScriptOnce } from './read-script.ts';
@@ -249,9 +251,6 @@ function getMoment(link: OpenableLink): LinkMoment | LinkPosition | null {
   return position === null || position.step + position.offsetUs === 0 ? null : position;
 }
 
-/** A scene's stops are searched for this long. */
-const STOP_SEARCH_US = 60_000_000;
-
 /** Plays the link's run up to its moment. Adds a warning if the run lacks that moment, or is not what its author saw. */
 function locateMoment(link: OpenableLink, scenario: Scenario, warnings: string[], io: ProgressIo): RunLimit | null {
   const moment = getMoment(link);
@@ -260,11 +259,8 @@ function locateMoment(link: OpenableLink, scenario: Scenario, warnings: string[]
 
   const timeline = Timeline.of(scenarioToSpec(scenario));
   if ('stop' in moment) {
-    const stops = getStops(scenario);
-    extendWithProgress(timeline, { atUs: STOP_SEARCH_US }, io);
-    const stop = new StopFinder(timeline, stops.map(triggerFromJson))
-      .all()
-      .find(({ stopIndex }) => stopIndex === moment.stop - 1);
+    const stops = listRunStops(scenario, scriptTexts);
+    const stop = simulateToLastStop(timeline, stops)[moment.stop - 1]?.asked;
     if (stop !== undefined) return { atUs: stop.atUs, steps: stop.step };
     warnings.push(
       `The run does not reach stop ${moment.stop}; the scene has ${stops.length}. That part of the link is ignored.`,

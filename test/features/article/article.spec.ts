@@ -275,6 +275,18 @@ test('every link of every static page is relative and leads to a file of the bui
   expect(broken).toEqual([]);
 });
 
+test('a link that is shared from an alias of a scene opens the same stop', async ({ page, context }) => {
+  await openPage(page, '#/scene/figure-8/off?stop=3');
+  const sentence = await page.locator('.headline').first().innerText();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.locator('.share-link').first()).toHaveValue(/\/scene\/figure-8\/#\/scene\//);
+
+  const recipient = await context.newPage();
+  await recipient.goto(await page.locator('.share-link').first().inputValue());
+
+  await expect(recipient.locator('.headline').first()).toHaveText(sentence, { useInnerText: true });
+});
+
 test('the first screen and Learn lead to the article, and the tab names what is open', async ({ page }) => {
   await openPage(page, '');
   await expect(page).toHaveTitle('Raftlight');

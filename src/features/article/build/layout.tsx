@@ -9,6 +9,8 @@ import type { Panel } from '../pictures/panel.ts';
 export interface StaticPage {
   /** Its folder, relative to the app, with a trailing slash. */
   readonly path: string;
+  /** Further folders at the same depth that serve this page, because shared links can name a scene by an alias. */
+  readonly aliasPaths?: readonly string[];
   readonly title: string;
   readonly description: string;
   /** The HTML of the body. */

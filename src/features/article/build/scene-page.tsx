@@ -3,8 +3,7 @@ import { type CorrectAnswer, evaluateQuestion, type RunStop } from '#analysis/qu
 import { findHiddenValues, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { findSceneEnd, type StopPositions, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
-import { readScript } from '#languages/script/describe/script.ts';
-import { listScriptStops } from '#languages/script/describe/script-stops.ts';
+import { listRunStops } from '#languages/script/describe/run-stops.ts';
 import { en } from '#languages/script/texts/english.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
@@ -14,7 +13,7 @@ import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { parseQuestionOfStop } from '#scenario/question.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { getChoiceText, getStops, type Scenario, type StopJson } from '#scenario/types.ts';
+import { getChoiceText, type StopJson } from '#scenario/types.ts';
 import { listStoryRows } from '#story/rows.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -26,12 +25,6 @@ import { drawPreview } from './preview.ts';
 const ROOT = '../../';
 
 type Stop = RunStop & StopPositions;
-
-/** A scene has stored stops, or is a script whose lines are its stops. */
-function listStops(scenario: Scenario): readonly RunStop[] {
-  const script = scenario.script && readScript(scenario.script.text, en);
-  return script?.ok === true ? listScriptStops(script.value, en) : getStops(scenario);
-}
 
 function drawClusterPanel(input: FigureInput): Figure {
   const { servers } = input.timeline.spec;
@@ -47,12 +40,12 @@ function drawScene(input: FigureInput): Figure[] {
 }
 
 export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
-  const { id, title, goal, minutes, variants } = scene;
+  const { id, aliases = [], title, goal, minutes, variants } = scene;
   const parsed = await loadSceneScenario(id);
   if (!parsed.ok) throw new Error(`The scene "${id}" is invalid: ${parsed.error[0]?.message ?? ''}`);
 
   const { about } = parsed.value;
-  const stopsJson = listStops(parsed.value);
+  const stopsJson = listRunStops(parsed.value, en);
   const timeline = Timeline.of(scenarioToSpec(parsed.value));
   const stops = simulateToLastStop(timeline, stopsJson).map(
     (position, index): Stop => ({ ...(stopsJson[index] as RunStop), ...position }),
@@ -117,7 +110,15 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
     </main>,
   );
 
-  return { path: `scene/${id}/`, title, description: goal, body, isLive: false, preview: drawPreview(title, panels) };
+  return {
+    path: `scene/${id}/`,
+    aliasPaths: aliases.map((alias) => `scene/${alias}/`),
+    title,
+    description: goal,
+    body,
+    isLive: false,
+    preview: drawPreview(title, panels),
+  };
 }
 
 /** The page has no script that could lay the story out again, so a media query chooses one of two widths. */
