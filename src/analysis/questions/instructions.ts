@@ -165,7 +165,7 @@ export interface QuestionArguments {
   /** With `asksWho`, it is no yes-or-no question. */
   isLost: AboutEntries & Check & { readonly asksWho?: boolean };
   hasRole: ByServer & InTerm & Check & { readonly role: Role | null };
-  whoLeads: { readonly asksIfAny: boolean };
+  whoLeads: { readonly asksIfAny: boolean; readonly asksWhy?: boolean };
   hasTerm: ByServer & InTerm & Check;
   showLog: ByServer;
   /** `variable` is a field of the condition language. If it has a value for each follower, `others` selects some. */

@@ -90,11 +90,11 @@ export async function runCommandLine(
   const invocation = read.value;
   if (invocation.file === null) return invocation.execute(io, taskLoaders);
 
-  const { file, strict, codeFile, linkParts = [], execute } = invocation;
+  const { file, strict, codeFile, linkParts = [], onInvalidScript, execute } = invocation;
   const builtIn = Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios)));
   const argument = await (isLink(file)
     ? loadLinkArgument(file, linkParts, io, taskLoaders)
-    : loadScenarioArgument(file, io, builtIn));
+    : loadScenarioArgument(file, io, builtIn, onInvalidScript));
   const loaded = argument.ok && codeFile !== undefined ? await applyCodeOption(argument.value, codeFile, io) : argument;
   if (!loaded.ok) {
     printDiagnostics([loaded.error].flat(), io);

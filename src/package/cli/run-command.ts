@@ -41,7 +41,7 @@ import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, extendWithProgress, printResult, showRunProgress } from './io.ts';
 import { DEFAULT_UNTIL_US } from './link-argument.ts';
 import { openRecorders } from './recorders.ts';
-import { findScriptLimit, formatScript, listPlayedLines, playedLineToJson } from './script.ts';
+import { findScriptLimit, formatScript, listPlayedLines, playedLineToJson, printOtherVerdicts } from './script.ts';
 import { formatClusterState } from './state.ts';
 import { getFileArgument, parseArguments, parseTimeOption, type Subcommand, UsageError } from './subcommand.ts';
 import { formatViolation } from './violations.ts';
@@ -94,12 +94,15 @@ export const runSubcommand: Subcommand = {
       throw new UsageError('only one of --trace and --shiviz can be -, the standard output');
 
     const hasLimit = values.until !== undefined || steps !== undefined;
+    const usesOutput = json || trace === '-' || shiviz === '-';
+    const printsAllVerdicts = !usesOutput && !hasLimit && values.code === undefined;
     const args = { untilUs, steps: Number(steps ?? Infinity), trace, shiviz, state, json, strict };
     return {
       file,
       strict,
       codeFile: values.code,
       linkParts: hasLimit ? [] : ['moment'],
+      onInvalidScript: printsAllVerdicts ? printOtherVerdicts : undefined,
       execute: (io, scenario, link) => {
         const moment = link?.moment ?? { atUs: 0, steps: 0 };
         const end = hasLimit ? null : findScriptLimit(scenario, null);

@@ -6,6 +6,7 @@ import type { DescribedLine, DescribedScript } from '#languages/script/describe/
 import { VERDICT_MARKS } from '#languages/script/describe/script.ts';
 import { buildAskedTable } from '#languages/script/model/asked-table.ts';
 import { isAnsweredByLogs } from '#languages/script/model/compile.ts';
+import { omitUnknownQuestions } from '#languages/script/model/unknown-questions.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { createHostNamer } from '#texts/host-namer.ts';
@@ -80,6 +81,13 @@ export function formatScript({ scenario, compiled }: DescribedScript, lines: rea
   timeline.extendTo({ steps: last?.lastStep ?? 0 });
   const table = runToCompletion(buildAskedTable(timeline, timeline.steps, compiled.lines.at(-1)));
   return [...output, ...formatLogTable(table, createHostNamer(scenario))];
+}
+
+/** Prints the verdicts of a script whose only mistakes are questions, without those lines. */
+export function printOtherVerdicts(text: string, io: CliIo): void {
+  const remaining = omitUnknownQuestions(text);
+  const read = remaining === null ? null : readScriptOnce(remaining);
+  if (read?.ok === true) io.out(`${formatScript(read.value, read.value.lines).join('\n')}\n`);
 }
 
 function alignVerdicts(lines: readonly DescribedLine[]): { line: number; text: string }[] {

@@ -24,6 +24,7 @@ export async function loadScenarioArgument(
   file: string,
   io: CliIo,
   builtIn: NonNullable<Subcommand['scenarios']>,
+  onInvalidScript?: (text: string, io: CliIo) => void,
 ): Promise<Result<LoadedArgument, readonly string[]>> {
   const loaded = (scenario: Scenario, warnings: readonly string[] = [], notes: readonly string[] = []) =>
     ok({ scenario, link: null, warnings, notes });
@@ -54,6 +55,7 @@ export async function loadScenarioArgument(
     return fail([
       `${file}: this file contains a link; pass the link itself, in quotes. Only check without --seeds reads a file of links.`,
     ]);
+  if (!read.ok && isScript(text, file)) onInvalidScript?.(text, io);
   if (!read.ok) return fail(formatScenarioProblems(file, read.error));
 
   const { scenario } = read.value;

@@ -37,6 +37,8 @@ export type CliInvocation =
       readonly codeFile?: string | undefined;
       /** The parts of a link that this command line uses besides its scenario. The user is told about the others. */
       readonly linkParts?: readonly LinkPart[] | 'all';
+      /** Called with the text of a script that has mistakes, before they are reported. */
+      readonly onInvalidScript?: ((text: string, io: CliIo) => void) | undefined;
       readonly execute: (io: CliIo, scenario: Scenario, link: LinkArgument | null) => ExitCode | Promise<ExitCode>;
     };
 

@@ -21,7 +21,7 @@ import { addChecksums } from '#timeline/source-map.ts';
 import type { ParsedLine } from './parse.ts';
 import type { ScriptProblem } from './problems.ts';
 import { addCast, type ReadScript, readLines } from './read.ts';
-import { checkStartingLogs } from './setup/check-logs.ts';
+import { checkStartingLogs, listReachabilityWarnings } from './setup/check-logs.ts';
 import { findPossibleHeader, listPossibleSummaries } from './setup/headings.ts';
 import type { SetupLine } from './setup/lines.ts';
 import type { ScriptServers } from './setup/servers.ts';
@@ -216,7 +216,7 @@ function* playScript(
     names,
     writtenNames,
     memberCount,
-    warnings: listWarnings(setup, reachability),
+    warnings: listReachabilityWarnings(setup, startingState, reachability),
     notes,
   };
   return { script, problem: error === null ? null : locateInstructionError(error, at(instructions, lines.length)) };
@@ -279,10 +279,4 @@ function listNotes(
   for (const { name, line, column } of listPossibleSummaries(setup, steps))
     notes.push({ key: 'mayBeSummary', found: name, line, column });
   return notes;
-}
-
-function listWarnings(setup: readonly SetupLine[], reachability: ReachabilityResult | null): ScriptProblem[] {
-  const source = setup.find(({ kind }) => kind === 'log');
-  if (source === undefined || reachability?.possible !== false) return [];
-  return [{ key: 'unreachable', line: source.line, column: source.column }];
 }

@@ -37,9 +37,12 @@ const ADVICE: readonly (readonly [ProblemKey, ...string[]])[] = [
   ['noCount', 'twice repeatedly several'],
   ['noCount', 'keep', 'timing campaigning sending restarting'],
   ['howToAnswerClient', 'replies replied responds responded answers answered acknowledges acks', 'client c1'],
+  ['howToAskIfApplicable', 'apply applied execute', 'can could may might'],
   ['howToAskApplied', 'apply applied execute', 'has have did does ?'],
   ['howToAskCommitIndex', 'know knew learn learnt aware', 'commit committed'],
   ['noState', 'apply know learn overwrite truncate'],
+  ['howToAskIfAccepted', 'reject refuse accept', 'it rpc appendentries heartbeat message', '?'],
+  ['howToNameEntry', '<', '>', ','],
 ];
 const NEGATIONS = ['not', 'never', 'cannot', 'without'];
 const QUESTION_WORDS = [
@@ -173,7 +176,7 @@ function isPossessive(token: Token | undefined, names: readonly string[]): boole
   return token?.word.endsWith("'s") === true && findServer(names, token.word.slice(0, -2)) !== null;
 }
 
-function isQuestion(tokens: readonly Token[]): boolean {
+export function isQuestion(tokens: readonly Token[]): boolean {
   return QUESTION_WORDS.includes(tokens[0]?.word ?? '') || tokens.some(({ word }) => word === '?');
 }
 

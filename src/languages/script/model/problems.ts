@@ -21,6 +21,9 @@ export type ProblemKey =
   | 'oneMemberPerLine'
   | 'howToAnswerClient'
   | 'howToAskApplied'
+  | 'howToAskIfApplicable'
+  | 'howToAskIfAccepted'
+  | 'howToNameEntry'
   | 'howToAskCommitIndex'
   | 'noRetries'
   | 'noReach'
@@ -81,6 +84,11 @@ export type ProblemKey =
   | 'logsDiffer'
   | 'twoLeaders'
   | 'unreachable'
+  | 'unreachableTerm'
+  | 'unreachableLeader'
+  | 'unreachableCommit'
+  | 'committedOnMinority'
+  | 'committedBeforeRival'
   | 'codeReplacesRule'
   | 'noSessions';
 

@@ -17,7 +17,7 @@ import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';
 import { answerVariable, checkCondition } from './variables.ts';
-import { answerCanWin, explainWhoCanWin } from './winners.ts';
+import { answerCanWin, explainMissingLeader, explainWhoCanWin } from './winners.ts';
 
 /** Answers a question or a check in `driver.remarks`. Returns why a check is false, or else null. */
 export function* answerQuestion(
@@ -47,7 +47,11 @@ const QUICK_ANSWERS: {
   hasEntry: checks.checkHasEntry,
   isLost: checks.checkWhoHasEntry,
   hasRole: checks.checkRole,
-  whoLeads: checks.answerWhoLeads,
+  whoLeads: (driver, question) => {
+    checks.answerWhoLeads(driver, question);
+    const isLeaderless = findCurrentLeader(driver.run) === null;
+    if (question.asksWhy === true && isLeaderless) driver.remarks.push(...explainMissingLeader(driver));
+  },
   hasTerm: checks.checkTerm,
   showLog: checks.answerLog,
   showVariable: answerVariable,

@@ -9,17 +9,18 @@ import { membersOf, type ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { findFinishedOperation } from '#timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
-import type { KnownEntries, KnownEntry } from '../entries.ts';
+import { formatEntry, type KnownEntries, type KnownEntry } from '../entries.ts';
 import { type FreeRun, type FreeRunObserver, hasFiredElectionTimer, runFreely } from '../free-run.ts';
 import { resolvePlaceholders } from '../placeholders.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import { findBallot, listRoleChanges, type RoleChange } from '../step-outcomes.ts';
 import { playAction } from './actions.ts';
+import { hasMistakes } from './advice.ts';
 import { appendOperation, getClient, isNew, toOperation } from './commands.ts';
 import { hasVoted, startElectionIfFollower } from './elections.ts';
 import { findFinishedRead } from './reads.ts';
 import { explainRequiredOwnEntry } from './side-effects.ts';
-import { explainDefeat } from './winners.ts';
+import { explainDefeat, findMostUpToDateServer } from './winners.ts';
 
 /** Questions with "will", which are answered by letting copies of the cluster run by themselves. */
 
@@ -96,8 +97,10 @@ export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): 
   // If the first steps never happen, neither does the rest. Otherwise the rest needs a line that asks for it.
   if (!isWholeLine && answer !== 'no') return false;
 
-  const keys = { yes: 'willHappen', no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
-  const reasons = answer === 'no' ? explainObstacle(driver, line) : [];
+  const willHappen = needsNewLeader(driver, line) ? 'willHappenAfterElection' : 'willHappen';
+  const keys = { yes: willHappen, no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
+  let reasons = answer === 'no' ? explainObstacle(driver, line) : [];
+  if (answer === 'no' && reasons.length === 0) reasons = explainMissingOwnEntry(driver, line, runs);
   if (reasons.length === 0) driver.remarks.push({ key: keys[answer] }, ...start.remarks);
   else driver.remarks.push({ key: 'isPrevented' }, ...start.remarks, ...reasons, { key: 'inNoTrialRun' });
 
@@ -105,6 +108,40 @@ export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): 
   if (answer === 'yes') driver.remarks.push(...explainOwnEntries(driver, line));
   driver.answers.push(answer);
   return true;
+}
+
+/** Whether the line asks what "the leader" will send, and there is none. */
+function needsNewLeader(driver: ScriptDriver, line: readonly Clause[]): boolean {
+  return (
+    findCurrentLeader(driver.run) === null && line.flatMap(({ instructions }) => instructions).some(isSentByAnyLeader)
+  );
+}
+
+function isSentByAnyLeader(instruction: Instruction): instruction is Instruction<'replicate' | 'sendSnapshot'> {
+  const isTransfer = instruction.kind === 'replicate' || instruction.kind === 'sendSnapshot';
+  return isTransfer && instruction.server === LEADER_PLACEHOLDER;
+}
+
+/** Explains an entry that stays uncommitted because every run ends with a leader that has it, but none of its own term. */
+function explainMissingOwnEntry(
+  driver: ScriptDriver,
+  line: readonly Clause[],
+  runs: readonly FreeRun<GoalObserver>[],
+): Remark[] {
+  const [commit, ...more] = line.flatMap(({ instructions }) => instructions);
+  const { spec } = driver.engine;
+  const followsRaft = !hasMistakes(spec) && spec.rules === undefined;
+  if (commit?.kind !== 'commit' || more.length > 0 || !followsRaft) return [];
+
+  const isWaiting = (entry: KnownEntry, { run }: FreeRun<GoalObserver>): boolean => {
+    const leader = findCurrentLeader(run)?.raft;
+    if (leader === undefined || (commit.server !== LEADER_PLACEHOLDER && commit.server !== leader.id)) return false;
+    const hasOwnEntry = leader.log.lastTerm === leader.currentTerm;
+    return !hasOwnEntry && leader.commitIndex < entry.index && driver.entries.isIn(leader.log, entry);
+  };
+  const named = commit.entries.flatMap((reference) => driver.entries.list(reference));
+  const waiting = named.find((entry) => runs.every((run) => isWaiting(entry, run)));
+  return waiting === undefined ? [] : [{ key: 'waitsForOwnEntry', value: formatEntry(waiting) }];
 }
 
 /** Names the entry of its own term that a leader needs for the line's commit, unless that leader has been replaced. */
@@ -198,7 +235,8 @@ function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
   if (written.kind === 'commit' && isByAnyLeader && !written.entries.some((entry) => isNew(start, written, entry)))
     return listCommitGoals(start, written);
 
-  const [instruction = written] = resolvePlaceholders(start, [written]);
+  const addressed = isSentByAnyLeader(written) ? { ...written, server: findSource(start, written.others) } : written;
+  const [instruction = addressed] = resolvePlaceholders(start, [addressed]);
 
   switch (instruction.kind) {
     case 'elect':
@@ -236,6 +274,19 @@ function listGoals(start: ScriptDriver, written: Instruction): Goal[] | null {
     default:
       return null;
   }
+}
+
+/**
+ * Returns the server whose log the recipients are to catch up with. Without a leader, that is the most up-to-date one.
+ * Stopped servers count only if no server but the recipients is running.
+ */
+function findSource(start: ScriptDriver, recipients: readonly ServerId[]): ServerId {
+  const leader = findCurrentLeader(start.run)?.raft;
+  if (leader !== undefined) return leader.id;
+
+  const running = start.servers.filter((server) => start.isRunning(server));
+  const hasRunningSender = running.some((server) => !recipients.includes(server));
+  return findMostUpToDateServer(start, hasRunningSender ? running : start.servers) ?? LEADER_PLACEHOLDER;
 }
 
 function onEvent(server: ServerId, matches: (fact: TraceEvent['fact'], run: ClusterRun) => boolean): Goal {

@@ -3,9 +3,10 @@ import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import { tallyVotes } from '#analysis/tallies/tally.ts';
 import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
+import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
-import { Refusal, type Remark } from '../remarks.ts';
+import { listPresentWinners, Refusal, type Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { playAction } from './actions.ts';
 import { blameBrokenRules, hasMistakes } from './advice.ts';
@@ -207,6 +208,27 @@ export function explainWhoCanWin(driver: ScriptDriver): Remark[] {
   const view = driver.view();
   const later = driver.servers.filter((server) => winners.includes(server) || findOutlook(driver, view, server).canWin);
   return [...remarks, { key: later.length > 0 ? 'canWinLater' : 'nobodyCanWinLater', others: later }];
+}
+
+/** Returns the first of these servers whose log is the most up to date. Null for an empty list. */
+export function findMostUpToDateServer(driver: ScriptDriver, servers: readonly ServerId[]): ServerId | null {
+  const isAhead = (server: ServerId, other: ServerId): boolean =>
+    isAtLeastAsUpToDate(driver.state(server).log, driver.state(other).log);
+  return servers.find((server) => servers.every((other) => isAhead(server, other))) ?? null;
+}
+
+/** Says why there is no leader: either no election would succeed, or no line has started one that would. */
+export function explainMissingLeader(driver: ScriptDriver): readonly Remark[] {
+  const running = driver.servers.filter((server) => driver.isRunning(server));
+  const favourite = findMostUpToDateServer(driver, running);
+  if (favourite === null) return [{ key: 'nobodyRuns' }];
+
+  const aboutWinners = explainWhoCanWin(driver);
+  const canAnyWin = (listPresentWinners(aboutWinners) ?? []).length > 0;
+  if (canAnyWin) return [...aboutWinners, { key: 'electionNeedsLine' }];
+
+  const obstacles = tryElection(driver, favourite).defeat ?? [];
+  return [{ key: 'nobodyCanWin' }, ...obstacles];
 }
 
 export function answerCanWin(

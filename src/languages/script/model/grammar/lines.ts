@@ -273,6 +273,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
           `{subject} (send|get|push) (${ENTRIES}|${WHOLE_LOG}|[an] appendentries <request> [with {entries}]) to ${OTHERS} ${TRANSFER_FATE}`,
           `{actors} (receive|get) {entries} from {server} ${TRANSFER_FATE}`,
           `{entries} (be (replicated|copied) (to|on)|reach) ${OTHERS} <byLeader> ${TRANSFER_FATE}`,
+          '{pluralActors} replicate {entries} (from {server}|<byLeader>)',
           '{actors} catch up ((with|from) {server}|<byLeader>)',
         ],
         toInstructions: forEachSubject((server, { others, except, entries, isExclusive, fate, direction }) => ({
@@ -320,7 +321,10 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     forms: [
       commitForm('unknown', `{subjects} commit [[up to] ${ENTRIES}|${WHOLE_LOG}] [with ${OTHERS}] ${COMMIT_FATE}`),
       {
-        ...commitForm('unknown', '(can|could|will) {entries} [still] (be|get) committed <byLeader> <trial>'),
+        ...commitForm(
+          'unknown',
+          '(can|could|will) {entries} [still] (be|get) committed [in ~future] <byLeader> <trial>',
+        ),
         toQuestion: ({ entries }) => ({ kind: 'canBeLost', entries, asksIfLost: false }),
       },
       commitForm('counted', `{subjects} commit {newEntries} [with ${OTHERS}] ${COMMIT_FATE}`),

@@ -99,6 +99,11 @@ export class ClauseMatcher {
         return this.readTopic(start)
           .filter(fitsNumber)
           .map(({ value, end }) => ({ value: { others: value, topic: value }, end }));
+      // In "B and C replicate x", only the plural tells the recipients from the sender of "B replicates x".
+      case 'pluralActors':
+        return this.readSlot('actors', start).filter(
+          ({ value, end }) => (value.others?.length ?? 0) > 1 && this.tokens[end]?.stems.length === 1,
+        );
       case 'server':
       case 'servers':
         return capture('subjects', this.readServers(start).filter(fitsNumber));

@@ -95,14 +95,19 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     ],
   },
   whoLeads: {
-    examples: ['who is leader?'],
-    meaning: 'Names every running leader, with its term.',
+    examples: ['who is leader?', 'why is there no leader?'],
+    meaning:
+      'Names every running leader, with its term. If there is none, `why` tries an election and gives its result.',
     forms: [
       {
         spellings: [`((${WHO} be|who's) [current] leader|who lead) <question>`],
         toInstructions: () => [{ kind: 'whoLeads', asksIfAny: false }],
       },
       { spellings: ['be there a leader <question>'], toInstructions: () => [{ kind: 'whoLeads', asksIfAny: true }] },
+      {
+        spellings: ['~why (be there no leader|be (nobody|no (server|node)) leader) <question>'],
+        toInstructions: () => [{ kind: 'whoLeads', asksIfAny: false, asksWhy: true }],
+      },
     ],
   },
   hasTerm: {
@@ -226,7 +231,7 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     forms: [
       {
         spellings: [
-          `(can|could) ${ENTRIES} [still] (be|get) (lost|overwritten) <question>`,
+          `(can|could) ${ENTRIES} [still] (be|get) (lost|overwritten) [in ~future] <question>`,
           `be ${ENTRIES} [still] ~safe <question>`,
           `what (can|could) ~happen to ${ENTRIES} <question>`,
         ],

@@ -92,8 +92,10 @@ function parseLog(line: SetupLine): LogEntryTerms {
   if (items.length === 0) return [];
 
   // "(1,1) (2,2)" gives indexes and terms, in an order that differs from course to course.
-  if (/\d[ ,]+\d+ *[)\]}].*\d|[([{] *[([{] *\d+[ ,]+\d|^\d+[,|]\d+(?: +\d+[,|]\d+)+$/.test(line.value))
-    throw new ScriptError({ key: 'pairsInLog' }, findColumn(line, line.value));
+  const hasPairs = /\d[ ,]+\d+ *[)\]}].*\d|[([{] *[([{] *\d+[ ,]+\d|^\d+[,|]\d+(?: +\d+[,|]\d+)+$/.test(line.value);
+  // So do "<1,2>" and "(1,2,add)".
+  const hasTuples = /< *\d+ *,|[([{] *\d+ *, *\d+ *, *\p{L}/u.test(line.value);
+  if (hasPairs || hasTuples) throw new ScriptError({ key: 'pairsInLog' }, findColumn(line, line.value));
 
   // In "1 1 (3)", the bracket holds something else, such as the current term.
   const isPartlyBracketed = /[([{]/.test(line.value) && /\d/.test(line.value.replace(/[([{][^)\]}]*[)\]}]?/g, ''));

@@ -222,6 +222,11 @@ const scriptTexts = {
     unsettled: 'The cluster need not stay like this: it changed its leader in a trial run.',
     hasHappened: 'Yes, that has happened already.',
     willHappen: 'Yes. It happened in every trial run in which the cluster ran by itself.',
+    willHappenAfterElection:
+      'Yes, after a leader is elected. It happened in every trial run in which the cluster ran by itself.',
+    waitsForOwnEntry:
+      'The leader will have {value}, but can commit it only along with an entry from its own term, so it waits for a new command.',
+    electionNeedsLine: 'In a script, an election goes on only when a line asks for it, such as “time passes”.',
     willNotHappen: 'No. It happened in no trial run in which the cluster ran by itself.',
     isPrevented: 'No.',
     inNoTrialRun: 'It happened in no trial run.',
@@ -312,6 +317,11 @@ const scriptTexts = {
       'Change one server per line, and write “the leader commits the change” after each. To change several at once, list all the voters after “the leader changes the members to”.',
     howToAnswerClient: 'A leader replies to the client when it commits the command. Write “{A} commits x=1”.',
     howToAskApplied: 'Ask “what is {A}’s lastApplied?”. A server has applied every entry up to that index.',
+    howToAskIfApplicable:
+      'A server can apply an entry only once it is committed. Ask “is x=1 committed?” or “is entry 3 of term 2 committed?”.',
+    howToAskIfAccepted:
+      'The line that sends a request shows whether it is accepted. To try one without changing the run, ask “can {B} replicate to {A}?”.',
+    howToNameEntry: 'Name an entry by its index and term, as in “entry 3 of term 2”, or by its command, as in x=1.',
     howToAskCommitIndex:
       'Ask “what is {A}’s commitIndex?”. A server knows that every entry up to that index is committed. A follower learns this when “the leader sends a heartbeat”.',
     noRetries:
@@ -417,7 +427,7 @@ const scriptTexts = {
       'The logs differ at index {found}, so the table does not show what comes before. If all servers have the same entry at index {expected}, add that column. Otherwise write the logs from index 1.',
     filledEarlierEntries:
       'All logs agree at index {found}, so their earlier entries are identical too. The table does not give their terms, so they are shown with the term of entry {found}.',
-    pairsInLog: 'Write only the term of each entry, without its index, as in “{A}: 1 1 2”.',
+    pairsInLog: 'Write only the term of each entry, without its index or command, as in “{A}: 1 1 2”.',
     joinedDigits: 'Put spaces between the terms: “{expected}”. If “{found}” is one term, write “[{found}]”.',
     notAServer:
       '“{found}” is not a setting, and no other line uses it as a server. If it is a heading, start the line with #. If it is a server, list it after “servers:”.',
@@ -445,6 +455,16 @@ const scriptTexts = {
     twoLeaders:
       '{found} and {expected} have the same term, so one leader wrote both, in this order. A log that has the second entry must have the first one too.',
     unreachable: 'Raft can never reach this starting state with these servers.',
+    unreachableTerm:
+      'Raft can never reach these logs: no server could have won term {found} and written its entries there.',
+    unreachableLeader:
+      'Raft can never reach this starting state: with these logs, this server cannot have won term {found}.',
+    unreachableCommit:
+      'Raft can never reach this starting state: with these logs, entry {found} cannot have been committed.',
+    committedOnMinority:
+      'Entry {found} cannot have been committed: it is in only {expected} of the logs, which is no majority.',
+    committedBeforeRival:
+      'Entry {found} cannot have been committed. The leader of term {expected} was elected without it, and no entry from a later term is on a majority.',
     notInCode: 'The edited code has no lines for this. Remove this line, or go back to Raft’s code.',
     codeReplacesRule: 'This line has no effect: the edited code decides alone.',
     noSessions:

@@ -210,6 +210,9 @@ const scriptTexts = {
     unsettled: '集群未必会保持这样：在一次试运行中，领导者发生了变化。',
     hasHappened: '会，而且已经发生了。',
     willHappen: '会。让集群自行运行，每次试运行中都发生了。',
+    willHappenAfterElection: '会，在选出领导者之后。让集群自行运行，每次试运行中都发生了。',
+    waitsForOwnEntry: '领导者会有 {value}，但只有连同本任期的条目一起才能提交它，所以要等一条新命令。',
+    electionNeedsLine: '在脚本中，只有某一行（例如“time passes”）要求时，选举才会进行。',
     willNotHappen: '不会。让集群自行运行，每次试运行中都没有发生。',
     isPrevented: '不会。',
     inNoTrialRun: '每次试运行中都没有发生。',
@@ -294,6 +297,11 @@ const scriptTexts = {
       '每行只变更一台服务器，并在其后写“the leader commits the change”。要同时变更多台，请在“the leader changes the members to”之后列出所有投票成员。',
     howToAnswerClient: '领导者在提交命令时答复客户端。请写“{A} commits x=1”。',
     howToAskApplied: '请问“what is {A}’s lastApplied?”。服务器已应用到该索引为止的所有条目。',
+    howToAskIfApplicable:
+      '条目提交之后，服务器才能应用它。请问“is x=1 committed?”或“is entry 3 of term 2 committed?”。',
+    howToAskIfAccepted:
+      '发送请求的那一行会显示请求是否被接受。若想试一试而不改变运行，请问“can {B} replicate to {A}?”。',
+    howToNameEntry: '请用索引和任期指明条目，例如“entry 3 of term 2”，或者用命令，例如 x=1。',
     howToAskCommitIndex:
       '请问“what is {A}’s commitIndex?”。服务器知道到该索引为止的所有条目都已提交。要让跟随者得知，请写“the leader sends a heartbeat”。',
     noRetries: '脚本中的客户端每条命令只发送一次。重试和会话要写在场景文件中，见手册的“Scenario format”。',
@@ -375,7 +383,7 @@ const scriptTexts = {
       '各日志在索引 {found} 处不同，所以从表中看不出之前的内容。如果所有服务器在索引 {expected} 处的条目相同，请加上这一列；否则请从索引 1 开始写日志。',
     filledEarlierEntries:
       '所有日志在索引 {found} 处一致，所以之前的条目也都相同。表中没有给出它们的任期，因此按条目 {found} 的任期显示。',
-    pairsInLog: '请只写每个条目的任期，不写索引，例如“{A}: 1 1 2”。',
+    pairsInLog: '请只写每个条目的任期，不写索引和命令，例如“{A}: 1 1 2”。',
     joinedDigits: '请在任期之间加空格：“{expected}”。如果“{found}”是一个任期，请写“[{found}]”。',
     notAServer:
       '“{found}”不是设置，也没有其他行把它当作服务器。如果它是标题，请在行首加 #。如果它是服务器，请把它列在“servers:”之后。',
@@ -399,6 +407,12 @@ const scriptTexts = {
     logsDiffer: '{found} 和 {expected} 的任期相同，所以之前的日志必须一致。',
     twoLeaders: '{found} 和 {expected} 的任期相同，所以是同一个领导者先后写入的。有后一个条目的日志必定也有前一个。',
     unreachable: '这些服务器的任何 Raft 运行都不会到达这个初始状态。',
+    unreachableTerm: 'Raft 不可能产生这些日志：没有服务器能赢得任期 {found} 并在那里写入该任期的条目。',
+    unreachableLeader: 'Raft 不可能到达这个初始状态：在这些日志下，这台服务器不可能赢得任期 {found}。',
+    unreachableCommit: 'Raft 不可能到达这个初始状态：在这些日志下，条目 {found} 不可能已提交。',
+    committedOnMinority: '条目 {found} 不可能已提交：只有 {expected} 份日志有它，不到多数。',
+    committedBeforeRival:
+      '条目 {found} 不可能已提交。任期 {expected} 的领导者当选时没有它，而更晚任期的条目都不在多数服务器上。',
     notInCode: '修改后的代码中没有对应的行。请删除这一行，或回到 Raft 的代码。',
     codeReplacesRule: '这一行不起作用：一切由修改后的代码决定。',
     noSessions: '脚本中不使用会话和客户端重试。它们要写在场景文件中，见手册的“Scenario format”。',
