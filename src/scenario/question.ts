@@ -1,5 +1,6 @@
 import { parseSceneQuery, type Query, type QueryParseResult } from './conditions/compile.ts';
 import type { QueryProblem } from './conditions/syntax.ts';
+import { formatJsonPath, type JsonPath } from './problem.ts';
 import { getStops, isClaimChoice, type Scenario, type StopJson } from './types.ts';
 
 /** The parsed question of a stop, to be evaluated when the question is resolved. */
@@ -25,11 +26,11 @@ export interface QuestionParseError {
 
 /** Parses a stop's question. Null if the stop has none. */
 export function parseQuestionOfStop(stop: StopJson, servers: number): ParsedQuestion | null {
-  const parts = parseQueries(stop, servers);
+  const parts = parseQuestionParts(stop, servers);
   if (parts === null) return null;
-  const queries = parts.map(({ parsed, member }) => {
+  const queries = parts.map(({ parsed, path }) => {
     if ('query' in parsed) return parsed.query;
-    throw new Error(`Cannot parse ${member}, although its stop has passed validation`);
+    throw new Error(`Cannot parse ${formatJsonPath(path)}, although its stop has passed validation`);
   });
   const [first] = queries;
   if (stop.tap !== undefined && first !== undefined) {
@@ -42,31 +43,35 @@ export function parseQuestionOfStop(stop: StopJson, servers: number): ParsedQues
 /** Lists the parse errors in a scenario's questions, with their locations. Call before opening the scenario. */
 export function listQuestionParseErrors(scenario: Scenario, servers: number): QuestionParseError[] {
   return getStops(scenario).flatMap((json, stopIndex) =>
-    (parseQueries(json, servers) ?? []).flatMap(({ member, source, parsed }) =>
-      'problem' in parsed ? [{ stopIndex, member, source, problem: parsed.problem }] : [],
+    (parseQuestionParts(json, servers) ?? []).flatMap(({ path, source, parsed }) =>
+      'problem' in parsed ? [{ stopIndex, member: formatJsonPath(path), source, problem: parsed.problem }] : [],
     ),
   );
 }
 
 interface QuestionPart {
-  readonly member: string;
+  /** Its path within the stop. */
+  readonly path: JsonPath;
   readonly source: string;
   readonly parsed: QueryParseResult;
 }
 
-function parseQueries(stop: StopJson, servers: number): QuestionPart[] | null {
+/** Parses each expression of a stop's question. Null if the stop has none. */
+export function parseQuestionParts(stop: StopJson, servers: number): QuestionPart[] | null {
   if (stop.question === undefined) return null;
-  const part = (member: string, source: string, kind: 'flag' | 'number', perServer = false): QuestionPart => ({
-    member,
+  const part = (path: JsonPath, source: string, kind: 'flag' | 'number', perServer = false): QuestionPart => ({
+    path,
     source,
     parsed: parseQuestionQuery(source, servers, kind, perServer),
   });
   const { tap, choices = [] } = stop;
   if (tap !== undefined) {
-    return 'index' in tap ? [part('tap.index', tap.index, 'number')] : [part('tap.servers', tap.servers, 'flag', true)];
+    return 'index' in tap
+      ? [part(['tap', 'index'], tap.index, 'number')]
+      : [part(['tap', 'servers'], tap.servers, 'flag', true)];
   }
   return choices.flatMap((choice, index) =>
-    isClaimChoice(choice) ? [part(`choices[${index}].holds`, choice.holds, 'flag')] : [],
+    isClaimChoice(choice) ? [part(['choices', index, 'holds'], choice.holds, 'flag')] : [],
   );
 }
 

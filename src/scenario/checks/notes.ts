@@ -1,6 +1,7 @@
 import type { SwitchName } from '#raft/switches.ts';
 import { ProblemCollector, type ScenarioProblem } from '../problem.ts';
-import type { Scenario } from '../types.ts';
+import { parseQuestionParts } from '../question.ts';
+import { finalServerCount, getStops, type Scenario } from '../types.ts';
 import { isOn } from './warnings.ts';
 
 /** Returns notes about members of a scenario that have no effect. Unlike warnings, notes do not fail `--strict`. */
@@ -9,6 +10,7 @@ export function findScenarioNotes(scenario: Scenario): readonly ScenarioProblem[
   checkProtocolMembers(scenario, problems);
   checkDependentSwitches(scenario, problems);
   checkActions(scenario, problems);
+  checkQuestions(scenario, problems);
   return problems.list;
 }
 
@@ -59,6 +61,22 @@ function checkActions({ lesson, actions = [] }: Scenario, problems: ProblemColle
     if (action.do === 'setLink') {
       const settings = [action.latencyMs, action.lossPercent, action.duplicatePercent, action.scriptMs];
       if (settings.every((setting) => setting === undefined)) problems.add(['actions', index], EMPTY_SET_LINK);
+    }
+  }
+}
+
+const EVENT_IN_QUESTION =
+  '"event" is always none here, because a question is about a state; count events with times(…) or timesInAll(…)';
+const COUNTED_VIOLATIONS =
+  '"broken" is always false within times(…) and timesInAll(…); use it by itself, which asks whether a rule has been violated so far';
+
+function checkQuestions(scenario: Scenario, problems: ProblemCollector): void {
+  const servers = finalServerCount(scenario);
+  for (const [index, stop] of getStops(scenario).entries()) {
+    for (const { path, parsed } of parseQuestionParts(stop, servers) ?? []) {
+      if ('problem' in parsed) continue;
+      if (parsed.query.usesEvents) problems.add(['beats', index, ...path], EVENT_IN_QUESTION);
+      if (parsed.query.countsViolations) problems.add(['beats', index, ...path], COUNTED_VIOLATIONS);
     }
   }
 }

@@ -56,6 +56,8 @@ export interface Query {
   readonly usesEvents: boolean;
   /** Whether it asks which invariants a step has violated. */
   readonly usesViolations: boolean;
+  /** Whether it asks that within `times` or `timesInAll`, where no invariant is ever violated. */
+  readonly countsViolations: boolean;
   /** Whether it compares the state with that before the step. */
   readonly usesChanges: boolean;
   /** Constraints that every matching event satisfies, used to skip steps. */
@@ -141,7 +143,7 @@ function parse(
     const { claim, node } = parseQuerySyntax(source);
     const { kind, read } = compiler.compile(node, perServer);
     const plain = kind === 'number' || kind === 'text' || kind === 'flag' ? kind : 'any';
-    const { usesEvents, usesViolations, usesChanges, usesEveryStep } = compiler;
+    const { usesEvents, usesViolations, countsViolations, usesChanges, usesEveryStep } = compiler;
     const isServer = comparableKind(kind) === 'address';
     const answer = (scope: QueryScope, self?: ServerHost): QueryScalar => {
       const value = toQueryScalar(read(scope, self ?? null));
@@ -153,6 +155,7 @@ function parse(
       claim: claim?.word ?? null,
       usesEvents,
       usesViolations,
+      countsViolations,
       usesChanges,
       usesEveryStep,
     } as const;
@@ -197,6 +200,7 @@ const COMPARABLE: readonly QueryKind[] = ['number', 'text', 'flag', 'address', '
 export class QueryCompiler {
   usesEvents = false;
   usesViolations = false;
+  countsViolations = false;
   usesChanges = false;
   private usesClock = false;
   usesEveryStep = false;
@@ -394,11 +398,11 @@ export class QueryCompiler {
 
   private runCall(name: (typeof RUN_CALLS)[number], argument: QueryNode, inside: boolean): CompiledExpression {
     if (name === 'times' || name === 'timesInAll') {
-      const outside = this.usesEvents;
-      const holds = this.compileAs(argument, 'flag', inside);
-      // Restore the flag that compiling the argument may have set. The argument ranges over the run's past events, so
-      // the query does not depend on the current step's events.
-      this.usesEvents = outside;
+      // The argument ranges over the run's past events, so what it uses says nothing about the current step.
+      const inner = new QueryCompiler(this.servers, this.isAboutRun);
+      const holds = inner.compileAs(argument, 'flag', inside);
+      this.countsViolations ||= inner.usesViolations;
+      this.usesEveryStep = true;
       return {
         kind: 'number',
         read: ({ run }, self) => run?.[name]((scope) => holds(scope, self) === true) ?? null,

@@ -246,6 +246,7 @@ const EVERY_EVENT: Query = {
   claim: null,
   usesEvents: true,
   usesViolations: false,
+  countsViolations: false,
   usesChanges: false,
   usesEveryStep: true,
   narrowed: { server: null, kinds: null },
