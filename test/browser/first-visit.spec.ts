@@ -249,3 +249,13 @@ test('on a phone, the "not Raft" warning replaces the tagline', async ({ page })
   await expect(page.locator('.topbar-not-raft')).toBeVisible();
   expect(await readTagline()).toBe('none');
 });
+
+test('the script’s pane says that it is loading until its editor has arrived', async ({ page }) => {
+  const release = await holdBack(page, '**/assets/script-pane-*.js');
+  await page.goto('./');
+  await page.getByRole('button', { name: en.actionBar.script, exact: true }).click();
+
+  await expect(page.locator('.script-pane')).toHaveText(en.missing.loading);
+  release();
+  await expect(page.locator('.script-pane .cm-editor')).toBeVisible();
+});

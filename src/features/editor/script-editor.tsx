@@ -12,6 +12,7 @@ import { clamp } from '#base/clamp.ts';
 import {
   acceptFirstCompletion,
   EDITING_KEYS,
+  HASH_COMMENTS,
   leaveEditor,
   translatePhrases,
 } from '#features/debugger/code/editing/editor-setup.ts';
@@ -140,6 +141,7 @@ function createExtensions(texts: EditorTexts, onTyping: TypingListener): Extensi
       ...EDITING_KEYS,
       ...historyKeymap,
     ]),
+    HASH_COMMENTS,
     EditorView.lineWrapping,
     EditorView.scrollMargins.of(getNoteMargin),
     EditorView.contentAttributes.of({ 'aria-label': actionBar.script, tabindex: '0' }),

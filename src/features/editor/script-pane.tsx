@@ -28,6 +28,7 @@ import { whileBusy } from '#scheduler/busy.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { listLineExamples } from './model/completion.ts';
 import { ScriptEditor } from './script-editor.tsx';
+import { ScriptPlaceholder } from './script-placeholder.tsx';
 import { getEditorTexts } from './texts/index.ts';
 import { useNotes } from './use-notes.ts';
 
@@ -56,11 +57,7 @@ export default function ScriptPane({ text }: { readonly text: string }) {
     return () => controller.abort();
   }, [text, isCompiled]);
 
-  return isCompiled ? (
-    <CompiledPane text={text} />
-  ) : (
-    <section className="pane side-pane script-pane" aria-busy="true" />
-  );
+  return isCompiled ? <CompiledPane text={text} /> : <ScriptPlaceholder />;
 }
 
 /** The script editor, beside the run. */

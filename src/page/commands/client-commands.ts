@@ -34,9 +34,10 @@ export function pickLeader(world: World, selection: Selection | null): Address |
   return findCurrentLeader(world)?.host.address ?? null;
 }
 
-/** Parses a command that the user has typed. Besides the syntax of files, it reads `x=7`, as the picture writes it. */
+/** Parses a command that the user has typed. Besides the syntax of files, it reads `x=7`, as the picture writes it, and a verb in capitals. */
 export function parseTypedOperation(text: string, { actionBar, betweenSentences }: Texts): Result<Operation, string> {
-  const parsed = parseOperation(text.replace(/^\s*(\w+)\s*=/, 'set $1 '));
+  const withVerb = text.replace(/^\s*(\w+)\s*=/, 'set $1 ');
+  const parsed = parseOperation(withVerb.replace(/\w+/, (verb) => verb.toLowerCase()));
   if (parsed.ok) return parsed;
 
   const longest = Math.max(...text.split(/[\s=]+/).map((word) => word.length));

@@ -332,6 +332,19 @@ function parseRange(text: string): number | [number, number] | null {
   return low === null || high === null || more.length > 0 ? null : [low, high];
 }
 
+function readRange(name: string, params: LinkParams): number | [number, number] | undefined {
+  const range = params.read(name, 'range', parseRange);
+  if (!Array.isArray(range) || range[0] <= range[1]) return range;
+
+  const [high, low] = range;
+  params.slips.push({
+    kind: 'range',
+    written: `${name}=${params.text(name) ?? ''}`,
+    meant: `${name}=${low}-${high}ms`,
+  });
+  return undefined;
+}
+
 function parseSwitch(name: SwitchName, params: LinkParams): unknown {
   const described = SWITCHES[name];
   if (described.kind === 'choice') return params.oneOf(name, described.options);
@@ -362,9 +375,9 @@ function buildScenario(params: LinkParams): Scenario {
   change('preset', preset, () => ({ raft: { ...scenario.raft, ...PRESETS.find(({ id }) => id === preset)?.raft } }));
   for (const name of SWITCH_NAMES) change(name, parseSwitch(name, params), inRaft(name));
 
-  change('timeout', params.read('timeout', 'range', parseRange), inRaft('electionTimeoutMs'));
+  change('timeout', readRange('timeout', params), inRaft('electionTimeoutMs'));
   change('heartbeat', params.read('heartbeat', 'time', parseLinkTimeMs), inRaft('heartbeatMs'));
-  change('latency', params.read('latency', 'range', parseRange), inNetwork('latencyMs'));
+  change('latency', readRange('latency', params), inNetwork('latencyMs'));
   const percent = (text: string) => (/^\d+(\.\d+)?%?$/.test(text) ? Number.parseFloat(text) : null);
   change('loss', params.read('loss', 'number', percent), inNetwork('lossPercent'));
 

@@ -162,6 +162,7 @@ export const missing = {
     scene: 'The scene could not be loaded.',
     file: 'A required file could not be loaded, so nothing has changed.',
   },
+  loading: 'Loading…',
   slow: 'Still loading…',
   again: 'Retrying automatically.',
   tryNow: 'Retry now',

@@ -152,6 +152,7 @@ export const missing: Texts['missing'] = {
     scene: '场景未能加载。',
     file: '页面的一个文件未能加载，因此什么都没有改变。',
   },
+  loading: '正在加载……',
   slow: '仍在加载……',
   again: '页面会自动重试。',
   tryNow: '立即重试',

@@ -1,6 +1,6 @@
-import { EditorView } from '@codemirror/view';
+import { EditorView, runScopeHandlers } from '@codemirror/view';
 import { act, render } from '@testing-library/react';
-import { expect, it, onTestFinished } from 'vitest';
+import { assert, expect, it, onTestFinished } from 'vitest';
 import { EDITING_KEYS } from '#features/debugger/code/editing/editor-setup.ts';
 import { ScriptEditor } from '#features/editor/script-editor.tsx';
 import { appStore } from '#page/store/store.ts';
@@ -25,3 +25,15 @@ it.each([en.scriptEditor.completions, en.scriptEditor.selectionDeleted, en.scrip
     expect(EditorView.findFromDOM(container)?.state.phrase(phrase)).toMatch(/^\p{Script=Han}+$/u);
   },
 );
+
+it('comments a line out with Ctrl /', () => {
+  const { container } = render(
+    <ScriptEditor text="S1 wins" onTyping={() => undefined} currentLine={null} notes={[]} names={[]} />,
+  );
+  const view = EditorView.findFromDOM(container);
+  assert(view !== null);
+
+  act(() => void runScopeHandlers(view, new KeyboardEvent('keydown', { key: '/', ctrlKey: true }), 'editor'));
+
+  expect(view.state.sliceDoc()).toBe('# S1 wins');
+});

@@ -63,6 +63,8 @@ describe('a hand-written link', () => {
       fillTemplate(en.links.meant, { meant: 'commitOldTerm' }),
     ],
     ['#/run?seed=7&at=2', '“at=2”', en.links.slips.time],
+    ['#/run?seed=7&timeout=300-150ms', '“timeout=300-150ms”', '“timeout=150-300ms”'],
+    ['#/run?seed=7&latency=1s-20ms', '“latency=1s-20ms”', '“latency=20-1000ms”'],
     ['#/run?seed=7&servers=12', '“servers=12”', 'from 1 to 9'],
     ['#/run?seed=7&do=crash-S7@1s', '“crash-S7@1s”', 'there is no server S7'],
     ['#/run?seed=7&do=crahs-S1@1s', '“crahs-S1@1s”', en.links.slips.act],

@@ -9,6 +9,9 @@ import type { Texts } from '#texts/texts.ts';
 /** On macOS, CodeMirror binds Control-K to deleting the rest of the line. The page opens the palette with it. */
 export const EDITING_KEYS = defaultKeymap.filter(({ mac }) => mac !== 'Ctrl-k');
 
+/** Tells the key that toggles a comment how one begins. */
+export const HASH_COMMENTS: Extension = EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]);
+
 export function acceptFirstCompletion(view: EditorView): boolean {
   return acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));
 }

@@ -13,6 +13,9 @@ import { keymap } from '@codemirror/view';
 const OPENS_BLOCK = /^[^#]*:\s*(#|$)/;
 const ENDS_BLOCK = /^\s*(return|break|continue|pass)\b/;
 const CONTINUES_ROW = /[,([{\\]\s*$/;
+/** Captures the indentation of the first row below a top-level header. */
+const FIRST_BODY_ROW = /^\w.*:.*\n+([ \t]+)\S/gm;
+const DEFAULT_STEP = '  ';
 
 function getIndent(row: string): string {
   return row.replace(/\S.*/, '');
@@ -29,8 +32,17 @@ function listRowsAbove(state: EditorState, line: Line): string[] {
 
 /** Returns one level of indentation as the line's function has it, or else the function before. */
 function findStep(state: EditorState, line: Line): string {
-  const bodies = state.sliceDoc(0, line.to).matchAll(/^\w.*:.*\n+([ \t]+)\S/gm);
-  return [...bodies].at(-1)?.[1] ?? /^([ \t]+)\S/m.exec(state.sliceDoc())?.[1] ?? '  ';
+  const bodies = state.sliceDoc(0, line.to).matchAll(FIRST_BODY_ROW);
+  return [...bodies].at(-1)?.[1] ?? /^([ \t]+)\S/m.exec(state.sliceDoc())?.[1] ?? DEFAULT_STEP;
+}
+
+/** Like `findStep`, but ignores the lines that are being shifted, whose indentation would change the next step. */
+function findShiftStep(state: EditorState, first: Line, last: Line): string {
+  const bodies = [...state.sliceDoc().matchAll(FIRST_BODY_ROW)];
+  const getEnd = (body: RegExpExecArray): number => body.index + body[0].length;
+  const above = bodies.findLast((body) => getEnd(body) < first.from);
+  const below = bodies.find((body) => getEnd(body) > last.to);
+  return (above ?? below)?.[1] ?? DEFAULT_STEP;
 }
 
 function findOuterIndent(state: EditorState, line: Line): string {
@@ -60,7 +72,7 @@ function shiftLines(direction: 'in' | 'out'): StateCommand {
     const { from, to } = state.selection.main;
     const first = state.doc.lineAt(from);
     const last = state.doc.lineAt(Math.max(from, to - 1));
-    const step = findStep(state, first);
+    const step = findShiftStep(state, first, last);
 
     const edits = [];
     for (let row = first.number; row <= last.number; row++) {
@@ -79,8 +91,9 @@ function shiftLines(direction: 'in' | 'out'): StateCommand {
 const deleteIndent: StateCommand = (target) => {
   const { doc, selection } = target.state;
   const { from, empty } = selection.main;
-  const before = doc.sliceString(doc.lineAt(from).from, from);
-  const isWholeLevels = before.length % findStep(target.state, doc.lineAt(from)).length === 0;
+  const line = doc.lineAt(from);
+  const before = doc.sliceString(line.from, from);
+  const isWholeLevels = before.length % findShiftStep(target.state, line, line).length === 0;
   return empty && /^\s+$/.test(before) && isWholeLevels && shiftLines('out')(target);
 };
 

@@ -1,7 +1,7 @@
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
 import { history, historyKeymap } from '@codemirror/commands';
 import type { Diagnostic } from '@codemirror/lint';
-import { EditorState, type Extension, type Text } from '@codemirror/state';
+import type { Extension, Text } from '@codemirror/state';
 import {
   Decoration,
   drawSelection,
@@ -16,7 +16,7 @@ import type { Position } from '#languages/code/model/language/problems.ts';
 import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#languages/code/model/runtime/builtins.ts';
 import type { ListingTexts } from '#languages/code/texts/listing.ts';
 import { KEYWORD } from '../code-text.tsx';
-import { acceptFirstCompletion, EDITING_KEYS, leaveEditor, translatePhrases } from './editor-setup.ts';
+import { acceptFirstCompletion, EDITING_KEYS, HASH_COMMENTS, leaveEditor, translatePhrases } from './editor-setup.ts';
 import { pythonIndentation } from './indentation.ts';
 import type { ProvidedNames } from './provided-names.ts';
 import { runMarks } from './run-marks.ts';
@@ -123,7 +123,7 @@ export function createProgramExtensions(provided: readonly ProvidedNames[], text
     pythonIndentation,
     EditorView.domEventHandlers({ beforeinput: insertSeveralLines }),
     keymap.of([...EDITING_KEYS, ...historyKeymap]),
-    EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]),
+    HASH_COMMENTS,
     EditorView.contentAttributes.of({ 'aria-label': texts.listing.editing.editor, tabindex: '0' }),
     translatePhrases(texts),
   ];
