@@ -1,3 +1,5 @@
+// The sources of the links load the interpreter when they are imported.
+import '../../test/package/setup.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { appendLinkScreen, encodeListLink, encodeRunLink } from '#scenario/links/link.ts';
 import { createScenarioPatch } from '#scenario/links/link-screen.ts';

@@ -19,6 +19,7 @@ export const RELEASES = [
   '928e9ab0',
   'fa0a7893',
   '4eb6c184',
+  '6831a7f1',
 ];
 
 /** Returns whether a release is `first` or a later one. */

@@ -20,6 +20,8 @@ import STORED_BY_0_11 from './records/4eb6c184-storage.json' with { type: 'json'
 import TAB_OF_0_11 from './records/4eb6c184-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_9 from './records/928e9ab0-storage.json' with { type: 'json' };
 import TAB_OF_0_9 from './records/928e9ab0-tab-storage.json' with { type: 'json' };
+import STORED_BY_0_12 from './records/6831a7f1-storage.json' with { type: 'json' };
+import TAB_OF_0_12 from './records/6831a7f1-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
 import TAB_OF_0_10 from './records/fa0a7893-tab-storage.json' with { type: 'json' };
 
@@ -131,6 +133,24 @@ it('keeps the programs, scripts and scenes of version 0.11.0, and the progress a
 it('keeps the lab’s code and its invalid draft when a tab of version 0.11.0 reloads into this version', async () => {
   fillStorage(STORED_BY_0_11);
   await reloadTabOfRelease(TAB_OF_0_11);
+
+  expect(app().scenario.code).toContain('# My lab work');
+  expect(findDraft()?.text).toContain('def unfinished(');
+});
+
+it('keeps the programs of version 0.12.0 with their earlier versions, its scripts and its progress in the lab', async () => {
+  fillStorage(STORED_BY_0_12);
+  await startTestPage();
+
+  expect(savedPrograms.get()).toEqual(JSON.parse(STORED_BY_0_12.programs));
+  expect(findProgram(EXERCISE_PROGRAM_ID)?.earlier?.[0]?.text).toContain('# My first try');
+  expect(savedScripts.get()).toEqual(JSON.parse(STORED_BY_0_12.scripts));
+  expect(buildProgress.get()).toEqual({ step: 4, passedStep: 4, editedSteps: [2, 4] });
+});
+
+it('keeps the lab’s code and its invalid draft when a tab of version 0.12.0 reloads into this version', async () => {
+  fillStorage(STORED_BY_0_12);
+  await reloadTabOfRelease(TAB_OF_0_12);
 
   expect(app().scenario.code).toContain('# My lab work');
   expect(findDraft()?.text).toContain('def unfinished(');

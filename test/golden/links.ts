@@ -270,4 +270,19 @@ export const GOLDEN_LINK_SOURCES: readonly GoldenLinkSource[] = [
   { name: 'edited code without a line', step: 70, scenario: WITHOUT_TRUNCATION },
   { name: 'edited code with variables of its own', step: 90, scenario: WITH_OWN_VARIABLES },
   { name: 'a program that is handed in for Build Raft', step: 60, scenario: LAB_PROGRAM, build: '10' },
+  {
+    name: 'a scene that ends on a figure',
+    step: 60,
+    scenario: {
+      ...OWN_SCENE,
+      beats: [
+        { at: 700, text: { en: 'No two servers can talk.' } },
+        {
+          at: 700,
+          text: { en: 'The entry was written before the partition.' },
+          figure: { view: 'logs', frames: [{ at: 300, caption: { en: 'Before' } }, { at: 600, caption: { en: 'After' } }] },
+        },
+      ],
+    },
+  },
 ];
