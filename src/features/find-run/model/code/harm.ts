@@ -35,5 +35,8 @@ export function violationToHarm({ invariant, servers, index }: Violation, run: C
 }
 
 export function stallToHarm(stall: Stall): Harm {
-  return { stage: SYMPTOM_STAGES[stall.symptom], servers: 'servers' in stall ? stall.servers : [] };
+  const { symptom } = stall;
+  const stage = SYMPTOM_STAGES[symptom];
+  const lacksLeader = stage === 'election' && symptom !== 'changingLeaders';
+  return { stage, servers: 'servers' in stall ? stall.servers : [], lacksLeader };
 }

@@ -17,6 +17,8 @@ export interface Harm {
   readonly index?: number | undefined;
   /** Kinds that must not be named, such as those that an exercise has not taught yet. */
   readonly excused?: readonly DeviationKind[];
+  /** Of a stall: whether it consists in having no leader, as opposed to losing one or having one that does not work. */
+  readonly lacksLeader?: boolean;
 }
 
 /** These do harm only if their server crashes afterwards. */
@@ -41,6 +43,9 @@ const RISKY: readonly DeviationKind[] = ['leadsUnsaved', 'refusesAppended', 'los
  */
 const VOTE_TIMER_KINDS: readonly DeviationKind[] = ['keepsTimerOnVote', 'resetsTimerOnRefusal'];
 const TIMER_KINDS: readonly DeviationKind[] = ['keepsTimer', ...VOTE_TIMER_KINDS];
+
+/** Allowed steps that can keep a candidate from winning, and do nothing to a leader. */
+const ELECTION_OBSTACLES: readonly DeviationKind[] = ['keepsVote', 'claimsOlderLog', 'refusesVote', 'refusesPreVote'];
 
 /** For a forbidden step: the earlier steps of the same term that can have misled its server. */
 const PRECURSORS: Partial<Record<DeviationKind, readonly DeviationKind[]>> = {
@@ -86,7 +91,10 @@ export function findCauseOfStall(
 
   // What is allowed explains a stall only if it keeps happening.
   const recurring = new Set(deviations.filter(({ step }) => step > stalledStep).map(({ kind }) => kind));
-  const lasting = deviations.filter(({ kind, isForbidden }) => isForbidden || recurring.has(kind));
+  const lasting = deviations.filter(
+    (deviation) =>
+      deviation.isForbidden || (recurring.has(deviation.kind) && !isOvercomeObstacle(deviation, harm, checker)),
+  );
 
   const suspects = sortByStep([...lasting, ...duties]).filter((deviation) => canCause(deviation, harm, checker));
   const isDuty = (deviation: Deviation): boolean => missedDuties.has(deviation) || duties.includes(deviation);
@@ -94,7 +102,28 @@ export function findCauseOfStall(
   // An overdue duty comes before a step that is allowed, but a program may choose a longer election timeout.
   if (suspects.some((deviation) => isDuty(deviation) && deviation.kind !== 'ignoresTimeout'))
     return suspects.find((deviation) => deviation.isForbidden || isDuty(deviation)) ?? null;
+
+  // If leaders keep giving up for no reason, no other allowed step is needed to explain the stall.
+  const resignations = suspects.filter((deviation) => isResignation(deviation, checker));
+  if (resignations.some(({ step }) => step > stalledStep))
+    return suspects.find((deviation) => deviation.isForbidden || resignations.includes(deviation)) ?? null;
+
   return suspects.find(({ kind }) => !VOTE_TIMER_KINDS.includes(kind)) ?? suspects[0] ?? null;
+}
+
+/** Whether a leader ends its own leadership. A candidate that `stepsDown` only abandons its election. */
+function isResignation({ kind, server, term }: Deviation, { electionWins }: DeviationChecker): boolean {
+  if (kind === 'leaderTimesOut') return true;
+  return kind === 'stepsDown' && electionWins.some((win) => win.server === server && win.term === term);
+}
+
+/** A step that can only make an election fail explains only a lack of a leader, and only if nobody has won since. */
+function isOvercomeObstacle(deviation: Deviation, harm: Harm, checker: DeviationChecker): boolean {
+  const { kind, step } = deviation;
+  const abandonsElection = kind === 'stepsDown' && !isResignation(deviation, checker);
+  if (!abandonsElection && !ELECTION_OBSTACLES.includes(kind)) return false;
+
+  return harm.lacksLeader !== true || checker.electionWins.some((win) => win.step > step);
 }
 
 /** Returns the first misuse of the election timer up to a step, for a run that needs more elections than Raft. */

@@ -51,6 +51,7 @@ export class DeviationChecker {
   /** Those of the deviations that are duties. */
   readonly missedDuties = new Set<Deviation>();
   readonly crashes: { readonly server: ServerId; readonly step: number }[] = [];
+  readonly electionWins: { readonly server: ServerId; readonly term: number; readonly step: number }[] = [];
   private readonly spec: ClusterSpec;
   private readonly checks: readonly Check[];
   private readonly history = new RunHistory();
@@ -95,6 +96,8 @@ export class DeviationChecker {
     const { was, is } = step;
     const report = this.createReport(run, is.currentTerm < was.currentTerm ? was : is);
     if (is.role === 'leader') report.settle('neverLeads');
+    if (is.role === 'leader' && was.role !== 'leader')
+      this.electionWins.push({ server: is.id, term: is.currentTerm, step: run.step });
     if (is.role !== was.role || is.currentTerm !== was.currentTerm) {
       report.settle('ignoresTimeout');
       this.abandonDuties(run, is.id, LASTING_DUTIES);

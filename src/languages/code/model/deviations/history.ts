@@ -23,6 +23,9 @@ interface TermHistory {
   readonly voters: Set<ServerId>;
   /** For a leader: the highest index that each follower has acknowledged. */
   readonly acknowledged: number[];
+  /** For a leader: when it won, and when it last had a reply from each follower. */
+  wonAtUs: number;
+  readonly repliedAtUs: number[];
   /** For a follower: how far its log is known to match the leader's, and the highest `leaderCommit`. */
   matchedIndex: number;
   leaderCommit: number;
@@ -113,6 +116,8 @@ export class RunHistory {
     if (received?.type === 'RequestVoteRequest' && isAccepted(step)) history.grantedVote = readTimerReset(step);
     if (hearsLeader(step)) recordLeaderRequest(step, history);
     if (is.role === 'leader') {
+      recordFollowerContact(step, history.term);
+
       const { acknowledged } = history.term;
       acknowledged[peer] = Math.max(acknowledged[peer] ?? 0, this.readAcknowledgement(step));
 
@@ -128,6 +133,12 @@ export class RunHistory {
   listSupporters(server: Server): ServerId[] {
     const { voters, vote } = this.of(server).term;
     return vote?.candidate === server.id ? [server.id, ...voters] : [...voters];
+  }
+
+  /** Returns the time since which a majority has replied to a leader. Winning the election counts as such a contact. */
+  findMajorityContactUs(leader: Server): number {
+    const { wonAtUs, repliedAtUs } = this.of(leader).term;
+    return quorumIndex(leader.configuration, (id) => (id === leader.id ? Infinity : (repliedAtUs[id] ?? wonAtUs)));
   }
 
   /** Returns the highest index on a majority, as far as the leader knows, if its own copy reaches to `ownIndex`. */
@@ -170,6 +181,8 @@ function createTermHistory(number: number): TermHistory {
     vote: null,
     voters: new Set(),
     acknowledged: [],
+    wonAtUs: 0,
+    repliedAtUs: [],
     matchedIndex: 0,
     leaderCommit: 0,
     hasLeader: false,
@@ -182,6 +195,13 @@ function recordVotes(step: ServerStep, term: TermHistory): void {
   if (received?.type === 'RequestVoteRequest' && isAccepted(step)) term.vote ??= { candidate: peer, step: run.step };
   if (received?.type === 'RequestVoteResponse' && received.voteGranted && received.term === term.number)
     term.voters.add(peer);
+}
+
+function recordFollowerContact({ run, was, received, peer }: ServerStep, term: TermHistory): void {
+  if (was.role !== 'leader') term.wonAtUs = run.nowUs;
+
+  const isReply = received?.type === 'AppendEntriesResponse' || received?.type === 'InstallSnapshotResponse';
+  if (isReply && received.term === term.number) term.repliedAtUs[peer] = run.nowUs;
 }
 
 function readTimerReset(step: ServerStep): TimerReset {

@@ -1,5 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { describeFinding } from '#features/find-run/describe/code-finding.ts';
 import { type CodeFinding, pickWorse } from '#features/find-run/model/code/finding.ts';
 import { concludeJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
@@ -7,9 +8,10 @@ import { findMissingName } from '#features/find-run/model/code/missing-name.ts';
 import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { type CodeTestName, listCodeTests } from '#features/find-run/model/code/tests.ts';
 import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
-import { DEFAULT_SWITCHES } from '#raft/switches.ts';
+import { DEFAULT_SWITCHES, pickSwitches } from '#raft/switches.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
+import type { Deviation } from '#story/deviation-kinds.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { editDesign } from '../../../../languages/code/designs.ts';
 import { editCode, HARMLESS_DEVIATION, RAFT_CODE } from '../../../../languages/code/programs.ts';
@@ -83,6 +85,43 @@ it('blames a leadership without votes that ends within its event, and not its en
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: 100 });
   expect(cause && findDeviationLine(timeline, cause)?.code).toBe('role = leader');
+});
+
+/** The leader's election timer keeps running, and deposes it. Candidates also leave some requests unanswered, which does no harm. */
+const RESIGNS = editCode({
+  'lead.timer': null,
+  'timeout.candidate': 'if role == leader:\n  return stepDown()\nif role == candidate:',
+  'vote.newer': 'if role == candidate and term > currentTerm:\n  return adoptTerm(term)\nif term > currentTerm:',
+  'append.stepDown': 'return stepDown()',
+  'vote.timer': null,
+});
+
+it.each(['firstElection', 'splitVote', 'twoCandidates'] as const)(
+  'blames leaders that keep stepping down in %s, and not an earlier refusal or silence',
+  (test) => {
+    const { scenario, cause } = runTest(test, RESIGNS) as CodeFinding;
+    expect(cause?.kind).toBe('stepsDown');
+
+    const timeline = Timeline.of(scenarioToSpec(scenario));
+    const { step, server } = cause as Deviation;
+    timeline.extendTo({ steps: step });
+    const getRole = (at: number) => listRaftStates(timeline.worldAt(at)).find(({ id }) => id === server)?.role;
+    expect([getRole(step - 1), getRole(step)]).toEqual(['leader', 'follower']);
+  },
+);
+
+it('does not blame a leader that steps down because no majority replies', () => {
+  const code = editCode({ 'append.accept': null }, { checkQuorum: true });
+  const { finding } = runToCompletion(runCodeTest('steadyLeader', { code, raft: pickSwitches({ checkQuorum: true }) }));
+  expect(finding).toMatchObject({ symptom: 'changingLeaders', cause: { kind: 'neverReplies' } });
+});
+
+it('blames no refused vote if elections succeed', () => {
+  const code = editCode({
+    'append.timer': null,
+    'vote.record': 'if me == max(peers + [me]):\n  return reply(currentTerm, false)\nvotedFor = candidateId',
+  });
+  expect(runTest('steadyLeader', code)).toMatchObject({ symptom: 'changingLeaders', cause: { kind: 'keepsTimer' } });
 });
 
 it('does not pass a test that it has cut short', () => {

@@ -92,15 +92,17 @@ function checkReply({ was, is, received, reply, peer }: ServerStep, _: RunHistor
   if (reply === null) {
     // Silence is as good as a refused vote. `refusesVote` reports one that should have been granted.
     const isNeeded = received.term >= was.currentTerm && !('candidateId' in received);
-    if (isNeeded) report.note('neverReplies', { peer });
+    // A pre-candidate does not raise its term, so only a refusal can tell it that the term it asks about has begun.
+    const hidesTerm = received.type === 'PreVoteRequest' && received.term <= was.currentTerm;
+    if (isNeeded || hidesTerm) report.note('neverReplies', { peer });
   } else if (reply.term < is.currentTerm && reply.type !== 'PreVoteResponse') {
     report.note('answersOldTerm', { peer, messageTerm: reply.term, newTerm: is.currentTerm });
   }
 }
 
-/** Within a term, a candidate gives way to the leader, and to nobody else. */
+/** Within a term, a candidate gives way only to the leader, and a leader steps down only if it has lost its majority. */
 function checkRoleInSameTerm(step: ServerStep, history: RunHistory, report: Report): void {
-  const { was, is, peer } = step;
+  const { spec, run, was, is, peer } = step;
   if (is.currentTerm !== was.currentTerm) return;
 
   const values = { currentTerm: is.currentTerm };
@@ -109,6 +111,8 @@ function checkRoleInSameTerm(step: ServerStep, history: RunHistory, report: Repo
   } else if (is.role === 'follower' && (was.role === 'leader' || was.role === 'candidate')) {
     // Giving up a leadership that was never won is no mistake. `leadsUnelected` reports taking it.
     const wasUnelected = leadsBriefly(step) && !isQuorum(is.configuration, history.listSupporters(is));
-    if (!wasUnelected) report.note('stepsDown', values);
+    const hasLostMajority =
+      was.role === 'leader' && run.nowUs - history.findMajorityContactUs(was) >= spec.electionTimeout.lowUs;
+    if (!wasUnelected && !hasLostMajority) report.note('stepsDown', values);
   }
 }
