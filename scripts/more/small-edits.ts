@@ -1,6 +1,7 @@
 /**
  * Judges every small edit of Raft's code, or those whose name matches a pattern, and prints the verdicts with their
- * counts. Times are processor seconds. With `--no-search`, only the tests and the stored scripts are tried.
+ * counts. Times are processor seconds. With `--no-search`, only the tests and the stored scripts are tried. With
+ * `--switch NAME`, the edits are in the lines that this switch adds to the listing, and are judged under it.
  */
 
 import { parseArgs } from 'node:util';
@@ -8,16 +9,27 @@ import { groupBy } from '#base/arrays.ts';
 import { runToCompletion, withProgress } from '#base/work.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
+import { compileProgram } from '#languages/code/model/program.ts';
+import { EDITABLE_SWITCHES } from '#languages/code/model/source/switches.ts';
 import { provideInterpreter } from '#languages/ports.ts';
-import { DEFAULT_SWITCHES } from '#raft/switches.ts';
+import { pickSwitches } from '#raft/switches.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { buildStory } from '#story/story.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { listSmallEdits } from '../../test/languages/code/programs.ts';
 
-const { values, positionals } = parseArgs({ options: { 'no-search': { type: 'boolean' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { 'no-search': { type: 'boolean' }, switch: { type: 'string' } },
+  allowPositionals: true,
+});
 const pattern = new RegExp(positionals[0] ?? '');
+
+if (values.switch !== undefined && !EDITABLE_SWITCHES.some((name) => name === values.switch)) {
+  console.error(`--switch must be one of ${EDITABLE_SWITCHES.join(', ')}`);
+  process.exit(2);
+}
+const switches = values.switch === undefined ? undefined : { [values.switch]: true };
 
 interface Judgement {
   readonly finding: CodeFinding | null;
@@ -28,7 +40,7 @@ interface Judgement {
 }
 
 function judge(code: string): Judgement {
-  const subject = { code, raft: DEFAULT_SWITCHES };
+  const subject = { code, raft: pickSwitches(switches ?? {}) };
   const start = process.cpuUsage();
   const getSeconds = (): number => process.cpuUsage(start).user / 1e6;
 
@@ -78,7 +90,10 @@ const verdicts: string[] = [];
 const waits: number[] = [];
 const lengths: number[] = [];
 
-for (const { name, text } of listSmallEdits().filter((edit) => pattern.test(edit.name))) {
+// A slip can cut a parenthesis in half.
+const edits = listSmallEdits(switches).filter(({ name, text }) => pattern.test(name) && compileProgram(text, {}).ok);
+
+for (const { name, text } of edits) {
   const { finding, forbidden, firstSeconds, seconds } = judge(text);
   const verdict = finding?.kind ?? 'nothingFound';
   const cells = [name, verdict, `${seconds.toFixed(1)} s`];

@@ -119,6 +119,19 @@ it('names the timer and its handler if code needs more elections', async () => {
   );
 });
 
+it('suggests the switch that code implements, with a command that judges it under that switch', async () => {
+  useFastClock(1000);
+
+  const files = { 'my.py': editCode({ 'poll.leader': 'votedFor = none' }, { preVote: true }) };
+  const basic = await runCliInMemory('search --code my.py --json --seconds 1', files);
+  const { suggestedSwitches, text } = JSON.parse(basic.output) as { suggestedSwitches: string[]; text: string[] };
+  expect(suggestedSwitches).toEqual(['preVote']);
+  expect(text).toContain('  raftlight search "#/run?preVote=on" --code FILE');
+
+  const { output } = await runCliInMemory('search #/run?preVote=on --code my.py --json --seconds 1', files);
+  expect(JSON.parse(output)).toMatchObject({ verdict: 'unsafe', suggestedSwitches: [] });
+});
+
 it('calls an endless loop a crash, and not too costly', async () => {
   useFastClock(1000);
 

@@ -13,9 +13,11 @@ import {
   describeFinding,
   describeObservedDeviation,
   describePass,
+  describeSuggestedSwitches,
   describeWorstFinding,
 } from '../describe/code-finding.ts';
 import { type CodeFinding, failsAsCluster, isAtLeast } from '../model/code/finding.ts';
+import { DETECTED_SWITCHES, listSuggestedSwitches } from '../model/code/implemented-switches.ts';
 import {
   isComplete,
   isTooCostly,
@@ -77,6 +79,7 @@ export async function runJudgeCodeCommand(
     cause: finding?.cause ? locateDeviation({ ...finding.cause, scenario: finding.scenario }) : null,
     deviations: deviations.map((deviation) => ({ ...locateDeviation(deviation), scenario: deviation.scenario })),
     tests: tests.map((test) => ({ name: test.name, result: test.finding?.kind ?? 'passed' })),
+    suggestedSwitches: listSuggestedSwitches(subject),
     text,
     script: finding?.scenario.script?.text ?? null,
   };
@@ -157,7 +160,17 @@ function formatJudgement(judgement: Judgement): string[] {
     for (const deviation of observations.deviations)
       lines.push(`Warning, ${formatDeviation(deviation)}`, ...formatStory(deviation));
   }
-  return [...lines, ...formatTests(judgement)];
+  return [...lines, ...formatTests(judgement), ...formatSuggestion(judgement.subject)];
+}
+
+function formatSuggestion(subject: CodeSubject): string[] {
+  const advice = describeSuggestedSwitches(subject, en);
+  if (advice === null) return [];
+
+  const suggested = listSuggestedSwitches(subject);
+  const switches = DETECTED_SWITCHES.filter((name) => subject.raft[name] || suggested.includes(name));
+  const link = `#/run?${switches.map((name) => `${name}=on`).join('&')}`;
+  return [advice, `  raftlight search "${link}" --code FILE`];
 }
 
 interface LocatedDeviation extends Pick<ObservedDeviation, 'kind' | 'step' | 'server'> {

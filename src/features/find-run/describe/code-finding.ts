@@ -5,9 +5,11 @@ import { describeCodeProblem } from '#texts/describe/edits.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { type CodeFinding, isSingleServerStall } from '../model/code/finding.ts';
+import { listSuggestedSwitches } from '../model/code/implemented-switches.ts';
 import type { Judgement } from '../model/code/judge.ts';
 import { findMissingName } from '../model/code/missing-name.ts';
 import type { ObservedDeviation } from '../model/code/observations.ts';
+import type { CodeSubject } from '../model/code/subject.ts';
 import type { SearchTexts } from '../texts/index.ts';
 
 /** Explains the worst finding of a judgement. `isFinal` says that the search has found nothing worse. */
@@ -31,6 +33,15 @@ export function describePass({ subject, tests, events, observations }: Judgement
   if (slowerCount > 0) sentences.push(words.slowerIn(slowerCount));
 
   return sentences.join(texts.betweenSentences);
+}
+
+/** Advises to turn on the switches that the code seems to implement. Returns null if none of them is off. */
+export function describeSuggestedSwitches(subject: CodeSubject, texts: SearchTexts): string | null {
+  const names = listSuggestedSwitches(subject);
+  if (names.length === 0) return null;
+
+  const settings = names.map((name) => `${name}=on`);
+  return texts.codeVerdict.suggestSwitches(formatListWithAnd(names, texts), formatListWithAnd(settings, texts));
 }
 
 export function describeObservedDeviation(deviation: ObservedDeviation, texts: SearchTexts): string {

@@ -9,7 +9,12 @@ import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { describeObservedDeviation, describePass, describeWorstFinding } from '../describe/code-finding.ts';
+import {
+  describeObservedDeviation,
+  describePass,
+  describeSuggestedSwitches,
+  describeWorstFinding,
+} from '../describe/code-finding.ts';
 import { type CodeFinding, isAtLeast, pickWorse } from '../model/code/finding.ts';
 import { isComplete, isTooCostly, type Judgement } from '../model/code/judge.ts';
 import { findMissingName } from '../model/code/missing-name.ts';
@@ -73,6 +78,9 @@ function Summary({ verdict, testMenu }: { readonly verdict: Judgement | null; re
   const { tone, title, sentence, show } =
     finding === null ? summarizePass(verdict, isSearchMissing, texts) : summarizeFinding(finding, verdict, texts);
 
+  const isPass = finding === null && verdict?.phase === 'done';
+  const advice = isPass ? describeSuggestedSwitches(verdict.subject, texts) : null;
+
   if (isUntouched && open === null && tone === 'failed') {
     const { toDo, aboutToDo, showWhy } = texts.codeVerdict;
     const why = show && <Button onClick={show}>{showWhy}</Button>;
@@ -105,7 +113,7 @@ function Summary({ verdict, testMenu }: { readonly verdict: Judgement | null; re
         </>
       }
     >
-      {sentence}
+      {advice === null ? sentence : sentence + texts.betweenSentences + advice}
     </VerdictRow>
   );
 }

@@ -5,7 +5,7 @@ import { GAP_NAMES, NAMED_GAPS } from './gap-names.ts';
 import { getListing } from './listing.ts';
 import { unpackMessage } from './runtime/messages.ts';
 import { givesOrOrdersSnapshot } from './snapshot-use.ts';
-import { LISTED_SWITCHES } from './source/switches.ts';
+import { EDITABLE_SWITCHES } from './source/switches.ts';
 
 /** Something that a run uses, and that the listing has no lines for. Such a run cannot have edited code. */
 export type Gap = { readonly kind: keyof typeof NAMED_GAPS; readonly name: string } | { readonly kind: UnnamedGap };
@@ -20,9 +20,6 @@ const ADJUSTABLE_SWITCHES: readonly SwitchName[] = [
   'sessionLimit',
   'sessionTimeoutMs',
 ];
-
-/** Pipelining has lines only so that its events have paths. */
-const EDITABLE_SWITCHES = LISTED_SWITCHES.filter((name) => name !== 'pipelining');
 
 /** Without edited code, the listing gets the lines for snapshots as soon as a run needs them. */
 function coversSnapshots(code: ServerProgram | undefined): boolean {

@@ -1,9 +1,8 @@
 import { omit } from '#base/omit.ts';
 import type { Work } from '#base/work.ts';
 import { findCauseOfElections } from '#languages/code/model/deviations/cause.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { type Expectation, expectGoal } from './expectations.ts';
+import type { Expectation } from './expectations.ts';
 import type { CodeFinding, CostMeasure } from './finding.ts';
 import { fitTimeouts } from './fit-timeouts.ts';
 import type { Observations } from './observations.ts';
@@ -36,8 +35,7 @@ export function* runCodeTest(
   subject: CodeSubject,
   observations?: Observations,
 ): Work<CodeTestResult> {
-  const { scenario, calmMs } = createTestRun(name, subject);
-  const expectation = expectGoal('allDone', scenarioToSpec(scenario), calmMs);
+  const { scenario, expectation } = createTestRun(name, subject);
 
   const own = yield* playTest(yield* fitTimeouts(scenario), expectation, observations);
   const finding = own.failure ?? (yield* compareWithRaft(own, scenario, expectation));

@@ -21,7 +21,7 @@ export interface TestSuite {
   readonly tests: readonly PlannedTest[];
   /** The mistakes that do not count. */
   readonly excused: readonly DeviationKind[];
-  /** Whether the rest of the judge follows these tests, except for those of a single server. */
+  /** Whether the rest of the judge follows these tests, as far as `isPartOfExercises` allows. */
   readonly isComplete: boolean;
 }
 

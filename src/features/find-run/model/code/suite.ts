@@ -1,13 +1,11 @@
 import { omit } from '#base/omit.ts';
 import type { Work } from '#base/work.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
-import { expectGoal } from './expectations.ts';
 import { fitTimeouts } from './fit-timeouts.ts';
 import type { Observations } from './observations.ts';
 import { explainStall, playTest } from './play-test.ts';
 import type { CodeTestResult } from './run-test.ts';
 import type { CodeSubject, PlannedTest } from './subject.ts';
-import { createTestRun, isSingleServerTest, listCodeTests, listSuitableTests } from './tests.ts';
+import { createTestRun, isPartOfExercises, listCodeTests, listSuitableTests } from './tests.ts';
 
 /** Lists the tests that a subject gets, in order. A suite may have a test several times, with growing goals. */
 export function planTests(subject: CodeSubject): readonly PlannedTest[] {
@@ -21,7 +19,7 @@ export function planTests(subject: CodeSubject): readonly PlannedTest[] {
 
   const isPlanned = ({ name, goal }: PlannedTest): boolean =>
     own.some((test) => test.name === name && test.goal === goal);
-  return [...own, ...all.filter((test) => !isPlanned(test) && !isSingleServerTest(test.name))];
+  return [...own, ...all.filter((test) => !isPlanned(test) && isPartOfExercises(test.name))];
 }
 
 export function countTests(subject: CodeSubject): number {
@@ -35,8 +33,7 @@ export function* runSuiteTest(
   observations: Observations,
 ): Work<CodeTestResult> {
   const { excused } = observations;
-  const { scenario, calmMs } = createTestRun(name, subject, goal);
-  const expectation = expectGoal(goal, scenarioToSpec(scenario), calmMs);
+  const { scenario, expectation } = createTestRun(name, subject, goal);
   const own = yield* playTest(yield* fitTimeouts(scenario), expectation, observations);
 
   let finding = own.failure;

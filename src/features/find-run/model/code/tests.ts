@@ -1,33 +1,15 @@
+import { omit } from '#base/omit.ts';
+import { US_PER_MS } from '#base/time.ts';
 import type { Program } from '#languages/code/model/listing.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import { canonicalScenario } from '#scenario/format.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { burst, crash, heal, partition, restart, send, type TimedAction, takeSnapshot, timeOut } from './actions.ts';
-import { needsCommands, type TestGoal } from './expectations.ts';
-
-/**
- * The ordinary tests of edited code. Each is a scenario, and all expect the same after its last action: a leader that
- * stays, every command answered, and every write applied on all running servers (see `expectations.ts`).
- *
- * A correct program may elect another server than a test intends, or elect it later. So a majority is up and connected
- * at the end, the client retries, and each write has its own key.
- */
-interface CodeTest extends Pick<Partial<Scenario>, 'servers' | 'raft' | 'network' | 'disks' | 'timers'> {
-  readonly actions?: readonly TimedAction[];
-  /** Unless this is set, S1 starts an election after 10 ms. */
-  readonly waitsForTimeout?: true;
-  /** The logs that the servers find on their disks, as terms. All servers are in the highest of these. */
-  readonly logs?: readonly (readonly number[])[];
-  /** Unless this is set, the servers restart in order to read `logs` from their disks. */
-  readonly hasLogsInMemory?: true;
-  /** For how long the leader must stay, if not for the usual time. */
-  readonly calmMs?: number;
-}
-
-const SERVERS = ['S1', 'S2', 'S3'];
-
-/** A retry after a timeout would add an entry, and so hide a server that always lags one entry behind. */
-const PATIENT_CLIENT = { clientTimeoutMs: 60_000 };
+import { burst, crash, heal, partition, restart, send, timeOut } from './actions.ts';
+import { type Expectation, expectGoal, expectRecovery, needsCommands, type TestGoal } from './expectations.ts';
+import { SNAPSHOT_TESTS } from './snapshot-tests.ts';
+import { SWITCH_TESTS } from './switch-tests.ts';
+import { type CodeTest, PATIENT_CLIENT, SERVERS } from './test-definition.ts';
 
 const BASIC_TESTS = {
   /** The others are about to time out when they vote. */
@@ -317,112 +299,6 @@ const BASIC_TESTS = {
   },
 } satisfies Record<string, CodeTest>;
 
-/** Only for code that has lines for snapshots. */
-const SNAPSHOT_TESTS = {
-  /** The next request starts right at the snapshots' edge. */
-  takeSnapshots: {
-    actions: [
-      ...burst(100, ['a', 'b'], 'S1'),
-      ...SERVERS.map((server) => takeSnapshot(300, server)),
-      send(350, 'set x 3', 'S1'),
-    ],
-  },
-
-  /** S1 needs S3 for a majority, and has discarded what S3 lacks. */
-  installSnapshot: {
-    actions: [
-      crash(80, 'S3'),
-      ...burst(100, ['a', 'b', 'c'], 'S1'),
-      takeSnapshot(250, 'S1'),
-      restart(300, 'S3'),
-      crash(300, 'S2'),
-      send(450, 'set x 4', 'S1'),
-      send(600, 'get a', 'S1'),
-    ],
-  },
-
-  /** A copy of S1's snapshot reaches S3 after it has applied later entries. */
-  lateSnapshot: {
-    actions: [
-      crash(80, 'S3'),
-      send(100, 'set x 1', 'S1'),
-      takeSnapshot(250, 'S1'),
-      { at: 250, do: 'setLink', from: 'S1', to: 'S3', latencyMs: 450 },
-      { at: 350, do: 'setLink', from: 'S1', to: 'S3', latencyMs: 10 },
-      restart(350, 'S3'),
-      send(450, 'set y 2', 'S1'),
-    ],
-  },
-
-  /** S1's uncommitted entries reach beyond S2's snapshot. */
-  snapshotOverConflict: {
-    actions: [
-      partition(80, ['S1'], ['S2', 'S3']),
-      ...burst(100, ['a', 'b', 'c', 'd'], 'S1'),
-      timeOut(120, 'S2'),
-      send(200, 'set x 5', 'S2'),
-      takeSnapshot(300, 'S2'),
-      heal(350),
-      send(600, 'set y 6', 'S2'),
-    ],
-  },
-
-  /** S3 lacks a committed entry, and asks S2, whose log is empty. */
-  electionAfterSnapshot: {
-    actions: [
-      send(100, 'set x 1', 'S1'),
-      crash(200, 'S3'),
-      send(210, 'set y 2', 'S1'),
-      takeSnapshot(400, 'S2'),
-      crash(420, 'S1'),
-      restart(420, 'S3'),
-      timeOut(430, 'S3'),
-      send(900, 'set z 3', 'S2'),
-    ],
-  },
-
-  /** S1 and S2 restart from their own snapshots, and S3 from one that it has installed. */
-  restartFromSnapshot: {
-    actions: [
-      crash(80, 'S3'),
-      ...burst(100, ['a', 'b'], 'S1'),
-      takeSnapshot(280, 'S1'),
-      takeSnapshot(280, 'S2'),
-      restart(300, 'S3'),
-      ...SERVERS.map((server) => crash(450, server)),
-      ...SERVERS.map((server) => restart(460, server)),
-      send(800, 'set x 3', 'S2'),
-      send(1000, 'get a', 'S2'),
-    ],
-  },
-
-  /** The snapshot is on disk, but the shortened log is not. The addition is answered long before, so it is not retried. */
-  crashWhileCompacting: {
-    servers: 1,
-    raft: PATIENT_CLIENT,
-    disks: { servers: { S1: 20 } },
-    actions: [
-      send(100, 'add x 1', 'S1'),
-      takeSnapshot(2000, 'S1'),
-      crash(2030, 'S1'),
-      restart(2040, 'S1'),
-      send(2500, 'get x', 'S1'),
-    ],
-  },
-
-  /** Late and duplicated snapshots and entries overtake each other. */
-  unreliableSnapshots: {
-    raft: { snapshotEntries: 2, snapshotFactor: 0 },
-    network: { latencyMs: [2, 60], lossPercent: 10, duplicatePercent: 30 },
-    actions: [
-      crash(5, 'S3'),
-      ...burst(200, ['a', 'b', 'c'], 'S1'),
-      restart(500, 'S3'),
-      ...['d', 'e', 'f', 'g', 'h', 'i'].map((key, index) => send(500 + 40 * index, `set ${key} 1`, 'S1')),
-    ],
-  },
-} satisfies Record<string, CodeTest>;
-
 /** Many otherwise correct programs fail this, so it comes last. */
 const LAST_TESTS = {
   /**
@@ -502,13 +378,14 @@ const EXERCISE_TESTS = {
   },
 } satisfies Record<string, CodeTest>;
 
-const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS, ...LAST_TESTS, ...EXERCISE_TESTS };
+const TESTS = { ...BASIC_TESTS, ...SNAPSHOT_TESTS, ...SWITCH_TESTS, ...LAST_TESTS, ...EXERCISE_TESTS };
 
 export type CodeTestName = keyof typeof TESTS;
 
-export function isSingleServerTest(name: CodeTestName): boolean {
+/** Whether the last step of an exercise includes a test of the whole judge. */
+export function isPartOfExercises(name: CodeTestName): boolean {
   const test: CodeTest = TESTS[name];
-  return test.servers === 1;
+  return test.servers !== 1 && test.isBeyondExercises !== true;
 }
 
 const GIVEN_NAMES = ['currentTerm', 'votedFor', 'log', 'snapshot', 'commitIndex', 'lastApplied'];
@@ -520,8 +397,10 @@ export function listSuitableTests(subject: Pick<Scenario, 'code' | 'raft'>): rea
   const canStartFromLogs = listing.persistentNames.every((name) => GIVEN_NAMES.includes(name));
 
   return (Object.keys(TESTS) as CodeTestName[]).filter((name) => {
+    const { needsSwitch, logs }: CodeTest = TESTS[name];
     if (name in SNAPSHOT_TESTS) return hasSnapshots;
-    return canStartFromLogs || !('logs' in TESTS[name]);
+    if (needsSwitch !== undefined && subject.raft?.[needsSwitch] !== true) return false;
+    return canStartFromLogs || logs === undefined;
   });
 }
 
@@ -539,15 +418,17 @@ export function createTestRun(
   name: CodeTestName,
   { code, raft }: Required<Pick<Scenario, 'code' | 'raft'>>,
   goal: TestGoal = 'allDone',
-): { scenario: Scenario; calmMs: number } {
+): { scenario: Scenario; expectation: Expectation } {
+  const definition: CodeTest = TESTS[name];
   const {
     calmMs = USUAL_CALM_MS,
+    awaitedWrite,
     waitsForTimeout,
     logs,
     hasLogsInMemory,
     actions = [],
     ...test
-  }: CodeTest = TESTS[name];
+  } = omit(definition, 'needsSwitch', 'isBeyondExercises');
 
   // A given state overrides `start()`, so the servers restart in order to read it as the program does.
   const restarted = hasLogsInMemory === true ? [] : (logs ?? []);
@@ -563,7 +444,12 @@ export function createTestRun(
     actions: [...opening, ...needed].sort((a, b) => a.at - b.at),
     code,
   });
-  return { scenario, calmMs };
+
+  const expectation =
+    awaitedWrite === undefined
+      ? expectGoal(goal, scenarioToSpec(omit(scenario, 'code')), calmMs)
+      : expectRecovery(awaitedWrite.fromMs * US_PER_MS, awaitedWrite.key);
+  return { scenario, expectation };
 }
 
 /** An entry's command follows from its term and index: the second entry of term 1 is a=2. */

@@ -159,3 +159,6 @@ export const SWITCH_PATCHES = {
 export type ListedSwitch = keyof typeof SWITCH_PATCHES;
 
 export const LISTED_SWITCHES = Object.keys(SWITCH_PATCHES) as readonly ListedSwitch[];
+
+/** Pipelining has lines only so that its events have paths. */
+export const EDITABLE_SWITCHES = LISTED_SWITCHES.filter((name) => name !== 'pipelining');
