@@ -157,6 +157,20 @@ export const CORRECT_SNAPSHOT_VARIATIONS = {
   }),
 };
 
+const editPreVoteCode = (changes: Record<string, string | null>) => editCode(changes, { preVote: true });
+
+/** Choices in which correct implementations of PreVote differ. */
+export const CORRECT_PRE_VOTE_VARIATIONS = {
+  'asks for pre-votes once per timeout': editPreVoteCode({ 'preRequest.timer': null, 'tick.preRequest': null }),
+  'grants pre-votes only for later terms': editPreVoteCode({ 'would.checkTerm': 'if term <= currentTerm:' }),
+  'trusts its leader until its own timeout': editPreVoteCode({ 'would.checkLeader': 'if currentLeader != none:' }),
+  'is silent about a pre-vote while it has a leader': editPreVoteCode({
+    'preVote.refuse': 'if not hasRecentContact():\n  reply(currentTerm, false)\nreturn',
+  }),
+  'repeats a failed election without pre-votes': editPreVoteCode({ 'timeout.again': 'return startElection()' }),
+  'waits four times as long': editPreVoteCode({ 'timer.start': 'electionTimer.start(4 * randomTimeout())' }),
+};
+
 /** Makes an edit of the listing send a heartbeat every millisecond, and spend thousands of steps on each. */
 export function makeCostly(code: string): string {
   return code

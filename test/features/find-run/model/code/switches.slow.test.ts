@@ -11,7 +11,12 @@ import { EDITABLE_SWITCHES } from '#languages/code/model/source/switches.ts';
 import { pickSwitches } from '#raft/switches.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { DESIGNS } from '../../../../languages/code/designs.ts';
-import { CORRECT_VARIATIONS, editCode, RAFT_CODE } from '../../../../languages/code/programs.ts';
+import {
+  CORRECT_PRE_VOTE_VARIATIONS,
+  CORRECT_VARIATIONS,
+  editCode,
+  RAFT_CODE,
+} from '../../../../languages/code/programs.ts';
 
 beforeAll(interpreterPort.load);
 
@@ -71,8 +76,8 @@ it.each([...SETTINGS, { ...ALL_ON, snapshots: true }])('finds nothing in the lis
   expect([finding, observations.deviations]).toEqual([null, []]);
 });
 
-it.each([...DESIGNS, ...Object.entries(CORRECT_VARIATIONS)])(
-  'calls correct code without the switches’ lines slower at worst in their tests: %s',
+it.each([...DESIGNS, ...Object.entries({ ...CORRECT_VARIATIONS, ...CORRECT_PRE_VOTE_VARIATIONS })])(
+  'calls correct code slower at worst in the tests of the switches: %s',
   (_, code) => {
     const subject = toSubject(code, ALL_ON);
     const observations = createObservations(subject);
