@@ -6,6 +6,7 @@ import { type Address, isClient } from '#engine/simulation/types.ts';
 import { isClaimChoice } from '#scenario/types.ts';
 import { completesCount } from '#story/moment/deciding-messages.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
+import { isCut } from '#story/moment/reason.ts';
 import { getAnswerFocus, getSubjectIndex, isRefusedForLeader } from '#story/moment/subject.ts';
 import type { Trail } from '#story/trail.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
@@ -32,7 +33,8 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
   if (momentView.isMoving) return undefined;
 
   const view = withoutOvertakenArrows(momentView);
-  const { subject, topic, messages } = view;
+  const { subject, topic, messages, reason } = view;
+  const world = view.timeline.worldAt(view.step);
   // A small protocol spells out every message, which would drown the one that an answer is about.
   const isProtocolAnswer =
     view.timeline.spec.smallProtocol !== undefined && topic.kind === 'answer' && subject !== null;
@@ -53,9 +55,13 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
   const isReplyToSender = ({ to, message }: ClusterEnvelope): boolean =>
     to === messages[0]?.from && getMessageAppearance(message).reply;
   const isNamed = (envelope: ClusterEnvelope): boolean => named.some((other) => isSameMessage(other, envelope));
+  // Its cross and its name would pile onto the accented arrow and the sign of the cut, which says the same.
+  const isStoppedReply = (envelope: ClusterEnvelope): boolean =>
+    isRaftStop && envelope.doomed && isReplyToSender(envelope) && isCut(world, envelope.from, envelope.to);
   const isSubject = (envelope: ClusterEnvelope): boolean => {
     if (isRaftStop && isNamed(envelope)) return true;
-    if (isProtocolAnswer || omitsEffects || envelope.sentStep !== subject?.step) return false;
+    if (isProtocolAnswer || omitsEffects || isStoppedReply(envelope) || envelope.sentStep !== subject?.step)
+      return false;
     return !hasAnswerFocus || isReplyToSender(envelope);
   };
   const isAside = (envelope: ClusterEnvelope): boolean => {
@@ -67,7 +73,7 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
     const isLostOnTheSide = envelope.doomed && view.emphasis.entries !== undefined;
     // Any message may be a premise of an open question.
     if (subject === null) return isRaftStop && !view.hidden.outcomes && (isHeartbeat || isLostOnTheSide);
-    if (isHeartbeat) return true;
+    if (isHeartbeat || isStoppedReply(envelope)) return true;
     // A stop often tells of a whole round, as in "S1, S2 and S3 refuse".
     if (isRaftStop && messages.length > 0) return !isOfAccentedRound(envelope);
     // A later message on an accented arrow could be taken for the one that the arrow stands for.
@@ -85,6 +91,7 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
     subjectStep: subject?.step,
     isAnswer,
     isStop: isRaftStop,
+    frozenSubject: reason?.kind === 'fault' && reason.type === 'Paused' ? reason.server : null,
     namesOnlySubject:
       (hasAnswerFocus || messages.length > 0) && isStopOrAnswer && view.timeline.spec.smallProtocol === undefined,
     addMarks: (annotations, moment, context) => {
@@ -146,7 +153,8 @@ export function createTableLayers(view: MomentView, options: TableLayerOptions):
   const { name, texts, reservedColumns = 0, isLimited = false, isHurried } = options;
   const found = findRequestedComparison(view, options) ?? findSubjectComparison(view, options);
   const { comparison, trail } = chooseAccountOfRepair(view, found);
-  const history = createHistoryLayer({ timeline, step, hidden, name, texts }, trail, isHurried);
+  const sessionUser = view.reason?.kind === 'sessions' ? view.reason.server : null;
+  const history = createHistoryLayer({ timeline, step, hidden, name, texts }, trail, { isHurried, sessionUser });
   const subjectIndex = subject === null ? undefined : getSubjectIndex(subject);
   const named = findNamedEntries(view, options);
   const markedIndexes = [
@@ -157,33 +165,39 @@ export function createTableLayers(view: MomentView, options: TableLayerOptions):
     ...history.markedIndexes,
   ].filter((index) => index !== undefined);
 
+  const ranges = listOutlinedRanges(view);
+  const singles = [...ranges, ...named.ranges].filter(({ first, last }) => first === last);
+  const subjectIndexes = [subjectIndex, ...singles.map(({ first }) => first)].filter((index) => index !== undefined);
+
   return {
     tallies: createTallyLayer(view.majorities, { name, texts, hidden, reserved: reservedColumns, isLimited }),
     history,
     comparison: createComparisonLayer(comparison),
-    ranges: listOutlinedRanges(view),
+    ranges,
     drawRangeNote: createRangeNote(view, options),
     isEvidence: createEvidencePredicate(view, comparison),
     firstActiveTerm: findFirstActiveTerm(view, markedIndexes, named),
     isNamed: (index) => named.ranges.some(({ first, last }) => first <= index && index <= last),
     subjectIndex,
+    // In playback, the columns would change their widths with every headline.
+    subjectIndexes: view.isMoving ? [] : subjectIndexes,
     violatedIndex: findViolatedIndex(view),
     broken: timeline.violations.filter((violation) => violation.step === step),
   };
 }
 
 /**
- * At a stop, the signs of a finished search and the comparison that it has led to would pile onto the same cells. After
+ * The signs of a finished search and the comparison that it has led to would pile onto the same cells. After
  * one rejection the comparison says it all, and after several the signs do.
  */
 function chooseAccountOfRepair(
-  { topic, trail }: MomentView,
+  { trail }: MomentView,
   comparison: LogComparison | undefined,
 ): { readonly comparison: LogComparison | undefined; readonly trail: Trail } {
   const search = trail.searches.find(
     ({ follower, matched }) => follower === comparison?.own.address && matched !== null,
   );
-  if (topic.kind !== 'stop' || search === undefined || search.rejected.length === 0) return { comparison, trail };
+  if (search === undefined || search.rejected.length === 0) return { comparison, trail };
   if (search.rejected.length > 1) return { comparison: undefined, trail };
   return { comparison, trail: { ...trail, searches: trail.searches.filter((other) => other !== search) } };
 }

@@ -1,3 +1,4 @@
+import { clamp } from '#base/clamp.ts';
 import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
 import { matchesPredicate } from '#engine/simulation/plan.ts';
 import type { ActionTrigger } from '#engine/simulation/types.ts';
@@ -31,6 +32,12 @@ export interface SceneStop extends RunCursor {
    * one to `step` counts as being at the stop.
    */
   readonly fromStep?: number;
+}
+
+/** Whether a position is at a stop or past it. Of the stops that share a moment, the position's `tie` says which. */
+export function hasReachedStop(position: RunCursor, stop: SceneStop): boolean {
+  const step = clamp(position.step, stop.fromStep ?? stop.step, stop.step);
+  return stop.atUs <= position.atUs && compareCursors({ ...stop, step }, position) <= 0;
 }
 
 /** Stops that wait for an event are searched for only up to this step, which is ample for a scene. */

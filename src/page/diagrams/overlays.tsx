@@ -11,6 +11,7 @@ import {
   type SpaceTimeFrame,
   timeToX,
 } from '#picture/space-time/layout.ts';
+import { drawTimeout } from '#picture/space-time/timeout-mark.ts';
 import { meaningProps, SvgMarks } from '#picture/svg/drawing.tsx';
 import type { CausalCones } from '#timeline/causality/cones.ts';
 import type { MessageTransit } from '#timeline/history/message-transits.ts';
@@ -19,10 +20,12 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { highlightsWhereClaimHolds } from '../controls/claim-state.tsx';
 import { useScans } from '../controls/scan-progress.tsx';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
+import { getReason } from '../scene/moment-view.ts';
+import { getTopic } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { isSameSelection } from '../store/store.ts';
-import { useTexts } from '../store/texts.ts';
+import { useHostNamer, useTexts } from '../store/texts.ts';
 import { useAccentedStep } from './accented-step.ts';
 
 /** Overlays of the space-time diagram that follow the cursor and the selection. */
@@ -86,6 +89,13 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
       {accented !== null && accented > 0 && ring('st-here', accented)}
     </g>
   );
+}
+
+/** Draws the election timer that has run out, while that is the subject. */
+export function TimeoutMark({ frame }: Pick<FrameProps, 'frame'>) {
+  const context = { name: useHostNamer(), texts: useTexts() };
+  const reason = useAppState((state) => getReason(state, getTopic(state)));
+  return reason?.kind === 'timeout' && <SvgMarks marks={drawTimeout(frame, reason, context)} />;
 }
 
 /** Draws the cursor line and the shade over the future. Both move by CSS transform, without repainting. */

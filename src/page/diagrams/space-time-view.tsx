@@ -26,6 +26,7 @@ import {
   type SpaceTimeDrawing,
   splitLabelsAtCursor,
 } from '#picture/space-time/diagram.ts';
+import { findLatestElection, fitWindowToElection } from '#picture/space-time/election-window.ts';
 import { withoutIdleMessages } from '#picture/space-time/idle-messages.ts';
 import {
   createSpaceTimeFrame,
@@ -49,7 +50,7 @@ import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { Button } from '../controls/button.tsx';
 import { getCausalCones, useSelectedCausalCones } from '../hooks/cones.ts';
 import { type TimelineStep, useDeferredIfRunIsLong, useDisplayedStep } from '../hooks/displayed-step.ts';
-import { findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../hooks/time-window.ts';
+import { DEFAULT_SPAN_US, findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../hooks/time-window.ts';
 import { useElementSize } from '../hooks/use-size.ts';
 import {
   ariaRoleProps,
@@ -71,7 +72,7 @@ import { getCurrentNamer, useHostNamer, useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
 import { chooseTimestamps } from '../store/view/view-actions.ts';
-import { CausalConeArea, ClaimRows, DiagramHighlights, TimeCursor } from './overlays.tsx';
+import { CausalConeArea, ClaimRows, DiagramHighlights, TimeCursor, TimeoutMark } from './overlays.tsx';
 
 /** A click within this many px of a message or event hits it. */
 const HIT_RADIUS = 9;
@@ -132,6 +133,24 @@ function useWindowAroundBars(show: (window: TimeWindow) => void): void {
   }, [timeline, cursor, spanMs, show]);
 }
 
+/** Zooms in on a recent election when a paused diagram comes upon it. A scene or a script chooses its own span. */
+function useWindowAroundElection(suggest: (window: TimeWindow | null) => void): void {
+  const timeline = useAppState(currentTimeline);
+  const electionStep = useAppState((state) => {
+    const { scenario, playing, cursor } = state;
+    if (playing || scenario.view?.spanMs !== undefined || scenario.script !== undefined) return undefined;
+    const election = findLatestElection(currentTimeline(state).laneChanges, cursor.step);
+    return election !== null && fitWindowToElection(election, cursor.atUs, DEFAULT_SPAN_US) ? election.step : null;
+  });
+
+  useEffect(() => {
+    if (electionStep === undefined) return;
+    const { step, atUs } = appStore.getState().cursor;
+    const election = findLatestElection(timeline.laneChanges, step);
+    suggest(election && fitWindowToElection(election, atUs, DEFAULT_SPAN_US));
+  }, [timeline, electionStep, suggest]);
+}
+
 /** Bars show when they will end, which a veil would dim. Nothing else is drawn ahead of the cursor then. */
 function getVeilOpacity(state: AppState): number {
   if (state.playing && hidesFuture(state)) return 1;
@@ -163,8 +182,9 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const claims = useAppState((state) => state.claims).length;
 
   const scale = chooseTimeScale(paced.timeline, name);
-  const { window: wanted, show, zoomBy } = useTimeWindow(svg, { left, right }, scale);
+  const { window: wanted, show, zoomBy, suggest } = useTimeWindow(svg, { left, right }, scale);
   useWindowAroundBars(show);
+  useWindowAroundElection(suggest);
   const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
   const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
   const { timeline, step, window } = shown;
@@ -267,6 +287,7 @@ function Diagram() {
           {!playing && <DiagramHighlights {...{ frame, timeline, step, slants }} cones={ofSelected} />}
           <MemoizedMarks marks={labels?.below ?? picture.labels} />
           <SvgMarks marks={initialStamps} />
+          {!playing && <TimeoutMark frame={frame} />}
           {!asking && <ClaimRows frame={frame} timeline={timeline} />}
           <g>
             {frame.addresses

@@ -2,7 +2,7 @@ import './stop-figure.css';
 import { type CSSProperties, type Ref, useId, useMemo } from 'react';
 import {
   arrangeFrames,
-  type FrameArrangement,
+  type FrameDirection,
   getFrameScale,
   prepareStopFigure,
   type StopFigure,
@@ -45,30 +45,25 @@ export default function StopFigureView() {
     [scenario, timeline, stop, json, texts, localize],
   );
   const gap = space.width < MIN_WIDTH_FOR_WIDE_GAP ? GAPS.narrow : GAPS.wide;
-  const arrangement = figure && arrangeFrames(figure, space, { gap, caption: CAPTION_LINE_HEIGHT });
+  const direction = figure && arrangeFrames(figure, space, { gap, caption: CAPTION_LINE_HEIGHT });
 
   // The key gives another set of captions new observers.
   return (
     <div className="stop-figure" ref={box}>
-      {arrangement && (
-        <Frames
-          key={`${figure.frames.length} ${arrangement.omitsMiddle}`}
-          {...{ figure, space, gap }}
-          {...arrangement}
-        />
-      )}
+      {direction && <Frames key={figure.frames.length} {...{ figure, space, gap, direction }} />}
     </div>
   );
 }
 
-interface FramesProps extends FrameArrangement {
+interface FramesProps {
+  readonly direction: FrameDirection;
   readonly figure: StopFigure;
   readonly space: Size;
   readonly gap: number;
 }
 
-function Frames({ figure, space, gap, direction, omitsMiddle }: FramesProps) {
-  const frames = omitsMiddle ? figure.frames.toSpliced(1, 1) : figure.frames;
+function Frames({ figure, space, gap, direction }: FramesProps) {
+  const { frames } = figure;
   const captions = [useElementSize<HTMLElement>(), useElementSize<HTMLElement>(), useElementSize<HTMLElement>()];
   const captionHeights = captions.map(([, { height }]) => height + 1);
 
@@ -88,7 +83,13 @@ function Frames({ figure, space, gap, direction, omitsMiddle }: FramesProps) {
     <ol data-direction={direction} style={{ '--gap': `${gap}px`, '--padding': `${padding}px` } as CSSProperties}>
       {frames.map((frame, index) => (
         <li key={frame.order}>
-          <Frame frame={frame} room={room} scale={getFrameScale(figure, room)} captionRef={captions[index]?.[0]} />
+          <Frame
+            frame={frame}
+            room={room}
+            isStacked={!isRow}
+            scale={getFrameScale(figure, room)}
+            captionRef={captions[index]?.[0]}
+          />
         </li>
       ))}
     </ol>
@@ -98,14 +99,15 @@ function Frames({ figure, space, gap, direction, omitsMiddle }: FramesProps) {
 interface FrameProps {
   readonly frame: StopFrame;
   readonly room: Size;
+  readonly isStacked: boolean;
   readonly scale: number;
   readonly captionRef: Ref<HTMLElement> | undefined;
 }
 
-function Frame({ frame: { order, caption, picture }, room, scale, captionRef }: FrameProps) {
+function Frame({ frame: { order, caption, picture }, room, isStacked, scale, captionRef }: FrameProps) {
   const { goThere, unreached } = useTexts().scenePlayback.figure;
   const descriptionId = useId();
-  const drawn = picture?.draw({ width: room.width / scale, height: room.height / scale });
+  const drawn = picture?.draw({ width: room.width / scale, height: room.height / scale }, isStacked);
 
   return (
     <button

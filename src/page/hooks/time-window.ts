@@ -23,7 +23,7 @@ import { isInFrame, scrollsHostPage } from './host-page.ts';
 import { getWheelZoom } from './wheel-zoom.ts';
 
 /** The initial time span of a diagram in microseconds, long enough for an election and a few heartbeats. */
-const DEFAULT_SPAN_US = 500_000;
+export const DEFAULT_SPAN_US = 500_000;
 /** During playback, a window lasts at least this many wall-clock seconds, so that the diagram does not flicker. */
 const MIN_WINDOW_SECONDS = 5;
 
@@ -31,6 +31,8 @@ interface TimeWindowControl {
   readonly window: TimeWindow;
   readonly show: (window: TimeWindow) => void;
   readonly zoomBy: (factor: number) => void;
+  /** Like `show`, unless the user has panned or zoomed. Null goes back to the default span. */
+  readonly suggest: (window: TimeWindow | null) => void;
 }
 
 /** About a dozen lines. */
@@ -58,6 +60,7 @@ export function useTimeWindow(
   const [window, setWindow] = useState<TimeWindow>(() => getInitialWindow(appStore.getState().scenario, scale));
   const latest = useRef(window);
   const zooming = useRef<TimeZoomController | null>(null);
+  const isUserChosen = useRef(false);
   const { left, right } = sides;
   const show = useCallback((next: TimeWindow) => {
     latest.current = next;
@@ -71,6 +74,7 @@ export function useTimeWindow(
       svg.current,
       () => ({ left, right }),
       (next) => {
+        isUserChosen.current = true;
         latest.current = next;
         setWindow(next);
       },
@@ -97,7 +101,17 @@ export function useTimeWindow(
   }, [show, scale]);
 
   const zoomBy = useCallback((factor: number) => zooming.current?.by(factor), []);
-  return { window, show, zoomBy };
+  const suggest = useCallback(
+    (next: TimeWindow | null) => {
+      if (isUserChosen.current) return;
+      const { fromUs, spanUs } = latest.current;
+      if (next !== null) show(next);
+      else if (spanUs < DEFAULT_SPAN_US)
+        show(scrollWindowToTime({ fromUs, spanUs: DEFAULT_SPAN_US }, appStore.getState().cursor.atUs, false));
+    },
+    [show],
+  );
+  return { window, show, zoomBy, suggest };
 }
 
 /** Above this many events per pixel, density bars are drawn instead of individual messages. */

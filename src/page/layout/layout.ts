@@ -17,7 +17,7 @@ export interface SceneFacts {
   readonly primaryPane: PaneId;
   /** Whether the server table matters more than the cluster, where only one of them fits. */
   readonly isTableAlone: boolean;
-  /** Whether that holds for the whole scene, and not only at this stop. */
+  /** Whether the whole scene asks for that, and this stop does not ask for the cluster beside the table. */
   readonly isOnlyAboutLogs: boolean;
   /** Whether a question is open, or its answer is being played or read. */
   readonly showsQuestion: boolean;

@@ -93,7 +93,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     needsFullHeight: protocolPanes?.needsFullHeight === true,
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone' || presentsLongLogs,
-    isOnlyAboutLogs: state.scenario.view?.table === 'alone',
+    isOnlyAboutLogs: state.scenario.view?.table === 'alone' && getTablePlacement(state) !== 'beside',
     showsQuestion: question !== null,
     showsFigure: question === null && getStopAtCursor(state)?.figure !== undefined,
     asksForTap: question?.json.tap !== undefined,

@@ -83,6 +83,12 @@ function hasUnsavedVote({ timeline, step }: TimelineStep): boolean {
   );
 }
 
+/** Whether edited code runs and no log has an entry yet, so that its votes are all there is to check. */
+function isCodeAboutVotes({ timeline, step }: TimelineStep): boolean {
+  if (timeline.spec.code === undefined) return false;
+  return listServerHosts(timeline.worldAt(step)).every(({ state }) => state.raft.log.lastIndex === 0);
+}
+
 function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const drawn = useDisplayedStep('picture');
   const { timeline, step } = drawn;
@@ -110,7 +116,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
       ...((isAlone || isAloneWithScript) && { role: true }),
       ...((isDebugging || column === 'code') && { term: true }),
       ...(isDebugging && column === 'debugger' && { commitIndex: true }),
-      ...(followsVote && { votedFor: true }),
+      ...((followsVote || isCodeAboutVotes(drawn)) && { votedFor: true }),
       ...((isDebugging || column === 'code') && hasUnsavedVote(drawn) && { disk: true }),
       progress,
       ...requestColumns(useAppStateShallow(listSceneColumns)),

@@ -6,6 +6,7 @@ import { countTallyColumns } from '#picture/logs/tallies.ts';
 import { createRingLayer, createTableLayers } from '#picture/moment-layers.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { deriveMomentView, type MomentView } from '#story/moment/moment-view.ts';
+import type { Reason } from '#story/moment/reason.ts';
 import type { Topic } from '#story/moment/subject.ts';
 import { getTexts } from '#texts/index.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
@@ -89,6 +90,10 @@ function getMomentView(state: AppState, topic: Topic): MomentView {
     topic.kind === 'story' && topic.isStepping,
   ];
   return cacheView(timeline, dependencies, () => deriveMomentView({ ...input, topic }));
+}
+
+export function getReason(state: AppState, topic: Topic): Reason | null {
+  return getMomentView(state, topic).reason;
 }
 
 const cacheRingLayer = createWeakCache<MomentView, RingLayer | undefined>();

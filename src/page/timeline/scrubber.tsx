@@ -2,13 +2,13 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRe
 import { clamp } from '#base/clamp.ts';
 import { US_PER_MS, US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
-import { findLeaderPeriods, placeTermLabel } from '#picture/layout/term-band.ts';
+import { findLeaderPeriods, listPatternSpans, placeTermLabel } from '#picture/layout/term-band.ts';
 import { getTermCssVariables, getTermPatternFill } from '#picture/marks/term-pattern.ts';
 import { meaningProps } from '#picture/svg/drawing.tsx';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
 import type { StopJson } from '#scenario/types.ts';
 import type { SceneStop } from '#timeline/stop-finder.ts';
-import { compareCursors, StopFinder } from '#timeline/stop-finder.ts';
+import { hasReachedStop, StopFinder } from '#timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '#timeline/timeline.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
@@ -67,9 +67,7 @@ export function useSceneProgress(): SceneProgress | null {
     if (ahead === null || ahead.stops.length === 0) return null;
     const position = original?.cursor ?? cursor;
     const { step, atUs } = position;
-    const isPassed = (stop: SceneStop): boolean =>
-      stop.atUs <= atUs && compareCursors({ ...stop, step: stop.fromStep ?? stop.step }, position) <= 0;
-    const passed = ahead.stops.filter(isPassed).length;
+    const passed = ahead.stops.filter((stop) => hasReachedStop(position, stop)).length;
     const last = ahead.stops[passed - 1];
     const isAtStop = last?.atUs === atUs && last.step >= step;
     const coming = original === null ? ahead.stops.slice(isAtStop ? passed - 1 : passed) : [];
@@ -273,7 +271,10 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
         <rect className="scrub-leaderless" {...band} y={band.y + 0.5} />
         <rect className="scrub-term" {...filled} />
         <rect className="scrub-edge" {...band} y={band.y + band.height} height={1.5} />
-        {pattern !== null && <rect {...band} fill={pattern} />}
+        {pattern !== null &&
+          listPatternSpans(x, x + band.width, label).map(({ from, to }) => (
+            <rect key={from} {...band} x={from} width={to - from} fill={pattern} />
+          ))}
         {label !== null && (
           <text x={label.x} y={TERMS_Y + 4.3}>
             {label.text}

@@ -78,6 +78,8 @@ export function getHostClearance(address: Address, { scale, detail }: RingLayout
 interface PathClearance {
   readonly gap: number;
   readonly aside: number;
+  /** Forces a curve towards the ring's centre, by this share of the distance to it. */
+  readonly bend?: number | undefined;
 }
 
 /** Clearance for a plain line along the centre of a link. */
@@ -91,7 +93,7 @@ export function getPathBetweenHosts(
   layout: ClusterLayout,
   from: Address,
   to: Address,
-  { gap, aside }: PathClearance = PLAIN_LINE,
+  { gap, aside, bend }: PathClearance = PLAIN_LINE,
 ): MessagePath {
   const { ring } = layout;
   const a = getHostPosition(layout, from);
@@ -102,14 +104,17 @@ export function getPathBetweenHosts(
     aside,
   };
 
+  const curveVia = (via: Point): MessagePath => createMessagePath(a, b, { ...options, via });
+  const bendInwards = (share: number): MessagePath =>
+    curveVia(interpolatePoint(interpolatePoint(a, b, 0.5), ring.center, share));
+  if (bend !== undefined) return bendInwards(bend);
+
   const others = layout.servers.filter((server) => server !== from && server !== to);
   const obstacles = others.map((server) => getHostPosition(layout, server));
   if (!isLineObstructed(a, b, obstacles, OUTER_RADIUS * ring.scale + aside + OBSTACLE_GAP))
     return createMessagePath(a, b, options);
 
-  const curveVia = (via: Point): MessagePath => createMessagePath(a, b, { ...options, via });
-  if (!isClient(from) && !isClient(to))
-    return curveVia(interpolatePoint(interpolatePoint(a, b, 0.5), ring.center, SERVER_PATH_BEND));
+  if (!isClient(from) && !isClient(to)) return bendInwards(SERVER_PATH_BEND);
 
   // In a flat ring, a line that just clears a server is better than a detour across the ring.
   const lane = createMessagePath(a, b, { trimStart: 0, trimEnd: 0, aside });

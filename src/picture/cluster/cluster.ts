@@ -54,6 +54,8 @@ export interface RingLayer extends Required<MessageEmphasis> {
   readonly subjectStep: number | undefined;
   readonly isAnswer: boolean;
   readonly isStop: boolean;
+  /** The frozen server that the subject's own label names as such. */
+  readonly frozenSubject: Address | null;
   /** The clients that are drawn without their status. */
   readonly asideClients: readonly Address[];
   /** The servers that recede. */
@@ -82,7 +84,7 @@ interface ClusterAnnotations {
 
 /**
  * Builds the lines below the hosts and the annotations beside them. A paused picture makes all its notes and badges
- * compact if that lets more annotations fit.
+ * compact if that lets more annotations fit. If the subject's label has no place even then, it is placed first.
  */
 export function buildClusterAnnotations(
   world: World,
@@ -90,12 +92,16 @@ export function buildClusterAnnotations(
   context: ClusterDrawContext,
   highlights: Highlights,
 ): ClusterAnnotations {
-  const full = layOutAnnotations(world, network, context, highlights, false);
+  const layOut = (crowding: Crowding) => layOutAnnotations(world, network, context, highlights, crowding);
+  const full = layOut('none');
   if (highlights.layer === undefined || !full.annotations.isCrowded) return full;
 
-  const compact = layOutAnnotations(world, network, context, highlights, true);
-  return compact.annotations.marks.length > full.annotations.marks.length ? compact : full;
+  const compact = layOut('compact');
+  const fullest = compact.annotations.marks.length > full.annotations.marks.length ? compact : full;
+  return fullest.annotations.lacksSubject ? layOut('subjectFirst') : fullest;
 }
+
+type Crowding = 'none' | 'compact' | 'subjectFirst';
 
 /** The annotations that are added first get the best positions. */
 function layOutAnnotations(
@@ -103,8 +109,9 @@ function layOutAnnotations(
   network: NetworkFigure,
   context: ClusterDrawContext,
   highlights: Highlights,
-  isCompact: boolean,
+  crowding: Crowding,
 ): ClusterAnnotations {
+  const isCompact = crowding !== 'none';
   const { layout, spec } = context;
   const { detail } = layout.ring;
   const { layer } = highlights;
@@ -119,6 +126,10 @@ function layOutAnnotations(
   );
   const servers = listServerHosts(world).map(({ up, state }) => ({ up, raft: state.raft }));
   const hosts = world.hosts.filter(({ address }) => layer?.asideClients.includes(address) !== true);
+
+  const addOverlay = (addMarks: ClusterOverlay | undefined): readonly FigureMark[] =>
+    addMarks?.(annotations, { ...highlights, world }, context) ?? [];
+  const earlySubjectLines = crowding === 'subjectFirst' ? addOverlay(layer?.addMarks) : null;
 
   // Votes and a client's status must stay next to their host, so they are placed first.
   addAnchoredLabels(annotations, hosts, world, context);
@@ -143,17 +154,9 @@ function layOutAnnotations(
   const isAboutMessages = (layer?.accented.length ?? 0) > 0;
   const hasOtherSubject = layer !== undefined && (layer.isAnswer || (layer.isStop && isAboutMessages));
   const labelsTimers = !isWithinScript(spec, world.step) && !hasOtherSubject;
-  for (const host of world.hosts) {
-    if (labelsTimers || host.paused) addFrozenAnnotation(annotations, host, context);
-    if (!isServerHost(host)) continue;
-    const variants = buildTextAnnotationVariants(buildHostFigure(host, context).beside, STRONG_TEXT);
-    const meaning = getServerMeaning(host.state.raft, host.up, context.hidden);
-    annotations.addAboveLastLine(host.address, 'role-word', variants, meaning);
-  }
+  addHostWords(annotations, world, context, { labelsTimers, frozenSubject: layer?.frozenSubject });
 
-  const overlayLines = [highlights.addMarks, layer?.addMarks].flatMap(
-    (addMarks) => addMarks?.(annotations, { ...highlights, world }, context) ?? [],
-  );
+  const overlayLines = [...addOverlay(highlights.addMarks), ...(earlySubjectLines ?? addOverlay(layer?.addMarks))];
   if (detail.hasCaptions) addPartitionLabels(annotations, network, context);
   addStatusAnnotations(annotations, world, context, highlights);
 
@@ -195,6 +198,25 @@ function isStopWithLeader(layer: RingLayer | undefined, servers: readonly Server
 function listPointingHosts(hosts: readonly ClusterHost[], world: World, layer: RingLayer | undefined): ClusterHost[] {
   const receded = layer === undefined ? [] : messagesInFlight(world).filter(layer.isAside);
   return hosts.filter(({ address, state }) => state.kind !== 'client' || receded.every(({ to }) => to !== address));
+}
+
+/** Names what is frozen, and the roles that do not fit into their discs. */
+function addHostWords(
+  annotations: AnnotationLayout,
+  world: World,
+  context: ClusterDrawContext,
+  {
+    labelsTimers,
+    frozenSubject,
+  }: { readonly labelsTimers: boolean; readonly frozenSubject: Address | null | undefined },
+): void {
+  for (const host of world.hosts) {
+    if ((labelsTimers || host.paused) && host.address !== frozenSubject)
+      addFrozenAnnotation(annotations, host, context);
+    if (!isServerHost(host)) continue;
+    const variants = buildTextAnnotationVariants(buildHostFigure(host, context).beside, STRONG_TEXT);
+    annotations.addRoleWord(host.address, variants, getServerMeaning(host.state.raft, host.up, context.hidden));
+  }
 }
 
 function addLongNames(annotations: AnnotationLayout, { layout, name }: ClusterDrawContext): void {

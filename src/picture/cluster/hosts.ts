@@ -126,8 +126,9 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
   const disc: ServerDiscStyle = up ? getDiscStyle(state.raft) : 'down';
   const role = describeRole(state.raft, up, texts);
   const below = up && context.omits?.includes('terms') !== true ? [texts.cluster.term(term), String(term)] : [];
+  const look = { disc, term, name, isFrozen: up && host.paused };
   const appearance: ServerAppearance =
-    layout.ring.detail.discLines === 1 ? { disc, term, name, below: [] } : { disc, term, name, role, below };
+    layout.ring.detail.discLines === 1 ? { ...look, below: [] } : { ...look, role, below };
   // A plain ring means follower, so a small cluster is not crowded with that word.
   const beside = disc === 'follower' || chooseDiscLines(appearance, scale).role !== undefined ? '' : role;
   const figure: HostFigure = {
@@ -236,6 +237,8 @@ interface ServerAppearance {
   readonly term: number;
   readonly name: string;
   readonly role?: string;
+  /** A frozen server is pale, like its lane in the diagrams. */
+  readonly isFrozen?: boolean;
   /** Candidate texts for the last line. The first that fits is used. */
   readonly below: readonly string[];
 }
@@ -284,10 +287,10 @@ function chooseDiscLines(
 
 /** Draws a server's disc with its name, role and term, centred on (0, 0). */
 export function drawServerDisc(appearance: ServerAppearance, scale: number): FigureMark[] {
-  const { disc, term, name } = appearance;
+  const { disc, term, name, isFrozen = false } = appearance;
   const { role, last } = chooseDiscLines(appearance, scale);
   const hasHalo = disc === 'down';
-  const ink: ColourToken = disc === 'leader' ? `on-term-${term}` : 'text';
+  const ink: ColourToken = disc === 'leader' && !isFrozen ? `on-term-${term}` : 'text';
   const nameSize = name === '' ? null : getServerNameFontSize(name, scale);
   const size = getCaptionFontSize(scale);
   const termStyle = { isStrong: false, ink: disc === 'leader' ? ink : 'text-2', className: 'server-term' } as const;
@@ -306,7 +309,7 @@ export function drawServerDisc(appearance: ServerAppearance, scale: number): Fig
     return labelAt({ x: 0, y: middle - 0.5 }, line.text, line.size, { ink, hasHalo, ...line.style });
   });
   return [
-    groupAt(ORIGIN, discMarks(disc, term, scale), { key: disc, className: `server-disc ${disc}-disc` }),
+    groupAt(ORIGIN, discMarks(disc, term, scale, isFrozen), { key: disc, className: `server-disc ${disc}-disc` }),
     ...labels,
   ];
 }
@@ -315,14 +318,14 @@ export function drawServerDisc(appearance: ServerAppearance, scale: number): Fig
  * Encodes the role as a shape: filled for a leader, a dashed ring for a candidate, a ring for a follower, a square for
  * a learner, and hatched for a crashed server.
  */
-function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMark[] {
-  const hue: ColourToken = `term-${term}`;
+function discMarks(disc: ServerDiscStyle, term: number, scale: number, isFrozen: boolean): FigureMark[] {
+  const hue: ColourToken = isFrozen ? `tint-${term}` : `term-${term}`;
   const circle = (radius: number, style: ShapeStyle): FigureMark => circleMark(radius * scale, style);
   const edge: ColourToken = `edge-${term}`;
   const pattern = getTermPatternStyle(term);
   // Every role has the term's own hue. The darker edge only adds contrast: alone, it would turn yellow into olive.
   const filled = { fill: hue, stroke: edge, ...pattern } as const;
-  const hollow = { fill: 'paper' } as const;
+  const hollow = { fill: isFrozen ? 'region' : 'paper' } as const;
 
   const thickness = Math.max(MIN_RING_THICKNESS, RING_THICKNESS * scale);
   const inner = SERVER_RADIUS - thickness / scale;

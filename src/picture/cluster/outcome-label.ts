@@ -3,7 +3,7 @@ import { angleTo, type Point, polarToPoint } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
 import type { FigureMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { toTag } from '../marks/tags.ts';
+import { type Annotation, toTag } from '../marks/tags.ts';
 import { type ClusterLayout, getHostPosition } from './cluster-layout.ts';
 import { OUTER_RADIUS, SERVER_RADIUS } from './ring.ts';
 
@@ -23,6 +23,17 @@ export function addOutcomeLabel(
   const variants = buildTextAnnotationVariants(outcome, annotations.noteStyle);
   // Of two forms with as many lines, the narrower one has the more even breaks.
   const forms = variants.toSorted((a, b) => a.height - b.height || a.width - b.width).map((form) => toTag(form));
+  return addSubjectLabel(annotations, server, forms, meaning, layout);
+}
+
+/** Adds the first form of the subject's label that fits near its server. Returns the line that joins them. */
+export function addSubjectLabel(
+  annotations: AnnotationLayout,
+  server: Address,
+  forms: readonly Annotation[],
+  meaning: Meaning,
+  layout: ClusterLayout,
+): FigureMark[] {
   const centre = getHostPosition(layout, server);
   const { scale } = layout.ring;
 
@@ -30,8 +41,14 @@ export function addOutcomeLabel(
     FALLBACK_DISTANCES.flatMap((distance) =>
       FALLBACK_ANGLES.map((angle) => polarToPoint(centre, OUTER_RADIUS * scale + distance, angle)),
     ).find((point) => forms.some((form) => annotations.addAt(point, CLASS_NAME, form, meaning)));
-  const middle = annotations.add(server, CLASS_NAME, forms, meaning) ?? addFurtherAway();
-  if (middle === undefined) return [];
+  const middle =
+    annotations.addUncovered(server, CLASS_NAME, forms, meaning) ??
+    addFurtherAway() ??
+    annotations.add(server, CLASS_NAME, forms, meaning);
+  if (middle === null) {
+    annotations.lacksSubject = true;
+    return [];
+  }
 
   const rim = polarToPoint(centre, SERVER_RADIUS * scale, angleTo(centre, middle));
   return [{ kind: 'line', points: [rim, middle], stroke: 'accent', thickness: 1.5, meaning }];

@@ -16,6 +16,7 @@ import { getOutwardAngle, OUTER_RADIUS } from './ring.ts';
 const LINE_OVERHANG = 40;
 /** A line gains nothing by passing further from a server than this many radii. */
 const ENOUGH_CLEARANCE = 1.25;
+const ENOUGH_LANE_ROOM = 2.2;
 
 /** How far the background region of a partition group extends around its servers, at scale 1. */
 export const PARTITION_REGION_RADIUS = 52;
@@ -105,7 +106,14 @@ function lineAround({ ring, order }: ClusterLayout, group: readonly number[]): P
       ENOUGH_CLEARANCE * OUTER_RADIUS * ring.scale,
       ...line.flatMap((point) => ring.places.map((position) => distance(point, position))),
     );
-  return minBy(lines, (line) => -clearance(line)) ?? [];
+  // Messages within the group curve around the servers in its middle, and need room between those and the line.
+  const middles = ring.places.filter((_, slot) => [order.length - 1, 0, 1].every((offset) => isMember(slot + offset)));
+  const laneRoom = (line: readonly Point[]): number =>
+    Math.min(
+      ENOUGH_LANE_ROOM * OUTER_RADIUS * ring.scale,
+      ...line.flatMap((point) => middles.map((position) => distance(point, position))),
+    );
+  return minBy(lines, (line) => -2 * clearance(line) - laneRoom(line)) ?? [];
 }
 
 /**

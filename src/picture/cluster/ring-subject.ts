@@ -20,6 +20,7 @@ import type { ClusterDrawContext } from './hosts.ts';
 import { addOutcomeLabel } from './outcome-label.ts';
 import { buildPartitionLines } from './partition-shapes.ts';
 import { clientBox, OUTER_RADIUS } from './ring.ts';
+import { addReasonMarks } from './ring-reason.ts';
 
 const HIGHLIGHT_MARGIN = 5;
 /** A longer state is left to the table. */
@@ -34,8 +35,8 @@ export function addSubjectMarks(
   view: MomentView,
   context: ClusterDrawContext,
 ): FigureMark[] {
-  const { timeline, step, subject } = view;
-  if (subject === null) return [];
+  const { timeline, step, subject, reason, trail } = view;
+  if (subject === null) return reason === null ? [] : addReasonMarks(annotations, reason, false, context);
 
   const { message, outcome } = describeDecision(view, context);
   const pointer =
@@ -49,6 +50,10 @@ export function addSubjectMarks(
           context.layout,
         );
 
+  const isDeposalLabelled = trail.deposal?.address === subject.host && subject.namedFact?.type !== 'TermChanged';
+  const hasOwnLabel = outcome !== undefined || isDeposalLabelled;
+  const reasonMarks = reason === null ? [] : addReasonMarks(annotations, reason, hasOwnLabel, context);
+
   const events = timeline.eventsOf(subject.step);
   const losses =
     subject.step === step ? events.flatMap((event) => drawLostMessage(event, annotations, context, timeline)) : [];
@@ -57,6 +62,7 @@ export function addSubjectMarks(
     ...highlightPartition(view, context),
     ...losses,
     ...pointer,
+    ...reasonMarks,
     ...addArrows(annotations, view, events, message, context),
   ];
 }
@@ -70,9 +76,10 @@ function withState(outcome: string, { timeline, subject }: MomentView, { texts }
   return state === '' || state.length > MAX_STATE_LENGTH ? outcome : outcome + texts.common.signs.colon + state;
 }
 
-/** Only where no arrow points at it, as after a crash or a timeout. A stop has its focus for that. */
-function highlightHost({ subject, messages }: MomentView, { layout }: ClusterDrawContext): FigureMark[] {
+/** Only where no arrow points at it, as after a crash. A stop has its focus for that. */
+function highlightHost({ subject, messages, reason }: MomentView, { layout }: ClusterDrawContext): FigureMark[] {
   if (subject?.fact === undefined || subject.host === null || messages.length > 0) return [];
+  if (reason?.kind === 'timeout') return [];
 
   const centre = getHostPosition(layout, subject.host);
   const style = { fill: 'lit', stroke: 'accent', className: 'subject-host', meaning: { kind: 'subject' } } as const;

@@ -1,7 +1,6 @@
 import { formatMs } from '#base/time.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Deposal, TimerReset, Trail } from '#story/trail.ts';
-import { type Point, polarToPoint } from '../layout/point.ts';
 import { describeMarks } from '../logs/table-note.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants, buildTextLines } from '../marks/annotations.ts';
 import { type FigureMark, withMeaning } from '../marks/mark.ts';
@@ -11,14 +10,13 @@ import type { ClusterOverlay } from './cluster.ts';
 import { getHostPosition } from './cluster-layout.ts';
 import { type ClusterDrawContext, TIMER_ARC_RADIUS } from './hosts.ts';
 import { PAST_REASON_ARROW } from './ring-subject.ts';
+import { drawTimerArrow, drawTimerTick } from './timer-marks.ts';
 
 /** Draws the trail in the cluster: the way of a term that deposed a leader, a snapshot's way, and restarted timers. */
 
 const TRAIL_THICKNESS = 3;
-const TICK_REACH = 4;
 /** A reset is spelled out if less than this share of the shortest election timeout was left. */
 const CLOSE_CALL_SHARE = 0.2;
-const ARC_SEGMENT_LENGTH = 9;
 
 export function createRingTrail({ deposal, snapshots, timerResets, wiped }: Trail): ClusterOverlay {
   return (annotations, { world }, context) => {
@@ -88,16 +86,6 @@ function addDeposal(annotations: AnnotationLayout, deposal: Deposal | null, cont
   return [describeMarks(arrows, 'trail-term', texts.trail.deposed(name(address), term, senders))];
 }
 
-/** `share` is the part of a full circle, clockwise from the top. */
-function getPointOnTimer(centre: Point, radius: number, share: number): Point {
-  return polarToPoint(centre, radius, 2 * Math.PI * (share - 0.25));
-}
-
-export function drawTimerTick(centre: Point, radius: number, share: number): FigureMark {
-  const points = [-TICK_REACH, TICK_REACH].map((reach) => getPointOnTimer(centre, radius + reach, share));
-  return { kind: 'line', points, stroke: 'accent', thickness: 2.5 };
-}
-
 function addTimerReset(
   annotations: AnnotationLayout,
   reset: TimerReset,
@@ -117,11 +105,7 @@ function addTimerReset(
   const meaning: Meaning = { kind: 'timerReset', server: address };
   const marks = [drawTimerTick(centre, radius, from)];
   if (isClosest && beforeUs < CLOSE_CALL_SHARE * lowUs && to > from) {
-    const count = Math.max(1, Math.floor(((to - from) * 2 * Math.PI * radius) / ARC_SEGMENT_LENGTH));
-    const points = Array.from({ length: count + 1 }, (_, index) =>
-      getPointOnTimer(centre, radius + TICK_REACH, from + ((to - from) * index) / count),
-    );
-    marks.push({ kind: 'line', points, hasArrow: true, stroke: 'accent', thickness: 2.2, isRound: true });
+    marks.push(drawTimerArrow(centre, radius, from, to));
     annotations.add(
       address,
       'trail-name',

@@ -75,15 +75,20 @@ export function createLogFrames(figure: FigureJson, frames: readonly ReachedFram
   };
 
   // A comparison and the tie of a repeated command stand below the logs.
-  const hasNotes = frames.some(({ json }) => json.focus?.compare !== undefined) || columns?.includes('sessions');
-  const notesHeight = hasNotes === true ? COUNT_LINE_HEIGHT + 2 : COUNT_GAP;
+  const getNotesHeight = ({ json }: ReachedFrame): number =>
+    json.focus?.compare !== undefined || columns?.includes('sessions') === true ? COUNT_LINE_HEIGHT + 2 : COUNT_GAP;
+  const notesHeights = frames.map(getNotesHeight);
+  const notesHeight = Math.max(COUNT_GAP, ...notesHeights);
+  const meanNotesHeight = notesHeights.reduce((total, each) => total + each, 0) / frames.length;
   const countsHeight = counted.length * COUNT_HEIGHT;
 
-  const draw = (frame: ReachedFrame, { width, height }: Size): Figure => {
+  const draw = (frame: ReachedFrame, { width, height }: Size, isStacked = false): Figure => {
     const { input } = frame;
+    // Stacked frames need not line up, so the height of the notes that some of them lack goes to the rows of all.
+    const reserved = isStacked ? meanNotesHeight : notesHeight;
     // The table always keeps a line below its rows.
-    const table = drawTable(frame, { width, height: height - countsHeight - notesHeight + COUNT_LINE_HEIGHT });
-    const top = table.grid.bottom + notesHeight;
+    const table = drawTable(frame, { width, height: height - countsHeight - reserved + COUNT_LINE_HEIGHT });
+    const top = table.grid.bottom + (isStacked ? getNotesHeight(frame) : notesHeight);
     const counts = counted.map((entry, line) => drawCount(entry, frame, top + line * COUNT_HEIGHT));
 
     return describeHistory({

@@ -29,7 +29,7 @@ export interface StopFrame {
   readonly order: string;
   readonly caption: string;
   /** Null if the run has not reached the frame by its stop. */
-  readonly picture: { readonly moment: RunCursor; readonly draw: (size: Size) => Figure } | null;
+  readonly picture: { readonly moment: RunCursor; readonly draw: (size: Size, isStacked?: boolean) => Figure } | null;
 }
 
 export interface StopFigure extends Omit<FrameRenderer, 'draw'> {
@@ -58,7 +58,7 @@ export function prepareStopFigure({ scenario, timeline, stop, figure, texts, loc
     return {
       order: orders[index] ?? last,
       caption: localize(caption),
-      picture: frame && moment ? { moment, draw: (size) => draw(frame, size) } : null,
+      picture: frame && moment ? { moment, draw: (size, isStacked) => draw(frame, size, isStacked) } : null,
     };
   });
   return { ...sizes, frames };
@@ -69,11 +69,7 @@ function deriveFrameView({ caption, focus = {} }: FrameJson, input: ReachedFrame
   return deriveMomentView({ ...input, topic: { kind: 'answer', stop: { text: caption, answerFocus: focus } } });
 }
 
-export interface FrameArrangement {
-  readonly direction: 'row' | 'column';
-  /** Whether there is room only for the first and the last frame. */
-  readonly omitsMiddle: boolean;
-}
+export type FrameDirection = 'row' | 'column';
 
 /** What each frame takes besides its picture, in px: the gap beside it, and a line of its caption. */
 export interface FrameMargins {
@@ -90,24 +86,20 @@ function measureFit(room: Size, sizes: readonly Size[]): number {
 }
 
 /** Puts the frames in a row, as a sequence is read, unless they are much larger above each other. */
-export function arrangeFrames(figure: StopFigure, space: Size, { gap, caption }: FrameMargins): FrameArrangement {
-  const compare = (count: number, sizes: readonly Size[]) => ({
+export function arrangeFrames(figure: StopFigure, space: Size, { gap, caption }: FrameMargins): FrameDirection {
+  const count = figure.frames.length;
+  const compare = (sizes: readonly Size[]) => ({
     row: measureFit({ width: (space.width + gap) / count - gap, height: space.height - 2 * caption }, sizes),
     column: measureFit({ width: space.width, height: space.height / count - caption }, sizes),
   });
 
-  const all = compare(figure.frames.length, [figure.minSize]);
-  const omitsMiddle = figure.frames.length > 2 && Math.max(all.row, all.column) < 1;
-  const count = omitsMiddle ? 2 : figure.frames.length;
-
-  const least = compare(count, [figure.minSize]);
+  const least = compare([figure.minSize]);
   // A column can scroll, but a row that is too narrow loses its words.
-  if (least.row < MIN_FIT_OF_ROW) return { direction: 'column', omitsMiddle };
-  if (Math.min(least.row, least.column) < 1)
-    return { direction: least.row >= least.column ? 'row' : 'column', omitsMiddle };
+  if (least.row < MIN_FIT_OF_ROW) return 'column';
+  if (Math.min(least.row, least.column) < 1) return least.row >= least.column ? 'row' : 'column';
 
-  const { row, column } = compare(count, figure.preferredSizes);
-  return { direction: column > MIN_GAIN_OF_COLUMN * row ? 'column' : 'row', omitsMiddle };
+  const { row, column } = compare(figure.preferredSizes);
+  return column > MIN_GAIN_OF_COLUMN * row ? 'column' : 'row';
 }
 
 /** Returns how much a frame's picture is enlarged to fill its room. Text never gets smaller. */

@@ -19,5 +19,5 @@ export interface FrameRenderer {
   /** A low and a tall form. With more space than either needs, a frame is scaled up. */
   readonly preferredSizes: readonly [low: Size, tall: Size];
   /** The result can be smaller than `size`. */
-  readonly draw: (frame: ReachedFrame, size: Size) => Figure;
+  readonly draw: (frame: ReachedFrame, size: Size, isStacked?: boolean) => Figure;
 }

@@ -32,13 +32,36 @@ export function findLeaderPeriods(changes: readonly LaneChange[]): ReadonlyMap<n
 const LABEL_INSET = 5;
 const THUMB_CLEARANCE = 11;
 
+const LABEL_PADDING = 2;
+
+interface TermLabel {
+  readonly text: string;
+  readonly x: number;
+}
+
+/** Returns the parts of a term's band that have its pattern: all of it, except behind its label. */
+export function listPatternSpans(
+  left: number,
+  right: number,
+  label: TermLabel | null,
+): { readonly from: number; readonly to: number }[] {
+  if (label === null) return [{ from: left, to: right }];
+
+  const labelEnd = label.x + estimateTextWidth(label.text, FontSize.caption);
+  const spans = [
+    { from: left, to: label.x - LABEL_PADDING },
+    { from: labelEnd + LABEL_PADDING, to: right },
+  ];
+  return spans.filter(({ from, to }) => from < to);
+}
+
 /** Returns the first of a term's labels that fits into its band before or after the thumb, with its left edge. */
 export function placeTermLabel(
   labels: readonly string[],
   left: number,
   right: number,
   thumbX: number,
-): { readonly text: string; readonly x: number } | null {
+): TermLabel | null {
   for (const text of labels) {
     const width = estimateTextWidth(text, FontSize.caption);
     const start = left + LABEL_INSET;

@@ -1,7 +1,7 @@
 import { AWAITED_SERVER_STYLE, drawCutSign, PARTITION_LINE_STYLE } from '../cluster/connections.ts';
 import { drawServerDisc, getTimerArcStyle, type ServerDiscStyle } from '../cluster/hosts.ts';
-import { drawTimerTick } from '../cluster/ring-trail.ts';
 import { drawSeat, type SeatState } from '../cluster/seat.ts';
+import { drawTimerArrow, drawTimerTick } from '../cluster/timer-marks.ts';
 import { horizontalLine, verticalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { boxAround, expandBox, ORIGIN } from '../layout/point.ts';
@@ -113,7 +113,7 @@ export const SAMPLES_BY_SECTION = {
     learner: disc('learner'),
     outside: disc('outside'),
     crashed: disc('down'),
-    frozen: [PAUSE],
+    frozen: [...drawServerDisc({ disc: 'leader', term: TERM, name: '', below: [], isFrozen: true }, DISC_SCALE), PAUSE],
     timer: [TIMER],
     frozenTimer: [TIMER, PAUSE],
     votes: box({ stroke: 'line' }, '2/5'),
@@ -207,6 +207,10 @@ export const SAMPLES_BY_SECTION = {
     matchedIndex: [drawCellSign('matched', ORIGIN)],
     catchUp: word('3', NOTE_TEXT),
     timerReset: [TIMER, drawTimerTick(ORIGIN, TIMER_RADIUS, 0.15)],
+    timedOut: [drawTimerArrow(ORIGIN, TIMER_RADIUS - 3, 0.7, 0.03), drawTimerTick(ORIGIN, TIMER_RADIUS - 1, 0)],
+    changed: word('1 → 2', NOTE_TEXT),
+    usedSessions: box({ fill: 'lit', stroke: 'accent', thickness: 2 }, 'C1 #2'),
+    action: drawTag('x=7', CELL),
     violation: VIOLATION_OCTAGON.marks,
     againstRaft: drawRequestOutcome('accepted', true),
   },
@@ -226,7 +230,6 @@ export const SAMPLES_BY_SECTION = {
     refused: drawRequestOutcome('refused', false),
     unanswered: drawRequestOutcome('unanswered', false),
     laneLabel: box({ stroke: 'line-strong' }, 'abc'),
-    action: drawTag('x=7', CELL),
   },
   time: {
     messageLine: slant(LINE_STYLES.append),

@@ -1,11 +1,16 @@
 import type { Violation } from '#engine/safety/invariants.ts';
 import { VIOLATION_OCTAGON } from '../marks/annotations.ts';
 import { type FigureMark, groupAt, type ShapeStyle } from '../marks/mark.ts';
+import { placeCellSigns } from './cell-sign.ts';
+import type { RowWithCells } from './log-cell.ts';
 import type { LogRowData } from './log-facts.ts';
-import { getLogCellBox, type LogGrid } from './log-grid.ts';
+import type { LogGrid } from './log-grid.ts';
 import { outlineCells } from './table-note.ts';
 
 /** Draws the frames around cells of the server table. */
+
+const OCTAGON_SCALE = 0.86;
+const OCTAGON_RADIUS = 9;
 
 export interface OutlinedRange {
   readonly address: number;
@@ -43,13 +48,15 @@ export function drawRanges({ grid, rows, ranges = [] }: Table): FigureMark[] {
 }
 
 /** Marks the entries involved in an invariant violation. The octagon conveys this without relying on colour. */
-export function drawViolations(table: Table): FigureMark[] {
+export function drawViolations(table: Table, drawnRows: readonly RowWithCells[]): FigureMark[] {
   return (table.broken ?? []).flatMap(({ servers, index = 0 }) =>
     table.rows.flatMap(({ address, member }, row): FigureMark[] => {
       if (!servers.includes(address) || member.raft.log.entryAt(index) === undefined) return [];
-      const { x, y, width } = getLogCellBox(table.grid, row, index);
       const frame = drawCellFrame(table, address, index, { stroke: 'violation', className: 'broken-cell' });
-      return [...frame, groupAt({ x: x + width - 3, y }, VIOLATION_OCTAGON.marks, { scale: 0.86 })];
+      const octagons = placeCellSigns(table.grid, drawnRows, row, [index], OCTAGON_RADIUS).map(({ x, y, scale }) =>
+        groupAt({ x, y }, VIOLATION_OCTAGON.marks, { scale: OCTAGON_SCALE * scale }),
+      );
+      return [...frame, ...octagons];
     }),
   );
 }

@@ -1,6 +1,8 @@
-import type { Point } from '../layout/point.ts';
+import { clamp } from '#base/clamp.ts';
+import { distanceToBox, minBy, type Point } from '../layout/point.ts';
 import { circleMark, type GroupMark, groupAt, strokedPathMark } from '../marks/mark.ts';
-import { getLogCellBox, type LogGrid, MIN_TWO_LINE_CELL_HEIGHT } from './log-grid.ts';
+import { listCellTextBoxes, type RowWithCells } from './log-cell.ts';
+import { getLogCellBox, type LogGrid } from './log-grid.ts';
 
 const SIGN_PATHS = {
   rejected: 'M-3 -3l6 6m0 -6l-6 6',
@@ -9,10 +11,13 @@ const SIGN_PATHS = {
 };
 const SIGN_RADIUS = 7.5;
 
-/** In a narrower cell, a sign of full size would cover the term. */
+/** A smaller sign could not be recognized. */
+const MIN_SIGN_SCALE = 0.45;
+/** Each later position has to allow a sign that is this much larger. */
+const POSITION_COST = 0.1;
+
+/** Narrower cells leave no space for an arrow between their signs. */
 export const MIN_SIGNED_CELL_WIDTH = 34;
-/** A narrower cell has no room for a command, and its term fills the whole top. */
-const MIN_COMMAND_CELL_WIDTH = 23;
 
 /** Draws a round sign that says what has happened at an entry. Its class is `sign-<kind>`. */
 export function drawCellSign(kind: keyof typeof SIGN_PATHS, middle: Point): GroupMark {
@@ -21,14 +26,37 @@ export function drawCellSign(kind: keyof typeof SIGN_PATHS, middle: Point): Grou
   return groupAt(middle, [disc, sign], { className: `sign-${kind}` });
 }
 
-/**
- * Places a sign clear of its cell's text: on the top right corner, or on the blank lower end of a tall cell that
- * shows only its term.
- */
-export function placeCellSign(grid: LogGrid, row: number, index: number): Point & { readonly scale: number } {
-  const { x, y, width, height } = getLogCellBox(grid, row, index);
-  if (width < MIN_COMMAND_CELL_WIDTH && height >= MIN_TWO_LINE_CELL_HEIGHT)
-    return { x: x + width / 2, y: y + height - 2, scale: Math.min(1, width / (2 * SIGN_RADIUS)) };
+export interface SignPlacement extends Point {
+  readonly scale: number;
+}
 
-  return { x: x + width - 3, y: y - 1, scale: Math.min(1, grid.minColumnWidth / MIN_SIGNED_CELL_WIDTH) };
+/**
+ * Places a sign at each of these indexes of a row, clear of every entry's text. All take the same position on their
+ * cells: the top right corner, unless they can be larger at the bottom.
+ */
+export function placeCellSigns(
+  grid: LogGrid,
+  rows: readonly RowWithCells[],
+  row: number,
+  indexes: readonly number[],
+  radius = SIGN_RADIUS,
+): SignPlacement[] {
+  const nearby = rows.slice(Math.max(0, row - 1), row + 2).flatMap(({ cells }) => cells);
+  const texts = nearby.flatMap(listCellTextBoxes);
+  const boxes = indexes.map((index) => getLogCellBox(grid, row, index));
+  const rowGap = grid.rowHeight - grid.cellHeight;
+
+  const positions = [
+    boxes.map(({ x, y, width }) => ({ x: x + width - 3, y: y - 1 })),
+    boxes.map(({ x, y, width }) => ({ x: x + width + 1, y: y - rowGap / 2 })),
+    boxes.map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height - 2 })),
+  ];
+  const options = positions.map((points, rank) => {
+    const clearances = points.flatMap((point) => texts.map((text) => distanceToBox(point, text)));
+    const reach = Math.min(...clearances, ...boxes.map(({ width }) => width / 2));
+    return { points, rank, scale: Math.min(1, reach / radius) };
+  });
+
+  const best = minBy(options, ({ scale, rank }) => rank * POSITION_COST - scale);
+  return best?.points.map((point) => ({ ...point, scale: clamp(best.scale, MIN_SIGN_SCALE, 1) })) ?? [];
 }

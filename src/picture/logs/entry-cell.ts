@@ -1,9 +1,9 @@
 import { clamp } from '#base/clamp.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
-import { expandBox, type Size } from '../layout/point.ts';
+import { type Box, expandBox, interpolatePoint, type Point, type Size, segmentCrossesBox } from '../layout/point.ts';
 import { countDisplayColumns, truncateWithEllipsis } from '../layout/text-metrics.ts';
-import { type ColourToken, type FigureMark, roundToTenth, type TextMark } from '../marks/mark.ts';
+import { buildPolylinePath, type ColourToken, type FigureMark, roundToTenth, type TextMark } from '../marks/mark.ts';
 import { MIN_TWO_LINE_CELL_HEIGHT, MONO_LETTER_WIDTH, ONE_LINE_CELL_PADDING } from './log-grid.ts';
 
 /** No cell is made wider for a command that is longer than this. */
@@ -25,6 +25,9 @@ const TAB_PADDING = { min: 2, max: 6 };
 /** A tab at the top takes this share of its cell's height. */
 const TOP_TAB_SHARES = { aboveCommand: 0.48, alone: 0.68 };
 const STRIKE_THICKNESS = 1.2;
+const STRIKE_CLEARANCE = 1;
+/** The diagonal is tested against the text in this many parts. */
+const STRIKE_PARTS = 32;
 /** A cell recedes by a pale tab, and by thinner lines in the same colour. */
 const WEIGHTS = {
   normal: { band: 1.4, dashes: 1.2, border: 1.1 },
@@ -35,6 +38,7 @@ const WEIGHTS = {
 const MIN_CUT_LETTERS = 3;
 /** The width of a letter as a share of its font size. */
 const LETTER_ASPECT = 0.6;
+const CAPITAL_HEIGHT = 0.7;
 
 /**
  * The look of a cell's body. `committed` (tinted, on a band) and `uncommitted` (dashed) show what one server knows.
@@ -79,20 +83,7 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
 
   if (look === 'removed') {
     const ghost = { ...outline, stroke: 'line-strong', thickness: 1.5, dash: [2, 4] } as const;
-    // The stroke has less contrast than the text, so the text stays legible. A halo around the text would hide the
-    // stroke in a narrow cell.
-    const points = [
-      { x: 2, y: height - 2 },
-      { x: width - 2, y: 2 },
-    ];
-    const strike: FigureMark = {
-      kind: 'line',
-      points,
-      stroke: 'line-strong',
-      thickness: STRIKE_THICKNESS,
-      className: 'entry-strike',
-    };
-    return [ghost, strike, ...labels.map((label): TextMark => ({ ...label, ink: 'text' }))];
+    return [ghost, drawStrike(cell, labels), ...labels.map((label): TextMark => ({ ...label, ink: 'text' }))];
   }
 
   const { isDimmed = false, isUnwritten = false } = cell;
@@ -136,6 +127,31 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
   else if (look === 'uncommitted') body.push({ ...outline, stroke: hue, thickness: weight.dashes, dash: [4, 3] });
   else body.push({ ...outline, stroke: hue, thickness: weight.border });
   return [...body, ...content];
+}
+
+/** Returns the box that the letters of a cell's label fill. */
+export function getLabelBox({ x, y, text, size }: TextMark): Box {
+  const width = countDisplayColumns(text) * size * LETTER_ASPECT;
+  return { x: x - width / 2, y: y - size * CAPITAL_HEIGHT, width, height: size * CAPITAL_HEIGHT };
+}
+
+/** The diagonal of an erased entry breaks off around a command. A term alone stays legible, and leaves no room for that. */
+function drawStrike({ width, height }: Size, labels: readonly TextMark[]): FigureMark {
+  const hasCommand = labels.some(({ className }) => className === 'entry-command');
+  const boxes = hasCommand ? labels.map((label) => expandBox(getLabelBox(label), STRIKE_CLEARANCE)) : [];
+  const pointAt = (part: number): Point =>
+    interpolatePoint({ x: 2, y: height - 2 }, { x: width - 2, y: 2 }, part / STRIKE_PARTS);
+
+  const strokes: [start: number, end: number][] = [];
+  for (let part = 0; part < STRIKE_PARTS; part++) {
+    if (boxes.some((box) => segmentCrossesBox(pointAt(part), pointAt(part + 1), box))) continue;
+    const last = strokes.at(-1);
+    if (last?.[1] === part) last[1] = part + 1;
+    else strokes.push([part, part + 1]);
+  }
+
+  const d = strokes.map((ends) => buildPolylinePath(ends.map(pointAt), false)).join('');
+  return { kind: 'path', d, stroke: 'line-strong', thickness: STRIKE_THICKNESS, className: 'entry-strike' };
 }
 
 /** Returns the part of a cell that its tab covers, at the left or at the top. It follows the cell's round corners. */

@@ -125,6 +125,7 @@ export function computeGridRequirements(
     isFixed,
     endIndex: Math.max(0, ...(isCompared ? lengths : lengths.slice(0, rows.length)), ...erasedEnds),
     anchor: getAnchorIndex(options, commonPrefixLength, isCompared ? null : committed),
+    subjects: listSubjectIndexes(options),
     // The frames of a recording must share one layout, which a temporary conflict would change.
     conflictIndex: conflicts.length === 0 || options.recording !== undefined ? null : Math.min(...conflicts),
     from: options.from ?? null,
@@ -132,6 +133,7 @@ export function computeGridRequirements(
     digits: String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length,
     ...commands,
     hasProgress: columns.progress === true,
+    listsSessions: chosen.sessions === true,
     hasTallies: tallies.reserved > 0,
     needsCountLine: tallies.shown + tallies.reserved > 0 || (isFixed ? lastIndex > 0 : !context.hidden.commitment),
     maxCaptionLines: options.isBare ? 0 : captionLines,
@@ -145,6 +147,18 @@ export function computeGridRequirements(
 }
 
 /**
+ * Lists the indexes of the entries that the moment is about, the most important first. The frames of a recording
+ * share one layout, and so have none.
+ */
+function listSubjectIndexes(options: LogViewOptions): number[] {
+  const { recording, focus, violatedIndex, subjectIndexes = [] } = options;
+  if (recording !== undefined) return [];
+
+  const focused = focus?.entries.map(({ index }) => index) ?? [];
+  return [violatedIndex, ...focused, ...subjectIndexes].filter((index) => index !== undefined);
+}
+
+/**
  * Returns the index that must stay visible when the logs are folded: that of the entry which the moment is about, or
  * else the end of the committed or common prefix.
  */
@@ -155,5 +169,5 @@ function getAnchorIndex(
 ): number {
   const { broken = [], focus, subjectIndex } = options;
   const subject = broken[0]?.index ?? listErased(options)[0]?.fromIndex ?? focus?.entries[0]?.index ?? subjectIndex;
-  return subject ?? Math.max(commonPrefixLength, committed?.index ?? 0);
+  return subject ?? listSubjectIndexes(options)[0] ?? Math.max(commonPrefixLength, committed?.index ?? 0);
 }

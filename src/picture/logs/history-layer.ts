@@ -1,3 +1,4 @@
+import type { Address } from '#engine/simulation/types.ts';
 import type { Trail } from '#story/trail.ts';
 import type { TextContext } from '#texts/types.ts';
 import { findSessionHistory, readSessionOwners } from '#timeline/history/session-history.ts';
@@ -20,14 +21,25 @@ import { drawCatchUp, drawReplacement, drawSearch, getCardGrid } from './table-t
 
 type Moment = Pick<FigureInput, 'timeline' | 'step' | 'hidden'>;
 
-/** With `isHurried`, the sessions are drawn from the state alone, since reading the trace would slow fast playback. */
-export function createHistoryLayer(subject: Moment & TextContext, trail: Trail, isHurried = false): HistoryLayer {
+interface HistoryOptions {
+  /** Draws the sessions from the state alone, since reading the trace would slow fast playback. */
+  readonly isHurried?: boolean | undefined;
+  /** The server whose sessions are the subject. */
+  readonly sessionUser?: Address | null;
+}
+
+export function createHistoryLayer(
+  subject: Moment & TextContext,
+  trail: Trail,
+  options: HistoryOptions = {},
+): HistoryLayer {
+  const { isHurried = false, sessionUser = null } = options;
   const { timeline, step } = subject;
   const { spec } = timeline;
   const hasSessions = spec.raft.sessions === 'sessions';
   const history =
     hasSessions && !isHurried ? findSessionHistory(timeline, step) : readSessionOwners(timeline.worldAt(step));
-  const view = { ...subject, spec, history };
+  const view = { ...subject, spec, history, sessionUser };
   const catchUp = trail.snapshots.at(-1);
 
   return {
@@ -68,7 +80,8 @@ export function createHistoryLayer(subject: Moment & TextContext, trail: Trail, 
       ];
 
       const fits = (line: string): boolean => estimateTextWidth(line, FontSize.caption) + CAPTION_INSET <= grid.width;
-      return { marks, drawFoot, caption: notes.flatMap((note) => note.caption ?? []).findLast(fits) };
+      const caption = notes.flatMap((note) => note.caption ?? []).findLast(fits);
+      return { marks, drawFoot, caption, signedServers: notes.flatMap((note) => note.signedServers ?? []) };
     },
   };
 }

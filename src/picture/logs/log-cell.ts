@@ -3,7 +3,8 @@ import { type Box, ORIGIN } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { drawEntryCell, type EntryCell, layOutEntry } from './entry-cell.ts';
+import { drawEntryCell, type EntryCell, getLabelBox, layOutEntry } from './entry-cell.ts';
+import type { LogRowData } from './log-facts.ts';
 import { MONO_LETTER_WIDTH } from './log-grid.ts';
 import { drawEmptyLogCell } from './log-row.ts';
 
@@ -25,6 +26,18 @@ export interface LogCell extends Box, EntryCell {
   /** The erased entry that this one has replaced, if it is still shown. */
   readonly replacedTerm?: number | undefined;
   readonly replacedCommand?: string;
+}
+
+export interface RowWithCells extends LogRowData {
+  readonly cells: readonly LogCell[];
+}
+
+/** Returns the boxes of a cell's term and command, in the table's coordinates. */
+export function listCellTextBoxes(cell: LogCell): Box[] {
+  if (cell.term === 0) return [];
+  return layOutEntry(cell)
+    .labels.map(getLabelBox)
+    .map((box) => ({ ...box, x: cell.x + box.x, y: cell.y + box.y }));
 }
 
 type ReplacingCell = EntryCell & Pick<LogCell, 'server' | 'index' | 'replacedTerm' | 'replacedCommand'>;

@@ -31,6 +31,8 @@ export const PREFERRED_VISIBLE_ENTRIES = 6;
 const SHORT_COMMAND_LETTERS = 3;
 const TIGHT_CELL_PADDING = 12;
 const TWO_LINE_CELL_PADDING = 9;
+/** A cell with a one-digit term is then as wide as a heading with two digits. */
+const TERM_CELL_PADDING = 11.3;
 const TERM_CELL_SLACK = 6;
 const WIDE_COLUMN_WIDTH = 50;
 const WIDE_CELL_GAP = 6;
@@ -49,6 +51,8 @@ export const ONE_LINE_CELL_PADDING = 18;
 /** A column of at least this width fits a lock and a count such as "3 of 5". */
 const COUNT_WIDTH = 56;
 const MAX_ROW_HEIGHT = 50;
+/** Three sessions fit in the largest font. */
+const MAX_SESSION_ROW_HEIGHT = 58;
 export const TALLY_COLUMN_WIDTH = 68;
 
 /** The column count grows in these steps, so that cells do not move with every new entry. */
@@ -101,6 +105,8 @@ export interface LogGridRequirements {
   readonly endIndex: number;
   /** The index to keep visible when not all of them fit. */
   readonly anchor: number;
+  /** The indexes of the entries that the moment is about, the most important first. They keep their commands. */
+  readonly subjects: readonly number[];
   /** The first index at which two logs have different entries. The entries from there on are folded last. */
   readonly conflictIndex: number | null;
   /** The first visible index, if the user has scrolled there. */
@@ -123,6 +129,8 @@ export interface LogGridRequirements {
   readonly hasProgress: boolean;
   /** Whether a scene has tallies, whose headings and results get a second line if the rows can spare it. */
   readonly hasTallies: boolean;
+  /** Whether a scene or the viewer has asked for the sessions, which are worth taller rows. */
+  readonly listsSessions: boolean;
   /** If false, the line of counts is given up when the rows need its height. */
   readonly needsCountLine: boolean;
   readonly maxCaptionLines: number;
@@ -168,6 +176,7 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
   let shown = isOpenEnded(needs)
     ? pickSteadyColumns(candidates, getSpaceBeside, cells, needs)
     : pickSideColumns(needs.addTallies(candidates), getSpaceBeside, cells, needs);
+  shown = makeRoomForSubjects(shown, getSpaceBeside, cells, needs);
   if (needs.isFixed && needs.lastIndex === 0) {
     const spread = clamp(getSpaceBeside(shown) / shown.length, 0, MAX_COLUMN_SPREAD);
     shown = shown.map((column) => (column.id === 'name' ? column : { ...column, width: column.width + spread }));
@@ -199,11 +208,8 @@ function isOpenEnded({ isFixed, isWhole }: LogGridRequirements): boolean {
   return !isFixed && !isWhole;
 }
 
-function layOutRows(
-  width: number,
-  height: number,
-  { rows, hasProgress, hasTallies, needsCountLine, maxCaptionLines, isFixed, lastIndex }: LogGridRequirements,
-) {
+function layOutRows(width: number, height: number, needs: LogGridRequirements) {
+  const { rows, hasProgress, hasTallies, needsCountLine, maxCaptionLines, isFixed, lastIndex } = needs;
   const fitsTwoLines = height >= TWO_LINE_HEADER_HEIGHT + rows * MIN_ROW_HEIGHT + COUNT_LINE_HEIGHT;
   const sparesTwoLines = height >= TWO_LINE_HEADER_HEIGHT + rows * TALLY_ROW_HEIGHT + COUNT_LINE_HEIGHT;
   const lowHeader =
@@ -216,7 +222,8 @@ function layOutRows(
   const roomyRowHeight = isFixed && !hasTallies ? FIXED_ROOMY_ROW_HEIGHT : ROOMY_ROW_HEIGHT;
   const spareLines = Math.floor((space - rows * roomyRowHeight) / CAPTION_LINE_HEIGHT);
   const captionLines = isFixed && lastIndex === 0 && !hasTallies ? 0 : clamp(spareLines, 0, maxCaptionLines);
-  const maxRowHeight = width < NARROW_TABLE_WIDTH ? MAX_ROW_HEIGHT - 10 : MAX_ROW_HEIGHT;
+  const usualRowHeight = width < NARROW_TABLE_WIDTH ? MAX_ROW_HEIGHT - 10 : MAX_ROW_HEIGHT;
+  const maxRowHeight = needs.listsSessions ? MAX_SESSION_ROW_HEIGHT : usualRowHeight;
   const rowHeight = clamp((space - captionLines * CAPTION_LINE_HEIGHT) / rows, MIN_ROW_HEIGHT, maxRowHeight);
   const gap = Math.min(rowHeight * 0.18, Math.max(1, (rowHeight - 14) * 0.6));
 
@@ -263,7 +270,7 @@ function getCellWidths(cellHeight: number, { digits, letters, minLetters, isFixe
         ? Math.max(COUNT_WIDTH, inOneLine(letters) + WIDE_CELL_GAP)
         : getWidth(minLetters),
     tight: (digits + minLetters) * MONO_LETTER_WIDTH + TIGHT_CELL_PADDING,
-    termOnly: digits * MONO_LETTER_WIDTH + 11,
+    termOnly: digits * MONO_LETTER_WIDTH + TERM_CELL_PADDING,
     fitCommand: (count) => {
       const textWidth = (hasTwoLines ? count : digits + count) * MONO_LETTER_WIDTH;
       const width = textWidth + (hasTwoLines ? TIGHT_CELL_PADDING / 2 : TIGHT_CELL_PADDING);
@@ -358,6 +365,37 @@ function pickSteadyColumns(
   return pickSideColumns(needs.addTallies(grown), getSpaceBeside, narrow, needs);
 }
 
+/** Returns the width that the subject's commands need besides their terms. */
+function measureSubjects(
+  { fitCommand, termOnly }: CellWidths,
+  { subjects, lastIndex, getLetters }: LogGridRequirements,
+): number {
+  const shown = [...new Set(subjects)].filter((index) => index <= lastIndex);
+  return sum(shown.map((index) => fitCommand(getLetters(index)) - termOnly));
+}
+
+/**
+ * In a table that may not fold its entries, the columns that nobody asked for give way to the subject's commands. The
+ * last to go is commitIndex, which the bars show too. If that is not enough, they all stay.
+ */
+function makeRoomForSubjects(
+  columns: readonly MeasuredColumn[],
+  getSpaceBeside: (columns: readonly MeasuredColumn[]) => number,
+  cells: CellWidths,
+  needs: LogGridRequirements,
+): readonly MeasuredColumn[] {
+  const subjectsWidth = measureSubjects(cells, needs);
+  if (subjectsWidth === 0 || !needs.isWhole) return columns;
+
+  const expendable = columns
+    .filter(({ id, priority, isRequested }) => !isRequested && (priority < Infinity || id === 'commitIndex'))
+    .sort((a, b) => a.priority - b.priority);
+  const options = listIndexes(0, expendable.length).map((count) =>
+    columns.filter((column) => !expendable.slice(0, count).includes(column)),
+  );
+  return options.find((kept) => getSpaceBeside(kept) >= needs.lastIndex * cells.termOnly + subjectsWidth) ?? columns;
+}
+
 /** A tally takes the place of the state, which is therefore at least as wide. */
 function getBaseWidth({ id, width, baseWidth = width, isRequested }: MeasuredColumn): number {
   if (isRequested) return width;
@@ -382,21 +420,44 @@ function countFitting(space: number, getWidth: (index: number) => number): numbe
   return count;
 }
 
-/** Gives each column what its commands need, and an equal share of the rest. If space is short, the widest give way. */
+/** Shortens the widest until all fit. */
+function limitWidths(space: number, wanted: readonly number[]): number[] {
+  // Each candidate is the width that remains for the others if the narrowest few stay whole.
+  const sorted = wanted.toSorted((a, b) => a - b);
+  const limit = Math.max(...sorted.map((_, whole) => (space - sum(sorted.slice(0, whole))) / (sorted.length - whole)));
+  return wanted.map((width) => Math.min(width, limit));
+}
+
+/**
+ * Gives each column what its commands need, and an equal share of the rest. If space is short, the subject's columns
+ * are served first, and the others shrink as far as their terms allow.
+ */
 function divideSpace(
   space: number,
-  letters: readonly number[],
-  { fitOneLine, fitPadded, fitCommand }: CellWidths,
+  indexes: readonly number[],
+  { fitOneLine, fitPadded, fitCommand, termOnly }: CellWidths,
+  { getLetters, subjects }: LogGridRequirements,
 ): number[] {
+  const letters = indexes.map(getLetters);
   const roomy = letters.map((length) => Math.max(fitOneLine(length), fitPadded(length)));
   const wanted = [roomy, letters.map(fitPadded)].find((widths) => sum(widths) <= space) ?? letters.map(fitCommand);
   const surplus = space - sum(wanted);
   if (surplus >= 0) return wanted.map((width) => width + surplus / wanted.length);
 
-  // Each candidate is the width that remains for the others if the narrowest few stay whole.
-  const sorted = wanted.toSorted((a, b) => a - b);
-  const limit = Math.max(...sorted.map((_, whole) => (space - sum(sorted.slice(0, whole))) / (sorted.length - whole)));
-  return wanted.map((width) => Math.min(width, limit));
+  const getWanted = (index: number): number => fitCommand(getLetters(index));
+  const served = new Set<number>();
+  let remaining = space;
+  for (const index of subjects) {
+    if (!indexes.includes(index) || served.has(index)) continue;
+    const othersNeed = (indexes.length - served.size - 1) * termOnly;
+    if (remaining - getWanted(index) < othersNeed) continue;
+    served.add(index);
+    remaining -= getWanted(index);
+  }
+
+  const others = indexes.filter((index) => !served.has(index));
+  const limited = limitWidths(remaining, others.map(getWanted));
+  return indexes.map((index) => limited[others.indexOf(index)] ?? getWanted(index));
 }
 
 /** Returns the number of columns for a log that outgrows cells of full width. Spare ones never cost a command. */
@@ -430,7 +491,7 @@ function layOutUnfolded(available: number, cells: CellWidths, needs: LogGridRequ
   const last = isFixed ? lastIndex : Math.max(1, needed, Math.min(round ?? fitting, fitting));
 
   const used = Math.min(available, getMaxSpace(last));
-  return { first: 1, last, columnWidths: divideSpace(used, listIndexes(1, last).map(getLetters), cells), used };
+  return { first: 1, last, columnWidths: divideSpace(used, listIndexes(1, last), cells, needs), used };
 }
 
 /** Chooses the indexes that get a column, and their widths. `used` is their total width, with the folds. */
@@ -453,7 +514,10 @@ function layOutIndexColumns(available: number, cells: CellWidths, needs: LogGrid
     const letters = lastIndex <= PREFERRED_VISIBLE_ENTRIES ? SHORT_COMMAND_LETTERS : getLetters(index);
     return isNarrow ? fitCommand(letters) + CELL_GAP : Math.min(compact, fitPadded(letters));
   };
-  if (lastIndex <= countFitting(available, getMinWidth))
+  // Outside a scene, the oldest entries give way to the subject's command.
+  const subjectsWidth = isWhole ? 0 : measureSubjects(cells, { ...needs, subjects: needs.subjects.slice(0, 1) });
+  const fitsSubject = lastIndex <= MIN_VISIBLE_ENTRIES || lastIndex * termOnly + subjectsWidth <= available;
+  if (lastIndex <= countFitting(available, getMinWidth) && fitsSubject)
     return { ...layOutUnfolded(available, cells, needs), foldWidth };
 
   const findFirst = (count: number): number => {
@@ -474,7 +538,7 @@ function layOutIndexColumns(available: number, cells: CellWidths, needs: LogGrid
   };
   const placeRange = (folds: number) => {
     const space = available - folds * foldWidth;
-    let count = Math.max(2, Math.min(Math.max(3, differing), Math.floor(space / termOnly)));
+    let count = Math.max(2, Math.min(Math.max(3, differing), Math.floor((space - subjectsWidth) / termOnly)));
     while (count < lastIndex && measureRange(count + 1) <= space) count++;
     return { first: findFirst(count), count };
   };
@@ -484,7 +548,7 @@ function layOutIndexColumns(available: number, cells: CellWidths, needs: LogGrid
   const { first, count } = from === null && atEnd.first + atEnd.count > endIndex ? atEnd : placeRange(2);
   const last = first + count - 1;
   const folds = Number(first > 1) + Number(last < endIndex);
-  const columnWidths = divideSpace(available - folds * foldWidth, listIndexes(first, last).map(getLetters), cells);
+  const columnWidths = divideSpace(available - folds * foldWidth, listIndexes(first, last), cells, needs);
   return { first, last, columnWidths, foldWidth, used: available };
 }
 

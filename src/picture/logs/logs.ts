@@ -9,7 +9,7 @@ import { computeGridRequirements, createColumnContext } from './grid-requirement
 import { drawLogCell, type LogCell } from './log-cell.ts';
 import { type ColumnContext, drawSideCells, drawSideHeadings } from './log-columns.ts';
 import { countStoredEntries } from './log-counts.ts';
-import { getReplicationFlow, listLogRows } from './log-facts.ts';
+import { getReplicationFlow, type LogRowData, listLogRows } from './log-facts.ts';
 import {
   getColumnEndX,
   getColumnWidth,
@@ -55,7 +55,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     cells: hidden.log.includes(rowData.address) ? [] : listCells(table, rowData, row, requirements, lettering),
   }));
 
-  const history = options.history?.draw(grid, rows, hasTwoTallies(options)) ?? { marks: [] };
+  const history = options.history?.draw(grid, drawnRows, hasTwoTallies(options)) ?? { marks: [] };
   const footer = drawFooter(table, drawnRows, history);
   const cards = rows.flatMap(({ address, member }, row) =>
     hidden.log.includes(address)
@@ -72,9 +72,11 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     groupAt(ORIGIN, [...history.marks, ...footer.notes], { key: 'history', meaning: { kind: 'remark' } }),
     alignWith('entries', [
       ...withMeaning({ kind: 'subject' }, drawRanges(table)),
-      ...withMeaning({ kind: 'violation' }, drawViolations(table)),
+      ...withMeaning({ kind: 'violation' }, drawViolations(table, drawnRows)),
     ]),
   ];
+  const givesUpReplaced = ({ address }: LogRowData): boolean =>
+    footer.showsReplacedEntry === true || (lettering.isStacked && history.signedServers?.includes(address) === true);
   const hasCommitBars = !hidden.commitment && options.columns?.commitIndex !== false && indexes.length > 0;
   return {
     grid,
@@ -82,7 +84,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     counts,
     tallies,
     backdrop: [...drawSelectionBand(table), alignWith('entries', drawFocusBands(table))],
-    rows: footer.showsReplacedEntry === true ? drawnRows.map(withoutReplacedEntries) : drawnRows,
+    rows: drawnRows.map((row) => (givesUpReplaced(row) ? withoutReplacedEntries(row) : row)),
     marks: layers,
     pointers: hasCommitBars ? rows.flatMap(({ member }, row) => drawCommitBar(grid, row, member.raft)) : [],
   };

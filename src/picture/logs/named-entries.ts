@@ -41,7 +41,9 @@ export function findNamedEntries(view: MomentView, context: TextContext): NamedE
     const start = Math.max(log.baseIndex, log.lastIndex - SEARCHED_ENTRIES) + 1;
     for (const [offset, { command }] of entriesOf(log.range(start, SEARCHED_ENTRIES)).entries()) {
       const isQuoted = command.kind === 'client' && text.includes(`“${formatOperation(command.operation)}”`);
-      if (isQuoted || words.has(formatCommandLabel(command)))
+      const isJoint = command.kind === 'configuration' && command.configuration.old !== null;
+      const isNamedJoint = isJoint && text.includes(context.texts.table.changes.joint);
+      if (isQuoted || isNamedJoint || words.has(formatCommandLabel(command)))
         ranges.push({ first: start + offset, last: start + offset });
     }
   }

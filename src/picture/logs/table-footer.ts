@@ -5,8 +5,8 @@ import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt } from '../marks/mark.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
 import { drawCellFrame, isInRanges } from './cell-frames.ts';
+import { drawStoredCounts, needsSecondLine } from './count-line.ts';
 import { type FooterLayout, layOutFooter } from './footer-layout.ts';
-import { drawStoredCounts, needsSecondLine } from './log-counts.ts';
 import { COUNT_LINE_HEIGHT, type LogGrid } from './log-grid.ts';
 import { drawKey } from './table-key.ts';
 import { CAPTION_INSET, isIndexShown, type TableNote } from './table-note.ts';
@@ -84,9 +84,11 @@ function drawCaption(caption: string, [y]: FooterLayout['freeLines'], { width }:
 }
 
 /** Returns the index whose count has priority if not all counts fit. */
-function pickPriorityIndex({ focus, counts }: TableContext): number {
+function pickPriorityIndex(table: TableContext): number {
+  const { focus, counts, tallyDrawing } = table;
+  const subject = hasTwoTallies(table) ? tallyDrawing?.index : focus?.entries[0]?.index;
   const count =
-    counts.find(({ index }) => index === focus?.entries[0]?.index) ??
+    counts.find(({ index }) => index === subject) ??
     counts.findLast(({ isOlderTerm }) => isOlderTerm) ??
     counts.find(({ isLocked }) => !isLocked) ??
     counts.at(-1);

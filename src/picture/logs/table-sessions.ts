@@ -1,15 +1,19 @@
+import { at } from '#base/assert.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { type ClientSession, sortResponsesByLogIndex } from '#engine/cluster/sessions.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import type { Entry } from '#raft/log.ts';
 import { formatCommandResult } from '#texts/describe/events/message.ts';
 import type { SessionHistory, SkippedEntry } from '#timeline/history/session-history.ts';
 import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
+import type { Box, Size } from '../layout/point.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { type FigureMark, withMeaning } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { drawCellSign, placeCellSign } from './cell-sign.ts';
+import { drawCellSign, placeCellSigns } from './cell-sign.ts';
+import type { RowWithCells } from './log-cell.ts';
 import type { LogRowData } from './log-facts.ts';
 import { getLogCellBox, getRowMiddleY, type LogGrid, NARROW_TABLE_WIDTH } from './log-grid.ts';
 import { describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
@@ -19,11 +23,17 @@ import { describeMarks, isIndexShown, outlineCells, type TableNote } from './tab
 export interface SessionView extends Pick<FigureInput, 'name' | 'texts' | 'hidden'> {
   readonly spec: ClusterSpec;
   readonly history: SessionHistory;
+  /** The server whose sessions are the subject. */
+  readonly sessionUser: Address | null;
 }
 
-const COLUMN_WIDTHS = { narrow: 76, wide: 118, withLastUse: 176 };
+const COLUMN_WIDTHS = { narrow: 80, wide: 122, withLastUse: 180 };
 const INSET = 6;
 const LINE_HEIGHT = 14;
+const LINE_GAP = 2;
+const LARGE_FONT_SIZES = [FontSize.note, FontSize.body];
+/** Keeps the column clear of the commit bars, and of the signs on the last entries. */
+const MARGIN = 7;
 const MAX_ANSWER_LETTERS = 8;
 /** A command of this length fits into a cell together with its number. */
 const SHORT_COMMAND_LETTERS = 3;
@@ -53,6 +63,8 @@ export function formatCommandNumber({ command }: Entry, { spec, history, name }:
 interface SessionItem {
   /** Ever shorter. */
   readonly forms: readonly string[];
+  /** The shortest form that leaves nothing out. */
+  readonly essential: string;
   readonly isExpired: boolean;
 }
 
@@ -61,100 +73,110 @@ function nameSession(id: number, { history, name, texts }: SessionView): string 
   return client === undefined ? texts.memory.session(id) : name(client);
 }
 
-function listSessionForms(id: number, session: ClientSession | undefined, view: SessionView): string[] {
+function describeSession(
+  id: number,
+  session: ClientSession | undefined,
+  view: SessionView,
+): Omit<SessionItem, 'isExpired'> {
   const { spec, texts } = view;
   const owner = nameSession(id, view);
-  if (session === undefined) return [owner];
+  if (session === undefined) return { forms: [owner], essential: owner };
 
   const forms = [owner];
+  let essential = owner;
   const last = sortResponsesByLogIndex(session.responses).at(-1);
   if (last !== undefined) {
     const command = `${owner} #${last.sequence}`;
     const answer = truncateWithEllipsis(formatCommandResult(last.result, texts), MAX_ANSWER_LETTERS);
-    forms.unshift(texts.memory.gave(command, answer), `${command}: ${answer}`, command);
+    essential = `${command}: ${answer}`;
+    forms.unshift(texts.memory.gave(command, answer), essential, command);
   }
-  if (spec.raft.sessionLimit === 0) return forms;
-  return [...forms.slice(0, 3).map((form) => texts.memory.lastUsed(form, session.usedIndex)), ...forms];
+  if (spec.raft.sessionLimit === 0) return { forms, essential };
+
+  const withLastUse = (form: string): string => texts.memory.lastUsed(form, session.usedIndex);
+  return { forms: [...forms.slice(0, 3).map(withLastUse), ...forms], essential: withLastUse(essential) };
 }
 
 /** Lists the session that expired last, and then the open ones, the least recently used first. */
 function listSessionItems({ address, member: { machine } }: LogRowData, view: SessionView): SessionItem[] {
   const open = [...machine.sessions.values()].sort((a, b) => a.usedIndex - b.usedIndex);
-  const items = open.map((session) => ({ forms: listSessionForms(session.id, session, view), isExpired: false }));
+  const items = open.map((session) => ({ ...describeSession(session.id, session, view), isExpired: false }));
 
   const expired = view.history.expired.findLast((each) => each.address === address && !machine.sessions.has(each.id));
-  if (expired !== undefined)
-    items.unshift({ forms: listSessionForms(expired.id, expired.session, view), isExpired: true });
+  if (expired !== undefined) items.unshift({ ...describeSession(expired.id, expired.session, view), isExpired: true });
   return items;
 }
 
-function measure(label: string): number {
-  return estimateTextWidth(label, FontSize.caption);
+function measure(label: string, size: number = FontSize.caption): number {
+  return estimateTextWidth(label, size);
 }
 
-function drawSessionLabel(x: number, y: number, label: string, isExpired: boolean): FigureMark[] {
-  if (!isExpired) return [captionAt(x, y, label, { ink: 'text' })];
-  const strike = horizontalLine(x - 1, x + measure(label), y, { stroke: 'accent', className: 'session-expired' });
-  return [strike, captionAt(x, y, label, { ink: 'accent-text' })];
+function drawSessionLabel(x: number, y: number, label: string, size: number, isExpired: boolean): FigureMark[] {
+  if (!isExpired) return [captionAt(x, y, label, { ink: 'text', size, isStrong: size > FontSize.caption })];
+  const strike = horizontalLine(x - 1, x + measure(label, size), y, { stroke: 'accent', className: 'session-expired' });
+  return [strike, captionAt(x, y, label, { ink: 'accent-text', size })];
+}
+
+/** Returns the largest font in which each session of every server has a line, and keeps its stored answer. */
+function chooseSessionFont(lists: readonly (readonly SessionItem[])[], { width, height }: Size): number {
+  const fits = (size: number): boolean =>
+    lists.every(
+      (items) =>
+        items.length * (size + LINE_GAP) <= height &&
+        items.every(({ essential }) => measure(essential, size) <= width - 2),
+    );
+  return LARGE_FONT_SIZES.find(fits) ?? FontSize.caption;
 }
 
 /** Gives each session a line if the row is high enough. Otherwise they share lines, and the rest are counted. */
-function drawSessionItems(
-  items: readonly SessionItem[],
-  x: number,
-  middle: number,
-  width: number,
-  height: number,
-): FigureMark[] {
-  const maxLines = Math.max(1, Math.floor(height / LINE_HEIGHT));
-  const nameWidth = Math.max(...items.map(({ forms }) => measure(forms.at(-1) ?? ''))) + INSET;
+function drawSessionItems(items: readonly SessionItem[], { x, y, width, height }: Box, size: number): FigureMark[] {
+  const lineHeight = size + LINE_GAP;
+  const maxLines = Math.max(1, Math.floor(height / lineHeight));
+  const nameWidth = Math.max(...items.map(({ forms }) => measure(forms.at(-1) ?? '', size))) + INSET;
   const perLine = Math.min(Math.ceil(items.length / maxLines), Math.max(1, Math.floor(width / nameWidth)));
   const places = perLine * maxLines;
 
-  const shown = items.slice(-places);
+  const shown: Pick<SessionItem, 'forms' | 'isExpired'>[] = items.slice(-places);
   if (items.length > places) shown[0] = { forms: [`+${items.length - places + 1}`], isExpired: false };
 
-  const top = middle - ((Math.ceil(shown.length / perLine) - 1) * LINE_HEIGHT) / 2;
+  const top = y + (height - (Math.ceil(shown.length / perLine) - 1) * lineHeight) / 2;
   const placeWidth = width / perLine;
   return shown.flatMap(({ forms, isExpired }, index) => {
-    const label = forms.find((form) => measure(form) <= placeWidth - 2) ?? '…';
-    return drawSessionLabel(
-      x + (index % perLine) * placeWidth,
-      top + Math.floor(index / perLine) * LINE_HEIGHT,
-      label,
-      isExpired,
-    );
+    const label = forms.find((form) => measure(form, size) <= placeWidth - 2) ?? '…';
+    const labelX = x + (index % perLine) * placeWidth;
+    return drawSessionLabel(labelX, top + Math.floor(index / perLine) * lineHeight, label, size, isExpired);
   });
 }
 
+/** Where sessions are the subject, the server that has used them has an accented frame. */
 export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
-  const { name, texts, hidden } = view;
+  const { name, texts, hidden, sessionUser } = view;
   const column = grid.sideColumns.find(({ id }) => id === 'sessions');
   if (column === undefined) return { marks: [] };
-  const x = column.x + INSET;
 
-  const marks = rows.flatMap((rowData, row): FigureMark[] => {
-    const y = getRowMiddleY(grid, row);
-    if (hidden.commitment) return [captionAt(x, y, '?', { meaning: { kind: 'hidden' } })];
-    const items = listSessionItems(rowData, view);
+  const frameSize = { width: column.width - MARGIN, height: grid.rowHeight - 3 };
+  const textSize = { ...frameSize, width: frameSize.width - INSET };
+  const lists = rows.map((rowData) => listSessionItems(rowData, view));
+  const size = chooseSessionFont(lists, textSize);
+
+  const marks = rows.flatMap(({ address }, row): FigureMark[] => {
+    const middle = getRowMiddleY(grid, row);
+    if (hidden.commitment) return [captionAt(column.x + INSET, middle, '?', { meaning: { kind: 'hidden' } })];
+    const items = at(lists, row);
     if (items.length === 0) return [];
 
-    const height = grid.rowHeight - 3;
-    const frame: FigureMark = {
-      kind: 'rect',
-      x: column.x + 2,
-      y: y - height / 2,
-      width: column.width - 2,
-      height,
-      radius: 4,
-      fill: 'region',
-    };
+    const corner = { x: column.x + MARGIN - 1, y: middle - frameSize.height / 2 };
+    const isSubject = address === sessionUser;
+    const style = isSubject
+      ? ({ fill: 'lit', stroke: 'accent', thickness: 2 } as const)
+      : ({ fill: 'region' } as const);
+    const frame: FigureMark = { kind: 'rect', ...corner, ...frameSize, radius: 4, ...style };
+    const words = drawSessionItems(items, { x: corner.x + INSET - 1, y: corner.y, ...textSize }, size);
+
     const spoken = items.map(({ forms: [form = ''], isExpired }) => (isExpired ? texts.memory.expired(form) : form));
-    const label = texts.memory.sessionsOf(name(rowData.address), spoken.join('; '));
-    const inside = [frame, ...drawSessionItems(items, x, y, column.width - INSET, height)];
-    return withMeaning({ kind: 'sessions', server: rowData.address }, [
-      describeMarks(inside, 'column-sessions', label),
-    ]);
+    const label = texts.memory.sessionsOf(name(address), spoken.join('; '));
+    const meaning: Meaning = { kind: 'sessions', also: isSubject ? 'usedSessions' : undefined, server: address };
+    return withMeaning(meaning, [describeMarks([frame, ...words], 'column-sessions', label)]);
   });
   return { marks };
 }
@@ -181,7 +203,7 @@ export function drawEviction(grid: LogGrid, rows: readonly LogRowData[], view: S
 }
 
 /** Signs each entry that its server has skipped. Until a later entry is applied, it is tied to its original. */
-export function drawSkippedEntries(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
+export function drawSkippedEntries(grid: LogGrid, rows: readonly RowWithCells[], view: SessionView): TableNote {
   const { history, name, texts } = view;
   const describe = ({ address, index, originalIndex }: SkippedEntry): string =>
     originalIndex === null
@@ -195,7 +217,7 @@ export function drawSkippedEntries(grid: LogGrid, rows: readonly LogRowData[], v
     const row = rows.findIndex(({ address }) => address === skipped.address);
     if (!isIndexShown(grid, skipped.index) || rows[row]?.member.raft.log.entryAt(skipped.index) === undefined) continue;
 
-    const { scale, ...middle } = placeCellSign(grid, row, skipped.index);
+    const { scale, ...middle } = at(placeCellSigns(grid, rows, row, [skipped.index]), 0);
     const sign = drawCellSign('skipped', middle);
     const meaning: Meaning = { kind: 'skipped', server: skipped.address, index: skipped.index };
     marks.push(describeMarks([{ ...sign, scale, meaning }], 'skipped-entry', describe(skipped)));

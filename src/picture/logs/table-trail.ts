@@ -8,9 +8,9 @@ import { countDisplayColumns, estimateTextWidth } from '../layout/text-metrics.t
 import { type FigureMark, groupAt, labelAt, withMeaning } from '../marks/mark.ts';
 import { inGeneral, type Meaning } from '../marks/meaning.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
-import { drawCellSign, MIN_SIGNED_CELL_WIDTH, placeCellSign } from './cell-sign.ts';
+import { drawCellSign, MIN_SIGNED_CELL_WIDTH, placeCellSigns } from './cell-sign.ts';
 import { drawEntryCell } from './entry-cell.ts';
-import type { LogCell } from './log-cell.ts';
+import type { LogCell, RowWithCells } from './log-cell.ts';
 import type { LogRowData } from './log-facts.ts';
 import { getColumnEndX, getLogCellBox, type LogGrid, MONO_LETTER_WIDTH } from './log-grid.ts';
 import { CAPTION_INSET, describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
@@ -30,7 +30,7 @@ const REPLACED_CELL = { height: 17, padding: 24 };
 export function drawSearch(
   search: MatchSearch,
   grid: LogGrid,
-  rows: readonly LogRowData[],
+  rows: readonly RowWithCells[],
   { name, texts }: TextContext,
 ): TableNote {
   const { rejected, matched } = search;
@@ -42,7 +42,7 @@ export function drawSearch(
   const rejections = texts.trail.rejected(follower, rejected.join(texts.common.signs.name));
   const label = matched === null || matched === 0 ? rejections : texts.trail.matched(rejections, matched);
 
-  const points = indexes.map((index) => placeCellSign(grid, row, index));
+  const points = placeCellSigns(grid, rows, row, indexes);
   const marks = points.flatMap((point, position) => {
     const index = at(indexes, position);
     const outcome = index === matched ? 'matched' : 'rejected';
@@ -55,7 +55,8 @@ export function drawSearch(
     marks.unshift(outlineCells(grid, row, Math.min(...indexes), Math.max(...indexes)));
 
   // A single rejection leaves the line below the logs to its reason.
-  return { marks: [describeMarks(marks, 'trail-search', label)], caption: rejected.length > 1 ? label : undefined };
+  const caption = rejected.length > 1 ? label : undefined;
+  return { marks: [describeMarks(marks, 'trail-search', label)], caption, signedServers: [search.follower] };
 }
 
 function drawStepBack(from: Point | undefined, to: Point): FigureMark[] {

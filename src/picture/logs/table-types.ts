@@ -49,6 +49,8 @@ export interface TableLayers {
   readonly firstActiveTerm?: number;
   /** The log index that the headline is about. */
   readonly subjectIndex?: number | undefined;
+  /** The indexes of the single entries that a paused moment is about, the most important first. */
+  readonly subjectIndexes?: readonly number[];
   /** The log index of the violation that the headline reports. */
   readonly violatedIndex?: number | undefined;
   /** The invariants that the current step violates. */

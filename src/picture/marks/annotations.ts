@@ -34,7 +34,6 @@ import {
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { getMessageAppearance, withoutLabel } from '../messages/message-appearance.ts';
 import { drawMessageGlyph, getGlyphHalfSize } from '../messages/message-glyph.ts';
-import { listLanesOfHost } from '../messages/message-lane.ts';
 import {
   type FigureMark,
   groupAt,
@@ -45,13 +44,21 @@ import {
   type TextMark,
 } from './mark.ts';
 import type { MarkRole, Meaning } from './meaning.ts';
-import { type Annotation, isClearOfLanes, listClientTagPositions, NOTE_TEXT, type TagOption, toTag } from './tags.ts';
+import {
+  type Annotation,
+  listClientTagPositions,
+  NOTE_TEXT,
+  rankStatusSides,
+  type TagOption,
+  toStatusTag,
+} from './tags.ts';
 
 const POINT_OWNER_RADIUS = 4;
 const RIVAL_MARGIN = 4;
 /** Unless its owner is this much nearer than any rival, an annotation is tied to it. */
 export const OWNER_LEAD = 4;
 const CLIENT_MARGIN = 14;
+const ROLE_WORD_GAP = 24;
 /** A line of text is this much taller than its tag, at the top and at the bottom. */
 const TEXT_OVERHANG = 2;
 /** Turning an annotation by one radian around its owner is as bad as moving it this far away. */
@@ -77,7 +84,10 @@ export class AnnotationLayout {
   isCrowded = false;
   /** The messages of a paused picture, which are drawn on top of the annotations. */
   readonly glyphs: readonly Box[];
+  /** Whether the subject's label has found no place. */
+  lacksSubject = false;
   private readonly layout: ClusterLayout;
+  private readonly roleWords: Box[] = [];
 
   constructor(layout: ClusterLayout, taken: OccupiedAreas, isCompact = false, glyphs: readonly Box[] = []) {
     this.layout = layout;
@@ -98,16 +108,42 @@ export class AnnotationLayout {
     return middle;
   }
 
-  /** Like `add`, but avoids the picture's last line, where a bold word reads as a heading of the table below. */
-  addAboveLastLine(owner: Address, className: string, forms: readonly Annotation[], meaning: MarkRole): Point | null {
+  /**
+   * Adds a server's role. It never stands in one line with another server's, since the two would read as a phrase, and
+   * avoids the picture's last line, where a bold word reads as a heading of the table below.
+   */
+  addRoleWord(owner: Address, forms: readonly Annotation[], meaning: MarkRole): void {
     const { width, height } = this.layout.ring;
     const lastLine = { x: 0, y: height - FONT_SIZE, width, height: FONT_SIZE };
+    const otherWords = this.roleWords.map((box) => expandBox(box, ROLE_WORD_GAP, 0));
+    const attempts = [
+      { cuts: this.taken.cuts, avoided: [lastLine, ...otherWords] },
+      { cuts: this.taken.cuts, avoided: otherWords },
+      { cuts: [], avoided: otherWords },
+    ];
 
-    for (const form of forms) {
-      const box = this.findFreeBox(owner, form, this.taken.cuts, [lastLine]);
-      if (box !== null) return this.placeAtOwner(owner, box, className, form, meaning);
+    for (const { cuts, avoided } of attempts) {
+      for (const form of forms) {
+        const box = this.findFreeBox(owner, form, cuts, avoided);
+        if (box === null) continue;
+        this.roleWords.push(box);
+        this.placeAtOwner(owner, box, 'role-word', form, meaning);
+        return;
+      }
     }
-    return this.add(owner, className, forms, meaning);
+    if (forms.length > 0) this.isCrowded = true;
+  }
+
+  /** Like `add`, but never below a message. */
+  addUncovered(owner: Address, className: string, forms: readonly Annotation[], meaning: MarkRole): Point | null {
+    for (const cuts of [this.taken.cuts, []]) {
+      for (const form of forms) {
+        const box = this.findFreeBox(owner, form, cuts, this.glyphs);
+        if (box !== null) return this.placeAtOwner(owner, box, className, form, meaning);
+      }
+    }
+    this.isCrowded = true;
+    return null;
   }
 
   /** Like `add`, but the annotation never touches these points of cut lines. */
@@ -273,6 +309,7 @@ const FONT_SIZE = FontSize.label;
 const LINE_GAP = 2;
 /** The position after a comma, except inside a list of names or commands, such as "P3, P4" or "x=1, x=2, +1". */
 const PHRASE_BOUNDARY = /(?<=, |，)(?!(?:[A-Z+]\d+|\w+=\w+)(?:,|$))/;
+const MAX_STATUS_WIDTH = 120;
 const MAX_STATUS_HEIGHT = 2 * (FONT_SIZE + LINE_GAP);
 
 /** Returns variants of a text annotation in order of preference: wrapped ever narrower. */
@@ -319,28 +356,32 @@ function wrapWholeWords(content: string, maxWidth: number): string[] {
   return lines;
 }
 
-/** Attaches a client's status to its box. Where space is short, it leaves out the command. */
+/**
+ * Attaches a client's status to its box. The side depends on the layout alone, so a status stays there when its words
+ * change or messages pass. Where that side is short of space, it leaves out the command before it tries the next.
+ */
 export function addClientStatus(
   annotations: AnnotationLayout,
   client: ClientMember,
   context: ClusterDrawContext,
 ): void {
   const { address } = client;
+  const { layout } = context;
   const { whole, short, isEssential } = describeClientStatus(client, context);
-  const options = [whole, short]
+  const tags = [whole, short]
     .flatMap((status) => buildTextAnnotationVariants(status, { ink: 'text' }))
-    .filter(({ height }) => height <= MAX_STATUS_HEIGHT)
-    .map((form) => toTag(form, 'line'))
-    .flatMap((tag) => listClientTagPositions(context.layout, address, tag).map((middle) => ({ tag, middle })));
+    .filter(({ width, height }) => width <= MAX_STATUS_WIDTH && height <= MAX_STATUS_HEIGHT)
+    .map(toStatusTag);
+  if (tags.length === 0) return;
 
   const hasRoom = ({ middle, tag }: TagOption): boolean => annotations.hasRoomForTag(address, middle, tag);
-  const server = client.pending.first?.server ?? client.finished.get(client.finished.length - 1)?.server;
-  const lanes = listLanesOfHost(context.layout, address, server === undefined ? [] : [server]);
+  const options = rankStatusSides(layout, address).flatMap((side) =>
+    tags.flatMap((tag) => listClientTagPositions(layout, address, tag, side).map((middle) => ({ tag, middle }))),
+  );
   const isBesideArrows = ({ middle, tag }: TagOption): boolean =>
     !isOnArrow(boxAround(middle, { width: tag.width / 2, height: tag.height / 2 }), annotations.taken);
-  const isFree = (option: TagOption): boolean => hasRoom(option) && isBesideArrows(option);
 
-  let chosen = options.find((option) => isFree(option) && isClearOfLanes(option, lanes)) ?? options.find(isFree);
+  let chosen = options.find((option) => hasRoom(option) && isBesideArrows(option));
   if (isEssential === true) chosen ??= options.find(hasRoom);
   if (chosen !== undefined)
     annotations.addTag(chosen, 'client-words', whole, { kind: 'clientStatus', server: address, value: whole });

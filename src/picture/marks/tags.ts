@@ -1,9 +1,10 @@
 import { clamp } from '#base/clamp.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import { type ClusterLayout, getHostPosition } from '../cluster/cluster-layout.ts';
+import { type ClusterLayout, getAreasOccupiedByHosts, getHostPosition, isAreaFree } from '../cluster/cluster-layout.ts';
 import { clientBox, OUTER_RADIUS } from '../cluster/ring.ts';
 import { type Box, boxAround, ORIGIN, type Point, type Size } from '../layout/point.ts';
-import { doesLaneCross, type MessageLane } from '../messages/message-lane.ts';
+import { doesLaneCross, listLanesOfHost, type MessageLane } from '../messages/message-lane.ts';
 import type { ColourToken, FigureMark, RectMark } from './mark.ts';
 
 /** A tag is a label at its owner's shape: a candidate's votes or a client's status. */
@@ -21,6 +22,16 @@ export interface TagOption {
 
 const TAG_PADDING = 3;
 const CLIENT_TAG_GAP = 3;
+const STATUS_PADDING = { x: 2, y: 1.5 };
+/** The sizes of a long status in two lines, of a short one in one line, and of a single word. */
+const STATUS_SIZES: readonly Size[] = [
+  { width: 80, height: 33 },
+  { width: 72, height: 18 },
+  { width: 54, height: 18 },
+];
+/** A side that messages pass is worse than the next smaller size. The inner one also has the line to the awaited server. */
+const LANE_COST = 1.5;
+const NO_ROOM_COST = 100;
 
 /** A tag avoids lanes whether or not messages are on them, so that it does not move when one is sent. */
 export function isClearOfLanes({ middle, tag }: TagOption, lanes: readonly MessageLane[], margin = 0): boolean {
@@ -62,19 +73,52 @@ export function listServerTagPositions(
   };
 }
 
-/** Returns the centres for a tag on each side of a client's box. The tag touches the box only as a last resort. */
-export function listClientTagPositions(layout: ClusterLayout, client: Address, tag: Size): Point[] {
-  return [CLIENT_TAG_GAP, 0].flatMap((gap) => listPositionsAtGap(layout, client, tag, gap));
+/** A status has a frame, and so needs more padding than a note. */
+export function toStatusTag({ width, height, marks }: Annotation): Annotation {
+  return toTag({ width: width + 2 * STATUS_PADDING.x, height: height + 2 * STATUS_PADDING.y, marks }, 'line');
 }
 
-/** The sides away from the client's messages come first. */
-function listPositionsAtGap(layout: ClusterLayout, client: Address, tag: Size, gap: number): Point[] {
+/** The sides of a client's box, as seen from the ring's centre. Those away from its messages come first. */
+const CLIENT_SIDES = ['outer', 'far', 'near', 'inner'] as const;
+type ClientSide = (typeof CLIENT_SIDES)[number];
+
+/** Returns the centres for a tag on one side of a client's box. The tag touches the box only as a last resort. */
+export function listClientTagPositions(layout: ClusterLayout, client: Address, tag: Size, side: ClientSide): Point[] {
   const { x, y } = getHostPosition(layout, client);
   const { center } = layout.ring;
   const box = clientBox(ORIGIN, layout.ring);
-  const dx = (x < center.x ? -1 : 1) * ((box.width + tag.width) / 2 + gap);
-  const dy = (y < center.y ? -1 : 1) * ((box.height + tag.height) / 2 + gap);
   const overhang = (tag.width - box.width) / 2;
-  const alignAt = (tagY: number): Point[] => [x, x - overhang, x + overhang].map((tagX) => ({ x: tagX, y: tagY }));
-  return [{ x: x + dx, y }, ...alignAt(y + dy), ...alignAt(y - dy), { x: x - dx, y }];
+  const direction = side === 'outer' || side === 'far' ? 1 : -1;
+
+  return [CLIENT_TAG_GAP, 0].flatMap((gap) => {
+    const dx = (x < center.x ? -direction : direction) * ((box.width + tag.width) / 2 + gap);
+    const dy = (y < center.y ? -direction : direction) * ((box.height + tag.height) / 2 + gap);
+    if (side === 'outer' || side === 'inner') return { x: x + dx, y };
+    return [x, x - overhang, x + overhang].map((tagX) => ({ x: tagX, y: y + dy }));
+  });
+}
+
+const getSideCache = weakMemoize((_: ClusterLayout) => new Map<Address, readonly ClientSide[]>());
+
+/** Ranks a client's sides by the size of the status that fits there, and by whether messages pass it. */
+export function rankStatusSides(layout: ClusterLayout, client: Address): readonly ClientSide[] {
+  const cached = getSideCache(layout).get(client);
+  if (cached !== undefined) return cached;
+
+  const hosts = getAreasOccupiedByHosts({ ...layout, clients: layout.clients.filter((other) => other !== client) });
+  const lanes = listLanesOfHost(layout, client);
+  const getCost = (side: ClientSide): number => {
+    const costs = STATUS_SIZES.flatMap((size, rank) =>
+      listClientTagPositions(layout, client, size, side)
+        .map((middle) => boxAround(middle, { width: size.width / 2, height: size.height / 2 }))
+        .filter((box) => isAreaFree(box, hosts))
+        .map((box) => rank + (lanes.some((lane) => doesLaneCross(lane, box)) ? LANE_COST : 0)),
+    );
+    return Math.min(NO_ROOM_COST, ...costs) + (side === 'inner' ? LANE_COST : 0);
+  };
+
+  const costs = CLIENT_SIDES.map((side) => ({ side, cost: getCost(side) }));
+  const sides = costs.sort((a, b) => a.cost - b.cost).map(({ side }) => side);
+  getSideCache(layout).set(client, sides);
+  return sides;
 }

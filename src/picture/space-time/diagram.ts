@@ -8,7 +8,16 @@ import { listMessageTransits, type MessageTransit } from '#timeline/history/mess
 import type { Timeline } from '#timeline/timeline.ts';
 import { captionAt, type FigureInput, listLaneAddresses, verticalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
-import { type Box, boxAround, boxesOverlap, interpolatePoint, ORIGIN } from '../layout/point.ts';
+import {
+  type Box,
+  boxAround,
+  boxesOverlap,
+  interpolatePoint,
+  minBy,
+  ORIGIN,
+  type Point,
+  segmentCrossesBox,
+} from '../layout/point.ts';
 import { estimateMaxTextWidth, estimateTextWidth } from '../layout/text-metrics.ts';
 import {
   type Figure,
@@ -44,6 +53,7 @@ const DEFAULT_WIDTH = 760;
 const LANE_HEIGHT = 52;
 const TIGHT_LANE_GAP = 20;
 const LANE_LABEL_GAP = 16;
+const LABEL_LINE_GAP = 6;
 const MIN_LABELLED_LINE_HEIGHT = 20;
 const TICK_LABEL_OFFSET = 12;
 const NOTES_OFFSET = 36;
@@ -426,10 +436,13 @@ function drawMessageLabels(
 
     // Half the label's size. The factor is above 0.5 because message names are in wide upper-case letters.
     const half = { width: estimateMaxTextWidth(label, FontSize.caption) * 0.7, height: 8 };
-    const position = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction)).find(({ x, y }) => {
+    const isFree = ({ x, y }: Point): boolean => {
       const isInside = x - half.width > frame.left && x + half.width < frame.right;
       return isInside && !taken.some((other) => boxesOverlap(boxAround({ x, y }, half), other));
-    });
+    };
+    const onLine = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction));
+    // A small protocol has few lines, and a name on its line is the clearest.
+    const position = message.type === 'Telling' ? onLine.find(isFree) : placeBesideLines(label, onLine, slants, isFree);
     if (position === undefined) return [];
 
     taken.push(boxAround(position, half));
@@ -438,6 +451,21 @@ function drawMessageLabels(
     const y = position.y + 4;
     return [{ kind: 'text', x: position.x, y, text: label, size: FontSize.caption, anchor: 'middle', hasHalo: true }];
   });
+}
+
+/** Returns the free position beside one of these points of a message's line at which the fewest lines cross its label. */
+function placeBesideLines(
+  label: string,
+  points: readonly Point[],
+  slants: readonly MessageLine[],
+  isFree: (middle: Point) => boolean,
+): Point | undefined {
+  const half = { width: estimateTextWidth(label, FontSize.caption) / 2, height: FontSize.caption / 2 };
+  const offset = half.width + LABEL_LINE_GAP;
+  const options = points.flatMap(({ x, y }) => [x - offset, x + offset].map((middle) => ({ x: middle, y })));
+  const countCrossings = (middle: Point): number =>
+    slants.filter(({ start, end }) => segmentCrossesBox(start, end, boxAround(middle, half))).length;
+  return minBy(options.filter(isFree), countCrossings);
 }
 
 function getLabelBox({ label, endX, labelY }: DiagramEventDot): Box {

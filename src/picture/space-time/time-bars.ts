@@ -258,9 +258,13 @@ class BarPainter implements TimeBars {
       const isFree = allBoxes.every((other) => other === box || !boxesOverlap({ ...box, x, width }, other));
       if (isFree && this.addLabel(x, box.y + box.height / 2, label, style)) return;
     }
-    // The reply arrives on the lane at the bar's end, so the label ends before it.
-    const x = clamp(box.x + box.width - width - LANE_CLEARANCE, this.frame.left, this.frame.right - width);
-    this.addLabel(x, getLaneY(this.frame, address) + 1, label, style);
+    // On the lane, the label would be struck through, and below it are the messages. So it goes above its bar if it can.
+    const x = clamp(box.x + (box.width - width) / 2, this.frame.left, this.frame.right - width);
+    const middle = box.y - LABEL_HEIGHT / 2 - 1;
+    const spaceAbove =
+      address === this.frame.addresses[0] ? box.y : this.frame.laneGap - box.height - 2 * LANE_CLEARANCE;
+    const hasSpaceAbove = spaceAbove >= LABEL_HEIGHT;
+    this.addLabel(x, hasSpaceAbove ? middle : getLaneY(this.frame, address) + 1, label, style);
   }
 
   drawOverlaps(): void {

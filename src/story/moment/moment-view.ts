@@ -8,8 +8,9 @@ import type { Address } from '#engine/simulation/types.ts';
 import type { EmphasisJson, FocusJson, StopJson } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findRecentSteps, type RecentSteps } from '../recent-steps.ts';
-import { findTrail, NO_TRAIL, type Trail } from '../trail.ts';
+import { findTrail, type MatchSearch, NO_TRAIL, type Trail } from '../trail.ts';
 import { listDecidingMessages, listDelivered } from './deciding-messages.ts';
+import { findReason, type Reason } from './reason.ts';
 import { findSubject, findSubjectCandidate, getAnswerFocus, getEmphasis, type Subject, type Topic } from './subject.ts';
 
 /** A moment of a run, and the way in which it is being read. */
@@ -40,6 +41,8 @@ export interface MomentView extends Pick<MomentViewInput, 'timeline' | 'step' | 
   readonly subject: Subject | null;
   /** The delivered messages that have decided the subject, its event's own first. */
   readonly messages: readonly ClusterEnvelope[];
+  /** Null while the picture moves, and while a question is open. */
+  readonly reason: Reason | null;
   readonly majorities: Majorities;
   readonly trail: Trail;
 }
@@ -61,7 +64,7 @@ export function deriveMomentView(input: MomentViewInput): MomentView {
     emphasis: hidden.outcomes ? {} : getEmphasis(topic),
     majorities: chooseMajorities(input, recent, topic, subject),
   };
-  if (isMoving || hidden.outcomes) return { ...view, messages: [], trail: NO_TRAIL };
+  if (isMoving || hidden.outcomes) return { ...view, messages: [], reason: null, trail: NO_TRAIL };
 
   let messages: ClusterEnvelope[] = [];
   if (topic.kind === 'event') messages = listDelivered(timeline, step);
@@ -70,7 +73,8 @@ export function deriveMomentView(input: MomentViewInput): MomentView {
   // A named event may lie before the previous stop.
   const sinceStep = subject?.namedFact === undefined ? recent.sinceStep : Math.min(recent.sinceStep, subject.step - 1);
   const trail = findTrail(timeline, topic.kind === 'event' ? step - 1 : sinceStep, step);
-  return { ...view, messages, trail: topic.kind === 'run' ? trail : keepTrailOfSubject(trail, { ...view, messages }) };
+  const keptTrail = topic.kind === 'run' ? trail : keepTrailOfSubject(trail, { ...view, messages });
+  return { ...view, messages, reason: findReason(view), trail: keptTrail };
 }
 
 function findToldSteps({ timeline, step, stops, topic }: MomentViewInput): RecentSteps {
@@ -129,9 +133,12 @@ function keepTrailOfSubject(
   const deposal = mayDepose && isDeciding(trail.deposal?.path.at(-1)) ? trail.deposal : null;
   // A stop that outlines entries is about those, and not about how they got there.
   const hasOutline = topic.kind === 'stop' && emphasis.ranges !== undefined;
+  // Once a later event is the subject, the crosses of a finished search would seem to reject the entries that it brought.
+  const isCurrent = ({ follower, matched, lastStep }: MatchSearch): boolean =>
+    matched === null || focused.includes(follower) || lastStep >= (subject?.step ?? 0);
   return {
     ...trail,
-    searches: trail.searches.filter(({ follower }) => !hasOutline && isAbout(follower)),
+    searches: trail.searches.filter((search) => !hasOutline && isAbout(search.follower) && isCurrent(search)),
     snapshots: trail.snapshots.filter(({ envelope }) => !hasOutline && isDeciding(envelope)),
     timerResets: trail.timerResets.filter(({ address }) => mayResetTimer && isAbout(address)),
     // The label of a withheld vote names the new disk itself.

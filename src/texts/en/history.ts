@@ -25,6 +25,18 @@ export const trail = {
   outsider: (leader: string) => `not in ${leader}’s configuration`,
 };
 
+/** Labels for the reasons that no message shows. */
+export const reasonLabels = {
+  timedOut: 'timed out',
+  timedOutAfter: (ms: string) => `timed out after ${ms}\u00a0ms`,
+  term: (from: number, to: number) => `term ${from} → ${to}`,
+  vote: (from: string, to: string) => `vote: ${from} → ${to}`,
+  role: (from: string, to: string) => `${from} → ${to}`,
+  faults: { Paused: 'frozen', Resumed: 'resumed', Restarted: 'restarted' },
+  order: (order: string) => `told to ${order}`,
+  restored: (count: number): string => (count === 1 ? 'connection restored' : 'connections restored'),
+};
+
 /** Texts for what a server remembers, or has forgotten. */
 export const memory = {
   session: (id: number) => `session ${id}`,
@@ -52,7 +64,6 @@ export const decisionLabels = {
   voteRequest: (term: number) => `RequestVote, term ${term}`,
   voteRequestTook: (ms: string) => `RequestVote took ${ms} ms`,
   leadershipLost: (command: string) => `${command} unknown`,
-  termChanged: (from: number, to: number) => `from term ${from} to ${to}`,
   newVote: (from: number, to: number) => `term ${to} > ${from}: free to vote again`,
   notVotedYet: (term: number) => `had not voted in term ${term}`,
   alreadyVoted: (candidate: string, term: number) => `voted for ${candidate} in term ${term}`,

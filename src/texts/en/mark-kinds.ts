@@ -379,6 +379,21 @@ export const markKinds = {
     title: '{server}’s election timer was reset',
     sentence: 'The short line shows where the timer stood when a vote or a new leader restarted it.',
   },
+  timedOut: {
+    name: 'Timed out',
+    title: '{server}’s election timer ran out',
+    sentence: 'The arrow shows the timer running down to zero. A vote or a message from a leader would have reset it.',
+  },
+  changed: {
+    name: 'Old → new',
+    title: '{server}: {value}',
+    sentence: 'The term, vote or role that {server} had before this event, and the one that it has now.',
+  },
+  usedSessions: {
+    name: 'Sessions in use',
+    title: '{server} has just used its sessions',
+    sentence: '{server} has opened a session, dropped one, or looked up a command to see whether it has already run.',
+  },
   violation: { name: 'Violation', sentence: 'This is involved in the violation of a safety rule.' },
   againstRaft: { name: 'Against Raft', sentence: 'Red marks what goes against Raft or violates a safety rule.' },
 

@@ -22,6 +22,17 @@ export const trail: Texts['trail'] = {
   outsider: (leader) => `不在 ${leader} 的配置中`,
 };
 
+export const reasonLabels: Texts['reasonLabels'] = {
+  timedOut: '已超时',
+  timedOutAfter: (ms) => `${ms}\u00a0ms 后超时`,
+  term: (from, to) => `任期 ${from} → ${to}`,
+  vote: (from, to) => `选票：${from} → ${to}`,
+  role: (from, to) => `${from} → ${to}`,
+  faults: { Paused: '已暂停', Resumed: '已恢复', Restarted: '已重启' },
+  order: (order) => `收到指令：${order}`,
+  restored: () => '链路已恢复',
+};
+
 export const memory: Texts['memory'] = {
   session: (id) => `会话 ${id}`,
   gave: (command, answer) => `${command} 返回“${answer}”`,
@@ -46,7 +57,6 @@ export const decisionLabels: Texts['decisionLabels'] = {
   voteRequest: (term) => `RequestVote，任期 ${term}`,
   voteRequestTook: (ms) => `RequestVote 用了 ${ms} ms`,
   leadershipLost: (command) => `${command} 结果未知`,
-  termChanged: (from, to) => `从任期 ${from} 到 ${to}`,
   newVote: (from, to) => `任期 ${to} > ${from}：可以再次投票`,
   notVotedYet: (term) => `此前在任期 ${term} 未投票`,
   alreadyVoted: (candidate, term) => `任期 ${term} 已投给 ${candidate}`,

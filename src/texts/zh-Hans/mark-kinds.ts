@@ -296,6 +296,21 @@ export const markKinds = {
     title: '{server} 的选举定时器被重置',
     sentence: '短线标出因投票或新领导者而重置之前，定时器所在的位置。',
   },
+  timedOut: {
+    name: '已超时',
+    title: '{server} 的选举定时器已到期',
+    sentence: '箭头表示定时器一路走到零。投出选票或收到领导者的消息，本可以重置它。',
+  },
+  changed: {
+    name: '旧 → 新',
+    title: '{server}：{value}',
+    sentence: '{server} 在这个事件之前的任期、选票或角色，以及现在的值。',
+  },
+  usedSessions: {
+    name: '用到的会话',
+    title: '{server} 刚用到它的会话',
+    sentence: '{server} 刚建立或丢弃了一个会话，或查过某条命令是否已经执行。',
+  },
   violation: { name: '违反安全规则', sentence: '这里与一次安全规则的违反有关。' },
   againstRaft: { name: '不符合 Raft', sentence: '红色标出不符合 Raft 或违反安全规则的地方。' },
 

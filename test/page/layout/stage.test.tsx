@@ -2,11 +2,15 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
+import StopFigureView from '#page/diagrams/stop-figure.tsx';
 import { arrangeStage } from '#page/layout/stage.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
 import { loadScriptStops } from '#page/script/open.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
+import { getStops } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
+import { loadTestScene } from '../../picture/moments.ts';
 import { app, applyActions, goToNextStop, mountLazyComponents, openSceneAt, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
@@ -93,4 +97,27 @@ it('keeps only the guess and the right answer, and then writes the comparison at
   await userEvent.click(document.querySelector('.answer') as HTMLElement);
   expect(listTexts('.answer b')).toEqual(['✗', '✓']);
   expect(listTexts('.log-relation').join()).toContain('2 ≠ 1');
+});
+
+it('shows the cluster at a stop that asks for it, in a scene that asks for the table alone', async () => {
+  const scene = await loadTestScene('repairing-logs');
+  const beats = getStops(scene).map((stop, index) =>
+    index === 2 ? { ...stop, focus: { ...stop.focus, table: 'beside' as const } } : stop,
+  );
+  const getMainPaneAt = (stop: number, stops: typeof beats): string => {
+    app().openScenario({ ...scene, beats: stops }, { kind: 'link' });
+    seekToStop(stop);
+    return getLayout(app(), 'laptop').main.active;
+  };
+
+  expect(getMainPaneAt(2, [...getStops(scene)])).toBe('logs');
+  expect(getMainPaneAt(2, beats)).toBe('cluster');
+  expect(getMainPaneAt(3, beats)).toBe('logs');
+});
+
+it('shows all three frames of a figure in a space that is too small for them', async () => {
+  await openSceneAt('old-term-trap');
+  seekToStop(getStops(app().scenario).findLastIndex(({ figure }) => figure?.frames.length === 3));
+  render(<StopFigureView />);
+  expect(listTexts('.frame-caption')).toHaveLength(3);
 });

@@ -176,8 +176,8 @@ it('keeps a client’s status clear of its box where there is room', () => {
   const layout = layOutAt(runWith(COMMAND), 300).layout;
   const client = [...layout.places.keys()].find(isClient) ?? 0;
   const box = expandBox(clientBox(getHostPosition(layout, client), layout.ring), 2);
-  const touches = listClientTagPositions(layout, client, { width: 60, height: 16 }).map((middle) =>
+  const touches = listClientTagPositions(layout, client, { width: 60, height: 16 }, 'far').map((middle) =>
     boxesOverlap(box, boxAround(middle, { width: 30, height: 8 })),
   );
-  expect(touches).toEqual([...Array<boolean>(8).fill(false), ...Array<boolean>(8).fill(true)]);
+  expect(touches).toEqual([false, false, false, true, true, true]);
 });

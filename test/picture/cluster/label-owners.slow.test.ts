@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { findHiddenValues, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
-import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
-import { readScript } from '#languages/script/describe/script.ts';
-import { listScriptStops } from '#languages/script/describe/script-stops.ts';
-import { en } from '#languages/script/texts/english.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { getHostPosition, layOutCluster } from '#picture/cluster/cluster-layout.ts';
 import { clientBox, SERVER_RADIUS } from '#picture/cluster/ring.ts';
-import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
+import type { FigureInput } from '#picture/figure-input.ts';
 import {
   type Box,
   boxAround,
@@ -24,13 +19,11 @@ import { getMessageLane } from '#picture/messages/message-lane.ts';
 import { getGlyphBox, layOutMessages } from '#picture/messages/message-layout.ts';
 import { createRingLayer } from '#picture/moment-layers.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
-import { getStops, type Scenario } from '#scenario/types.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
-import { Timeline } from '#timeline/timeline.ts';
 import { ALL_SCENES } from '../../scenes/answer-keys.ts';
 import { flatten, readTexts } from '../figure-inputs.ts';
 import { createFigureInputAt, loadTestScene } from '../moments.ts';
+import { listStopMoments } from '../stop-moments.ts';
 
 /** At every stop and answer, a label of the ring is nearer to its own server or message than to another, or tied to it. */
 
@@ -39,29 +32,6 @@ const SIZES: Readonly<Record<string, Size>> = {
   projector: { width: 330, height: 210 },
   phone: { width: 374, height: 270 },
 };
-
-function listMoments(scenario: Scenario): { readonly title: string; readonly input: FigureInput }[] {
-  const script = scenario.script && readScript(scenario.script.text, en);
-  const stops = script?.ok === true ? listScriptStops(script.value, en) : getStops(scenario);
-  const timeline = Timeline.of(scenarioToSpec(scenario));
-  const positions = simulateToLastStop(timeline, stops);
-
-  return stops.flatMap((stop, index) => {
-    const { asked, decided } = positions[index] ?? {};
-    if (asked === undefined || decided === undefined || stop.figure !== undefined) return [];
-
-    const hidden = stop.question === undefined ? NOTHING_HIDDEN : findHiddenValues(stop, timeline.worldAt(asked.step));
-    const input = { ...createFigureInput(scenario, timeline, asked, 0, en), hidden };
-    const atStop = { title: `stop ${index + 1}`, input: { ...input, topic: { kind: 'stop', stop } as const } };
-    if (stop.question === undefined) return atStop;
-
-    const answer = {
-      ...createFigureInput(scenario, timeline, decided, 0, en),
-      topic: { kind: 'answer', stop } as const,
-    };
-    return [atStop, { title: `answer ${index + 1}`, input: answer }];
-  });
-}
 
 /** Returns the box of the letters of a label, or null if it has none. */
 function measureLetters(label: FigureMark): Box | null {
@@ -148,7 +118,7 @@ function findProblems(input: FigureInput, size: Size): string[] {
 
 describe.each(ALL_SCENES)('$name', ({ id, variant }) => {
   it('has every label at its owner, and no note under a message', async () => {
-    const problems = listMoments(await loadTestScene(id, variant)).flatMap(({ title, input }) =>
+    const problems = listStopMoments(await loadTestScene(id, variant)).flatMap(({ title, input }) =>
       Object.entries(SIZES).flatMap(([screen, size]) =>
         findProblems(input, size).map((problem) => `${title}, ${screen}: ${problem}`),
       ),

@@ -52,10 +52,13 @@ function readCounts({ marks, grid }: LogsDrawing) {
       const hasLock = flatten(mark.marks).some(({ className }) => className === 'lock');
       const count = {
         term: Number(fill?.slice('edge-'.length)),
-        label: listTexts(mark.marks).join(', ').replace(SCOPE, '').replace('/', ' of '),
+        label: listTexts(mark.marks.filter(({ kind }) => kind === 'text'))
+          .join(', ')
+          .replace(SCOPE, '')
+          .replace('/', ' of '),
         hasLock,
       };
-      const isAbove = (cell: { x: number }): boolean => cell.x >= x && cell.x < x + width;
+      const isAbove = (cell: { x: number; width: number }): boolean => cell.x + cell.width > x && cell.x < x + width;
       return listIndexes(grid.first, grid.last)
         .filter((index) => isAbove(getLogCellBox(grid, 0, index)))
         .map((index) => ({ index, ...count }));
@@ -198,7 +201,8 @@ function listExpectedCounts({ grid }: LogsDrawing, world: World, committed: Read
     if (!hasLock && isOlder && isMajority(configuration, holders)) parts.push(en.table.olderTerm);
     // Other voters than these have committed it. tallies.test.ts checks that count.
     const label = hasLock && !isMajority(configuration, holders) ? null : parts.join(', ');
-    counts.push({ index, term, label, hasLock });
+    const hasOtherHolder = holders.some((holder) => listHalves(configuration).every((half) => !half.includes(holder)));
+    counts.push({ index, term, label, hasLock, hasOtherHolder });
   }
   return counts;
 }
@@ -222,8 +226,9 @@ function checkRandomRun(seed: number, broken: ClusterSpec['broken'], seen: Set<s
     const expected = listExpectedCounts(drawing, world, oracle.listCommitted(world, isSafe)).filter(isChecked);
     // A label that is wider than its column can crowd out the text of others.
     const isCrowded = [...expected, ...counts].some(({ label }) => /old|new/.test(label ?? ''));
-    const shown = expected.map((count, position) =>
-      count.label === null || (isCrowded && counts[position]?.label === '')
+    // A count that leaves out a copy is shown only if there is room to say whose configuration counts.
+    const shown = expected.map(({ hasOtherHolder, ...count }, position) =>
+      count.label === null || ((isCrowded || hasOtherHolder) && counts[position]?.label === '')
         ? { ...count, label: counts[position]?.label }
         : count,
     );

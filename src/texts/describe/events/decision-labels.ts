@@ -61,8 +61,6 @@ function describeElectionFact(fact: Fact, context: Context): DecisionLabels | nu
   switch (fact.type) {
     case 'MessageReceived':
       return describeRaceWithTimer(fact.envelope, context);
-    case 'TermChanged':
-      return { outcome: labels.termChanged(fact.from, fact.to) };
     case 'VoteDecided':
       return describeVote(fact, context);
     case 'PreVoteDecided':

@@ -1,0 +1,38 @@
+import type { LaneChange } from '#timeline/changes.ts';
+import type { TimeWindow } from './layout.ts';
+
+/** An election lasts a round trip, and would be a knot of lines in a window that spans several timeouts. */
+
+export interface Election {
+  /** The step at which the first server started an election for the term. */
+  readonly step: number;
+  readonly fromUs: number;
+  /** Null while nobody has won. */
+  readonly wonAtUs: number | null;
+}
+
+/** The window is this many times as long as the election, if the moment can be in it too. */
+const SPANS_PER_ELECTION = 3;
+/** The window has room for a round trip of this length while the election is open. */
+const MIN_ELECTION_US = 25_000;
+/** The shares of the window before the election and after the moment. */
+const MARGINS = { before: 0.3, after: 0.08 };
+
+/** Returns the election for the newest term at a step, or null if there has been none. */
+export function findLatestElection(changes: readonly LaneChange[], step: number): Election | null {
+  const past = changes.filter((change) => change.step <= step);
+  const term = past.findLast(({ role }) => role === 'candidate')?.term;
+  const first = past.find((change) => change.role === 'candidate' && change.term === term);
+  if (first === undefined) return null;
+
+  const win = past.find((change) => change.role === 'leader' && change.term === term);
+  return { step: first.step, fromUs: first.atUs, wonAtUs: win?.atUs ?? null };
+}
+
+/** Returns the shortest window that shows an election and the moment. Null unless that is shorter than `maxSpanUs`. */
+export function fitWindowToElection({ fromUs, wonAtUs }: Election, atUs: number, maxSpanUs: number): TimeWindow | null {
+  const electionUs = Math.max(MIN_ELECTION_US, (wonAtUs ?? atUs) - fromUs);
+  const withMomentUs = (atUs - fromUs) / (1 - MARGINS.before - MARGINS.after);
+  const spanUs = Math.round(Math.max(SPANS_PER_ELECTION * electionUs, withMomentUs));
+  return spanUs < maxSpanUs ? { fromUs: Math.round(fromUs - MARGINS.before * spanUs), spanUs } : null;
+}

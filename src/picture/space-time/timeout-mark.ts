@@ -1,0 +1,41 @@
+import type { TimeoutReason } from '#story/moment/reason.ts';
+import type { TextContext } from '#texts/types.ts';
+import { describeTimeout } from '../cluster/ring-reason.ts';
+import { captionAt, verticalLine } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { type FigureMark, withMeaning } from '../marks/mark.ts';
+import { NOTE_TEXT } from '../marks/tags.ts';
+import { getLaneY, type SpaceTimeFrame, timeToX } from './layout.ts';
+
+/** Bars lie above a lane, so the arrow runs below it. */
+const ARROW_OFFSET = 13;
+const LABEL_OFFSET = 23;
+const TICK_REACH = 4;
+const LABEL_GAP = 10;
+/** The length of the arrow of a timer that an action has fired. */
+const MIN_ARROW_LENGTH = 18;
+
+/** Draws the timer that has run out as an arrow below its server's lane, from when it was set to the timeout. */
+export function drawTimeout(frame: SpaceTimeFrame, reason: TimeoutReason, context: TextContext): FigureMark[] {
+  const { server, setAtUs, atUs } = reason;
+  const endX = timeToX(frame, atUs);
+  if (!frame.addresses.includes(server) || endX <= frame.left || endX > frame.right) return [];
+
+  const laneY = getLaneY(frame, server);
+  const y = laneY + Math.min(ARROW_OFFSET, frame.laneGap / 2);
+  const startX = Math.max(frame.left, Math.min(timeToX(frame, setAtUs ?? atUs), endX - MIN_ARROW_LENGTH));
+  const points = [startX, endX - 1].map((x) => ({ x, y }));
+  const marks: FigureMark[] = [
+    { kind: 'line', points, hasArrow: true, stroke: 'accent', thickness: 2.2 },
+    verticalLine(endX, y - TICK_REACH, y + TICK_REACH, { stroke: 'accent', thickness: 2.5 }),
+  ];
+
+  // The label ends before the timeout, where the vote requests leave.
+  const labels = [describeTimeout(reason, context), context.texts.reasonLabels.timedOut];
+  const label = labels.find((each) => endX - LABEL_GAP - estimateTextWidth(each, FontSize.caption) >= frame.left);
+  const labelY = frame.laneGap >= LABEL_OFFSET + ARROW_OFFSET ? laneY + LABEL_OFFSET : y;
+  if (label !== undefined)
+    marks.push(captionAt(endX - LABEL_GAP, labelY, label, { ...NOTE_TEXT, anchor: 'end', hasHalo: true }));
+  return withMeaning({ kind: 'timedOut', server }, marks);
+}

@@ -1,0 +1,206 @@
+import { at } from '#base/assert.ts';
+import { findRaftState, listServerHosts } from '#engine/cluster/hosts.ts';
+import { ELECTION_TIMER, type Fact, isClientOrder, isEditOrder, type World } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import type { Order } from '#raft/command.ts';
+import type { Role, Server } from '#raft/server.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { isScaffoldingStep } from '#timeline/source-map.ts';
+import { StepMark } from '#timeline/step-index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import type { StoryFact } from '../facts/types.ts';
+import { getEmphasis, type Subject, type Topic } from './subject.ts';
+
+/** What has brought a moment's subject about, where no message shows it and the state has no trace of it. */
+export type Reason =
+  | TimeoutReason
+  | { readonly kind: 'change'; readonly server: Address; readonly changes: readonly ValueChange[] }
+  | { readonly kind: 'fault'; readonly server: Address; readonly type: 'Paused' | 'Resumed' | 'Restarted' }
+  | { readonly kind: 'order'; readonly server: Address; readonly order: Order }
+  | { readonly kind: 'restored'; readonly links: readonly (readonly [Address, Address])[] }
+  /** The server has opened, expired or consulted a session. */
+  | { readonly kind: 'sessions'; readonly server: Address };
+
+export interface TimeoutReason {
+  readonly kind: 'timeout';
+  readonly server: Address;
+  /** When the election timer was last set. Null if an action has fired it early. */
+  readonly setAtUs: number | null;
+  readonly atUs: number;
+}
+
+export type ValueChange =
+  | { readonly value: 'term'; readonly from: number; readonly to: number }
+  | { readonly value: 'vote'; readonly from: Address | null; readonly to: Address | null }
+  | { readonly value: 'role'; readonly from: Role; readonly to: Role };
+
+interface ReasonInput {
+  readonly timeline: Timeline;
+  readonly step: number;
+  readonly sinceStep: number;
+  readonly topic: Topic;
+  readonly subject: Subject | null;
+}
+
+/** The value whose change a scene's event or a fact of the story is about. */
+const CHANGED_VALUES: Partial<Record<Fact['type'] | StoryFact['kind'], ValueChange['value']>> = {
+  TermChanged: 'term',
+  VoteDecided: 'vote',
+  RoleChanged: 'role',
+  follows: 'term',
+  votes: 'vote',
+  stepsDown: 'role',
+};
+
+const SERVER_CHANGES =
+  StepMark.roleChanged | StepMark.termChanged | StepMark.logChanged | StepMark.committed | StepMark.clientAnswered;
+
+export function findReason(input: ReasonInput): Reason | null {
+  const { timeline, step, topic, subject } = input;
+  if (timeline.spec.smallProtocol !== undefined) return null;
+
+  // A text that singles out entries is about those, whichever event it waits for.
+  const { entries, ranges, compare, event } = getEmphasis(topic);
+  const isAboutEntries = event === undefined && (entries ?? ranges ?? compare) !== undefined;
+  if (subject === null) return isAboutEntries ? null : findReasonAtTime(input);
+  if (isScaffoldingStep(timeline.spec, subject.step)) return null;
+
+  const sessions = readSessionUse(timeline, subject);
+  if (sessions !== null || isAboutEntries) return sessions;
+
+  // An answer explains what follows from an action, and its question has told of the action itself.
+  const action = topic.kind === 'answer' ? null : readAction(timeline, subject.step, step);
+  const value = findChangedValue(topic, subject);
+  // A timeout changes the role too, and is the reason for that.
+  const timeout = value === 'term' ? null : readTimeout(timeline, subject);
+  return action ?? timeout ?? readChange(input, subject, value);
+}
+
+/**
+ * A stop at a given time has no event of its own. It is about the one server that times out at that time, or else
+ * about the last action, unless a server has changed since.
+ */
+function findReasonAtTime({ timeline, step, sinceStep, topic }: ReasonInput): Reason | null {
+  if (topic.kind !== 'stop' || topic.stop.at === undefined) return null;
+
+  const trigger = triggerFromJson(topic.stop);
+  const timeouts = timeline.laneChanges
+    .filter((change) => change.step <= step && 'atUs' in trigger && change.atUs === trigger.atUs)
+    .flatMap((change) => readTimeout(timeline, { step: change.step, host: change.address }) ?? []);
+  if (timeouts.length > 0) return timeouts.length === 1 ? at(timeouts, 0) : null;
+
+  const lastChange = timeline.index.nearest(step + 1, SERVER_CHANGES, -1) ?? 0;
+  const actions = timeline.appliedActions.filter(
+    (action) => action.step > sinceStep && action.step >= lastChange && action.step <= step,
+  );
+  const latest = actions.at(-1);
+  return latest === undefined ? null : readAction(timeline, latest.step, step);
+}
+
+/** Returns the action of a step, for as long as its effect lasts. Crashes and cuts show in the state. */
+function readAction(timeline: Timeline, actionStep: number, shownStep: number): Reason | null {
+  const action = timeline.appliedActions.findLast(({ step }) => step === actionStep)?.action;
+  const facts = timeline.eventsOf(actionStep).map(({ fact }) => fact);
+  if (action === undefined || facts.some(({ type }) => type === 'ActionIgnored')) return null;
+  if (action.do === 'heal' || action.do === 'healAll') return readRestoredLinks(timeline, actionStep, shownStep);
+
+  const server = timeline.index.server(actionStep);
+  const host = listServerHosts(timeline.worldAt(shownStep)).find(({ address }) => address === server);
+  if (server === null || host?.up !== true) return null;
+
+  for (const { type } of facts) {
+    const isFault = type === 'Paused' || type === 'Resumed' || type === 'Restarted';
+    if (isFault && host.paused === (type === 'Paused')) return { kind: 'fault', server, type };
+  }
+
+  if (action.do !== 'tell' || isClientOrder(action.order) || isEditOrder(action.order)) return null;
+  const { order } = action;
+  return order.type === 'Act' || order.type === 'Decide' ? null : { kind: 'order', server, order };
+}
+
+/** Each direction is restored by an action of its own, so those of the same instant count as one. */
+function readRestoredLinks(timeline: Timeline, actionStep: number, shownStep: number): Reason | null {
+  const { index } = timeline;
+  const isSameBatch = (step: number): boolean =>
+    step > 0 && index.atUs(step) === index.atUs(actionStep) && (index.marks(step) & StepMark.action) !== 0;
+  let firstStep = actionStep;
+  while (isSameBatch(firstStep - 1)) firstStep--;
+
+  const before = timeline.worldAt(firstStep - 1);
+  const now = timeline.worldAt(shownStep);
+  const servers = listServerHosts(before).map(({ address }) => address);
+  const isRestored = (from: Address, to: Address): boolean => isCut(before, from, to) && !isCut(now, from, to);
+  const links = servers.flatMap((one) =>
+    servers
+      .filter((other) => one < other && (isRestored(one, other) || isRestored(other, one)))
+      .map((other) => [one, other] as const),
+  );
+  return links.length === 0 ? null : { kind: 'restored', links };
+}
+
+export function isCut({ hosts, links }: World, from: Address, to: Address): boolean {
+  const indexOf = (server: Address): number => hosts.findIndex(({ address }) => address === server);
+  return links[indexOf(from) * hosts.length + indexOf(to)]?.cut === true;
+}
+
+function readTimeout(timeline: Timeline, { step, host }: Subject): TimeoutReason | null {
+  const fired = timeline.eventsOf(step).find(({ fact }) => fact.type === 'TimerFired' && fact.timer === ELECTION_TIMER);
+  if (fired === undefined || host === null) return null;
+  // A client's timers have the same numbers. A leader uses this one to check its quorum, and shows no arc for it.
+  const before = findRaftState(timeline.worldAt(step - 1), host);
+  if (before === null || before.role === 'leader') return null;
+
+  const setStep = fired.causes[0]?.step;
+  const setAtUs = setStep === undefined ? null : timeline.index.atUs(setStep);
+  return { kind: 'timeout', server: host, setAtUs, atUs: fired.atUs };
+}
+
+function findChangedValue(topic: Topic, { fact, namedFact }: Subject): ValueChange['value'] | undefined {
+  const awaited = topic.kind === 'stop' ? topic.stop.when?.['type'] : undefined;
+  const type = namedFact?.type ?? fact?.kind ?? awaited;
+  return Object.entries(CHANGED_VALUES).find(([key]) => key === type)?.[1];
+}
+
+/** Returns a change for as long as the server has the new values. */
+function readChange(
+  { timeline, step }: ReasonInput,
+  subject: Subject,
+  value: ValueChange['value'] | undefined,
+): Reason | null {
+  const server = subject.host;
+  if (value === undefined || server === null) return null;
+  const [before, after, now] = [subject.step - 1, subject.step, step].map((each) =>
+    findRaftState(timeline.worldAt(each), server),
+  );
+  if (!before || !after || !now) return null;
+  if (now.currentTerm !== after.currentTerm || now.role !== after.role || now.votedFor !== after.votedFor) return null;
+  // The reason for a win is its votes, which the arrows show.
+  if (value === 'role' && after.role === 'leader') return null;
+  // That of a refusal lies in the logs, and a term that comes with entries is news only if the scene names it.
+  if (value === 'vote' && after.votedFor === null) return null;
+  if (value === 'term' && after.log !== before.log && subject.namedFact === undefined) return null;
+
+  const changes = listChanges(before, after, value).filter(({ from, to }) => from !== to);
+  return changes.some((change) => change.value === value) ? { kind: 'change', server, changes } : null;
+}
+
+function listChanges(before: Server, after: Server, value: ValueChange['value']): ValueChange[] {
+  const term = { value: 'term', from: before.currentTerm, to: after.currentTerm } as const;
+  const vote = { value: 'vote', from: before.votedFor, to: after.votedFor } as const;
+  if (value === 'role') return [{ value, from: before.role, to: after.role }];
+  // A new term clears the old vote, so neither makes sense without the other.
+  if (before.votedFor !== null) return [term, vote];
+  return [value === 'term' ? term : vote];
+}
+
+function readSessionUse(timeline: Timeline, { step, host }: Subject): Reason | null {
+  if (timeline.spec.raft.sessions !== 'sessions' || host === null) return null;
+
+  const [before, after] = [step - 1, step].map(
+    (each) => listServerHosts(timeline.worldAt(each)).find(({ address }) => address === host)?.state.machine.sessions,
+  );
+  const listIds = (sessions: typeof before): string => [...(sessions?.values() ?? [])].map(({ id }) => id).join();
+  const isConsulted = timeline.eventsOf(step).some(({ fact }) => fact.type === 'CopyFiltered');
+  const isRestart = timeline.eventsOf(step).some(({ fact }) => fact.type === 'Restarted' || fact.type === 'Crashed');
+  return isConsulted || (!isRestart && listIds(before) !== listIds(after)) ? { kind: 'sessions', server: host } : null;
+}

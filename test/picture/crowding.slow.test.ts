@@ -1,0 +1,126 @@
+import { describe, expect, it } from 'vitest';
+import { at } from '#base/assert.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { parseAddressOrThrow } from '#engine/cluster/names.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { layOutCluster } from '#picture/cluster/cluster-layout.ts';
+import { buildPartitionLines } from '#picture/cluster/partition-shapes.ts';
+import { minBy, type Point, type Size } from '#picture/layout/point.ts';
+import { requestColumns } from '#picture/logs/logs.ts';
+import { getMessageLane } from '#picture/messages/message-lane.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
+import { sampleSeeds, thinCases } from '../level.ts';
+import { ALL_SCENES } from '../scenes/answer-keys.ts';
+import { findAmbiguousCounts, findBlankSubjects, findCoveredTexts } from './logs/crowding.ts';
+import { drawTable } from './logs/draw-table.ts';
+import { createFigureInputAt, loadTestScene } from './moments.ts';
+import { listStopMoments } from './stop-moments.ts';
+
+/** The rule for crowded pictures, at every stop and answer, and in runs with partitions. */
+
+/** The space that the page gives the table, before it is scaled, for a number of rows. */
+const TABLE_SIZES: Readonly<Record<string, (rows: number) => Size>> = {
+  '1366x650': () => ({ width: 560, height: 290 }),
+  '1366x650, with a question': (rows) => ({ width: 640, height: 60 + 26 * rows }),
+  '1024x768': () => ({ width: 500, height: 400 }),
+  '1024x768, presented': () => ({ width: 350, height: 250 }),
+  '390x844': (rows) => ({ width: 366, height: 46 + 28 * rows }),
+};
+
+function countEntries(world: World): number {
+  return Math.max(...listRaftStates(world).map(({ log }) => log.lastIndex));
+}
+
+describe('a crowded table', () => {
+  it.each(thinCases(ALL_SCENES, 8))(
+    'keeps its subject legible at the stops of $name',
+    async ({ name, id, variant }) => {
+      const scenario = await loadTestScene(id, variant);
+      if (scenario.lesson !== undefined) return;
+
+      const moments = listStopMoments(scenario);
+      const sceneWorlds = moments.map(({ input }) => input.timeline.worldAt(input.step));
+      const reserved = sceneWorlds.filter((world) => countEntries(world) <= 8);
+      const fullestWorld = minBy(reserved, (world) => -countEntries(world)) ?? sceneWorlds[0];
+
+      const problems = moments.flatMap(({ title, input, stop, isAnswer }, position) => {
+        const emphasis = (isAnswer ? stop.answerFocus : undefined) ?? stop.focus;
+        const focus = { servers: (emphasis?.servers ?? []).map(parseAddressOrThrow), entries: emphasis?.entries ?? [] };
+        const columns = requestColumns([...(scenario.view?.columns ?? []), ...(stop.focus?.columns ?? [])]);
+        const rows = listRaftStates(at(sceneWorlds, position)).length;
+
+        return Object.entries(TABLE_SIZES).flatMap(([screen, getSize]) => {
+          const { drawing, layers } = drawTable(input, { focus, columns, fullestWorld, sceneWorlds }, getSize(rows));
+          const subjects = [...focus.entries.map(({ index }) => index), ...(layers.subjectIndexes ?? [])];
+          const found = [
+            ...findBlankSubjects(drawing, subjects),
+            ...findAmbiguousCounts(drawing),
+            ...findCoveredTexts(drawing),
+          ];
+          return [...new Set(found)].map((problem) => `${name} ${title} at ${screen}: ${problem}`);
+        });
+      });
+      expect(problems).toEqual([]);
+    },
+  );
+});
+
+const RING_SIZES: readonly Size[] = [
+  { width: 640, height: 400 },
+  { width: 500, height: 520 },
+  { width: 374, height: 270 },
+  { width: 374, height: 200 },
+];
+
+function isLeftOf(a: Point, b: Point, point: Point): boolean {
+  return (b.x - a.x) * (point.y - a.y) > (b.y - a.y) * (point.x - a.x);
+}
+
+function doLinesCross(one: readonly Point[], other: readonly Point[]): boolean {
+  return one.slice(1).some((b, i) =>
+    other.slice(1).some((d, j) => {
+      const a = at(one, i);
+      const c = at(other, j);
+      return isLeftOf(a, b, c) !== isLeftOf(a, b, d) && isLeftOf(c, d, a) !== isLeftOf(c, d, b);
+    }),
+  );
+}
+
+/** Splits three to nine servers into up to three sides, by the digits of a hash of the seed. */
+function splitServers(seed: number): string[][] {
+  const count = 3 + (seed % 7);
+  const sideCount = seed % 3 === 0 ? 3 : 2;
+  const hash = Math.imul(seed, 2_654_435_761) >>> 8;
+  const getSide = (index: number): number => (index < 2 ? index : Math.floor(hash / sideCount ** index) % sideCount);
+
+  const sides = Array.from({ length: sideCount }, (): string[] => []);
+  for (let index = 0; index < count; index++) at(sides, getSide(index)).push(`S${((index + seed) % count) + 1}`);
+  return sides.filter((side) => side.length > 0);
+}
+
+describe('a partition', () => {
+  it.each(sampleSeeds([1], 100))('is crossed by no message within one of its sides, with seed %i', (seed) => {
+    const groups = splitServers(seed);
+    const actions = [{ at: 300, do: 'partition', groups } as const];
+    const { timeline, step } = createFigureInputAt(
+      { ...defaultScenario, seed, servers: groups.flat().length, actions },
+      400,
+    );
+    const { hosts, links } = timeline.worldAt(step);
+    const addresses = hosts.map(({ address }) => address);
+
+    // Every message between two servers takes their lane, so this covers all that the run can send.
+    const crossings = RING_SIZES.flatMap((size) => {
+      const layout = layOutCluster(addresses, links, size, true);
+      const lines = buildPartitionLines(layout);
+      expect(lines).toHaveLength(groups.length - 1);
+      return layout.groups
+        .flatMap((group) => group.flatMap((from) => group.filter((to) => to !== from).map((to) => ({ from, to }))))
+        .filter(({ from, to }) =>
+          lines.some(({ points }) => doLinesCross(getMessageLane(layout, from, to).points, points)),
+        )
+        .map(({ from, to }) => `${groups.join(' | ')} at ${size.width}x${size.height}: S${from} to S${to}`);
+    });
+    expect(crossings).toEqual([]);
+  });
+});
