@@ -167,7 +167,10 @@ export function createTableLayers(view: MomentView, options: TableLayerOptions):
 
   const ranges = listOutlinedRanges(view);
   const singles = [...ranges, ...named.ranges].filter(({ first, last }) => first === last);
-  const subjectIndexes = [subjectIndex, ...singles.map(({ first }) => first)].filter((index) => index !== undefined);
+  const talliedIndexes = view.majorities.tallies.map((tally) => tally.subject?.index);
+  const subjectIndexes = [subjectIndex, ...singles.map(({ first }) => first), ...talliedIndexes].filter(
+    (index) => index !== undefined,
+  );
 
   return {
     tallies: createTallyLayer(view.majorities, { name, texts, hidden, reserved: reservedColumns, isLimited }),

@@ -18,12 +18,12 @@ import { listStopMoments } from './stop-moments.ts';
 
 /** The rule for crowded pictures, at every stop and answer, and in runs with partitions. */
 
-/** The space that the page gives the table, before it is scaled, for a number of rows. */
-const TABLE_SIZES: Readonly<Record<string, (rows: number) => Size>> = {
-  '1366x650': () => ({ width: 560, height: 290 }),
+/** The space that the page gives the table, before it is scaled, for a number of rows, beside the ring or alone. */
+const TABLE_SIZES: Readonly<Record<string, (rows: number, isAlone: boolean) => Size>> = {
+  '1358x650': () => ({ width: 560, height: 290 }),
   '1366x650, with a question': (rows) => ({ width: 640, height: 60 + 26 * rows }),
-  '1024x768': () => ({ width: 500, height: 400 }),
-  '1024x768, presented': () => ({ width: 350, height: 250 }),
+  '1024x768': () => ({ width: 470, height: 400 }),
+  '1024x768, presented': (_, isAlone) => ({ width: isAlone ? 550 : 270, height: 200 }),
   '390x844': (rows) => ({ width: 366, height: 46 + 28 * rows }),
 };
 
@@ -47,10 +47,15 @@ describe('a crowded table', () => {
         const emphasis = (isAnswer ? stop.answerFocus : undefined) ?? stop.focus;
         const focus = { servers: (emphasis?.servers ?? []).map(parseAddressOrThrow), entries: emphasis?.entries ?? [] };
         const columns = requestColumns([...(scenario.view?.columns ?? []), ...(stop.focus?.columns ?? [])]);
+        const isAlone = (stop.focus?.table ?? scenario.view?.table) === 'alone';
         const rows = listRaftStates(at(sceneWorlds, position)).length;
 
         return Object.entries(TABLE_SIZES).flatMap(([screen, getSize]) => {
-          const { drawing, layers } = drawTable(input, { focus, columns, fullestWorld, sceneWorlds }, getSize(rows));
+          const { drawing, layers } = drawTable(
+            input,
+            { focus, columns, fullestWorld, sceneWorlds },
+            getSize(rows, isAlone),
+          );
           const subjects = [...focus.entries.map(({ index }) => index), ...(layers.subjectIndexes ?? [])];
           const found = [
             ...findBlankSubjects(drawing, subjects),

@@ -4,6 +4,7 @@ import {
   arrangeFrames,
   type FrameDirection,
   getFrameScale,
+  MIN_HEIGHT_SHARE,
   prepareStopFigure,
   type StopFigure,
   type StopFrame,
@@ -13,6 +14,7 @@ import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { useElementSize } from '../hooks/use-size.ts';
 import { UNTRANSLATED } from '../jsx/translatable.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { currentTimeline, seekToCursor } from '../store/store.ts';
@@ -26,8 +28,6 @@ const CAPTION_LINE_HEIGHT = 24;
 /** The space above and below a frame's picture. */
 const PICTURE_PADDINGS = { row: 7, column: 2 };
 const DIVIDER_HEIGHT = 3;
-/** A clicker cannot scroll, so a picture may shrink to this share of its minimum height first. */
-const MIN_HEIGHT_SHARE = 0.8;
 
 /** Shows the figure of the stop at the cursor. Each frame is a button that goes to its moment. */
 export default function StopFigureView() {
@@ -38,6 +38,7 @@ export default function StopFigureView() {
   const stop = useAppState((state) => state.cursor);
   const json = useAppState((state) => getStopAtCursor(state)?.figure);
   const [box, space] = useElementSize<HTMLDivElement>();
+  const { isEnlarged } = useLayout();
   useSvgPatterns();
 
   const figure = useMemo(
@@ -45,7 +46,7 @@ export default function StopFigureView() {
     [scenario, timeline, stop, json, texts, localize],
   );
   const gap = space.width < MIN_WIDTH_FOR_WIDE_GAP ? GAPS.narrow : GAPS.wide;
-  const direction = figure && arrangeFrames(figure, space, { gap, caption: CAPTION_LINE_HEIGHT });
+  const direction = figure && arrangeFrames(figure, space, { gap, caption: CAPTION_LINE_HEIGHT }, isEnlarged);
 
   // The key gives another set of captions new observers.
   return (
@@ -64,6 +65,7 @@ interface FramesProps {
 
 function Frames({ figure, space, gap, direction }: FramesProps) {
   const { frames } = figure;
+  const { isEnlarged } = useLayout();
   const captions = [useElementSize<HTMLElement>(), useElementSize<HTMLElement>(), useElementSize<HTMLElement>()];
   const captionHeights = captions.map(([, { height }]) => height + 1);
 
@@ -87,7 +89,7 @@ function Frames({ figure, space, gap, direction }: FramesProps) {
             frame={frame}
             room={room}
             isStacked={!isRow}
-            scale={getFrameScale(figure, room)}
+            scale={getFrameScale(figure, room, isEnlarged)}
             captionRef={captions[index]?.[0]}
           />
         </li>

@@ -79,14 +79,22 @@ export interface FrameMargins {
 
 const MIN_FIT_OF_ROW = 0.75;
 const MIN_GAIN_OF_COLUMN = 1.2;
+const MIN_SCALE = 0.65;
 const MAX_SCALE = 2;
+/** A picture is squeezed to this share of its minimum height before its column scrolls. */
+export const MIN_HEIGHT_SHARE = 0.8;
 
 function measureFit(room: Size, sizes: readonly Size[]): number {
   return Math.max(...sizes.map(({ width, height }) => Math.min(room.width / width, room.height / height)));
 }
 
 /** Puts the frames in a row, as a sequence is read, unless they are much larger above each other. */
-export function arrangeFrames(figure: StopFigure, space: Size, { gap, caption }: FrameMargins): FrameDirection {
+export function arrangeFrames(
+  figure: StopFigure,
+  space: Size,
+  { gap, caption }: FrameMargins,
+  isEnlarged: boolean,
+): FrameDirection {
   const count = figure.frames.length;
   const compare = (sizes: readonly Size[]) => ({
     row: measureFit({ width: (space.width + gap) / count - gap, height: space.height - 2 * caption }, sizes),
@@ -94,6 +102,8 @@ export function arrangeFrames(figure: StopFigure, space: Size, { gap, caption }:
   });
 
   const least = compare([figure.minSize]);
+  // A clicker cannot scroll, but enlarged frames can shrink and stay legible.
+  if (isEnlarged && least.column < MIN_HEIGHT_SHARE) return 'row';
   // A column can scroll, but a row that is too narrow loses its words.
   if (least.row < MIN_FIT_OF_ROW) return 'column';
   if (Math.min(least.row, least.column) < 1) return least.row >= least.column ? 'row' : 'column';
@@ -102,7 +112,9 @@ export function arrangeFrames(figure: StopFigure, space: Size, { gap, caption }:
   return column > MIN_GAIN_OF_COLUMN * row ? 'column' : 'row';
 }
 
-/** Returns how much a frame's picture is enlarged to fill its room. Text never gets smaller. */
-export function getFrameScale({ preferredSizes }: StopFigure, room: Size): number {
+/** Returns how much a frame's picture is scaled to fill its room. It shrinks only where the whole page is enlarged. */
+export function getFrameScale({ preferredSizes, minSize }: StopFigure, room: Size, isEnlarged: boolean): number {
+  const narrowing = room.width / minSize.width;
+  if (isEnlarged && narrowing < 1) return Math.max(MIN_SCALE, narrowing);
   return clamp(measureFit(room, preferredSizes), 1, MAX_SCALE);
 }

@@ -25,7 +25,7 @@ export function measureCommands(
   rows: readonly LogRowData[],
   getLabel: (server: Server, index: number, entry: Entry) => string,
   isWhole: boolean,
-): Pick<LogGridRequirements, 'getLetters' | 'letters' | 'minLetters'> {
+): Pick<LogGridRequirements, 'getLetters' | 'holdsConfigurations' | 'letters' | 'minLetters'> {
   const servers = [...new Map(rows.map(({ member: { raft } }) => [raft.log, raft])).values()];
   const measure = (server: Server, index: number, entry: Entry): number => {
     // The round ends of a configuration take the width of a letter.
@@ -62,5 +62,12 @@ export function measureCommands(
   const letters = longest.reduce((total, length) => total + length, 0) / longest.length || MIN_COMMAND_LETTERS;
   // A configuration cannot be cut.
   const hasConfiguration = [...seen].some(({ command }) => command.kind === 'configuration');
-  return { getLetters, letters, minLetters: hasConfiguration ? letters : Math.min(COMPACT_COMMAND_LETTERS, letters) };
+  const holdsConfigurations = (index: number): boolean =>
+    servers.every(({ log }) => (log.entryAt(index)?.command.kind ?? 'configuration') === 'configuration');
+  return {
+    getLetters,
+    holdsConfigurations,
+    letters,
+    minLetters: hasConfiguration ? letters : Math.min(COMPACT_COMMAND_LETTERS, letters),
+  };
 }

@@ -8,7 +8,7 @@ import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt, labelAt } from '../marks/mark.ts';
 import { inGeneral, type Meaning } from '../marks/meaning.ts';
 import { drawLock, type StoredCount } from './log-counts.ts';
-import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getLogRangeBox, type LogGrid } from './log-grid.ts';
+import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getColumnEndX, getLogRangeBox, type LogGrid } from './log-grid.ts';
 import { alignWith } from './table-part.ts';
 
 /**
@@ -19,8 +19,8 @@ import { alignWith } from './table-part.ts';
 const LOCK_WIDTH = 10;
 const TAB_SIZE = { width: 14, height: 15 };
 const SIGN_GAP = 3;
-/** A label may use this much of the gap on each side of its cells. */
-const OVERHANG = 1;
+/** The least gap between the labels of neighbouring entries. A bare lock needs none. */
+const LABEL_GAP = 5;
 /** A count must be this far behind another entry's lock, or it would be read with it. */
 const MIN_GAP_AFTER_LOCK = 14;
 const CLAIM_MARGIN = 4;
@@ -166,8 +166,9 @@ function placeCounts(grid: LogGrid, counts: readonly StoredCount[], options: Cou
   const place = (stretch: Stretch): Placement => {
     const { x, width } = getLogRangeBox(grid, 0, stretch.index, stretch.lastIndex);
     const bar = claims.reduce(withoutClaim, { from: x, to: x + width });
+    const cellGap = getColumnEndX(grid, stretch.lastIndex) - getColumnEndX(grid, stretch.index - 1) - width;
     const fits = (label: Label | undefined): boolean =>
-      label !== undefined && label.width <= measureSpan(bar) + 2 * OVERHANG;
+      label !== undefined && label.width <= measureSpan(bar) + (label.lines.length > 0 ? cellGap - LABEL_GAP : 0);
     const labels = stretch.index === talliedIndex ? [] : listLabels(stretch, hasSecondLine, texts);
 
     // A lock alone says enough about a committed entry, so only another count is worth its neighbours' space.

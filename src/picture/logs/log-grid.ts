@@ -121,6 +121,8 @@ export interface LogGridRequirements {
   readonly digits: number;
   /** Returns the length of the longest command at an index. */
   readonly getLetters: (index: number) => number;
+  /** Whether all entries at an index are configurations. */
+  readonly holdsConfigurations: (index: number) => boolean;
   /** The typical length of a command, by which the logs compete with the other columns. */
   readonly letters: number;
   /** A cell is worth its width if it fits this many letters. Longer commands are cut if space is short. */
@@ -365,13 +367,17 @@ function pickSteadyColumns(
   return pickSideColumns(needs.addTallies(grown), getSpaceBeside, narrow, needs);
 }
 
+/** Returns the least width that shows the commands at an index. A configuration can do without its term's tab. */
+function measureSubject(index: number, { fitCommand }: CellWidths, needs: LogGridRequirements): number {
+  const letters = needs.getLetters(index);
+  const withoutTab = letters * MONO_LETTER_WIDTH + WIDE_CELL_GAP;
+  return needs.holdsConfigurations(index) ? Math.min(withoutTab, fitCommand(letters)) : fitCommand(letters);
+}
+
 /** Returns the width that the subject's commands need besides their terms. */
-function measureSubjects(
-  { fitCommand, termOnly }: CellWidths,
-  { subjects, lastIndex, getLetters }: LogGridRequirements,
-): number {
-  const shown = [...new Set(subjects)].filter((index) => index <= lastIndex);
-  return sum(shown.map((index) => fitCommand(getLetters(index)) - termOnly));
+function measureSubjects(cells: CellWidths, needs: LogGridRequirements): number {
+  const shown = [...new Set(needs.subjects)].filter((index) => index <= needs.lastIndex);
+  return sum(shown.map((index) => measureSubject(index, cells, needs) - cells.termOnly));
 }
 
 /**
@@ -435,29 +441,32 @@ function limitWidths(space: number, wanted: readonly number[]): number[] {
 function divideSpace(
   space: number,
   indexes: readonly number[],
-  { fitOneLine, fitPadded, fitCommand, termOnly }: CellWidths,
-  { getLetters, subjects }: LogGridRequirements,
+  cells: CellWidths,
+  needs: LogGridRequirements,
 ): number[] {
+  const { fitOneLine, fitPadded, fitCommand, termOnly } = cells;
+  const { getLetters, subjects } = needs;
   const letters = indexes.map(getLetters);
   const roomy = letters.map((length) => Math.max(fitOneLine(length), fitPadded(length)));
   const wanted = [roomy, letters.map(fitPadded)].find((widths) => sum(widths) <= space) ?? letters.map(fitCommand);
   const surplus = space - sum(wanted);
   if (surplus >= 0) return wanted.map((width) => width + surplus / wanted.length);
 
-  const getWanted = (index: number): number => fitCommand(getLetters(index));
-  const served = new Set<number>();
+  const served = new Map<number, number>();
   let remaining = space;
   for (const index of subjects) {
     if (!indexes.includes(index) || served.has(index)) continue;
+    const width = measureSubject(index, cells, needs);
     const othersNeed = (indexes.length - served.size - 1) * termOnly;
-    if (remaining - getWanted(index) < othersNeed) continue;
-    served.add(index);
-    remaining -= getWanted(index);
+    if (remaining - width < othersNeed) continue;
+    served.set(index, width);
+    remaining -= width;
   }
 
   const others = indexes.filter((index) => !served.has(index));
-  const limited = limitWidths(remaining, others.map(getWanted));
-  return indexes.map((index) => limited[others.indexOf(index)] ?? getWanted(index));
+  const limited = limitWidths(remaining, others.map(getLetters).map(fitCommand));
+  const spare = Math.max(0, remaining - sum(limited)) / Math.max(1, served.size);
+  return indexes.map((index) => limited[others.indexOf(index)] ?? (served.get(index) ?? 0) + spare);
 }
 
 /** Returns the number of columns for a log that outgrows cells of full width. Spare ones never cost a command. */

@@ -121,8 +121,13 @@ function drawComparison(
     comparison.isHypothetical === true
       ? texts.logs.versus(name(theirs.address), name(own.address), label)
       : texts.logs.compares(name(own.address), label);
+  // The frames already say which servers are compared.
+  const shownCaption = estimateTextWidth(caption, FontSize.caption) + CAPTION_INSET <= table.width ? caption : label;
   const lines = freeLines.filter((y) => boxInFirstLine === null || y > grid.bottom + COUNT_LINE_HEIGHT);
-  const marks = [alignWith('entries', [...frames, ...(relation?.marks ?? [])]), ...drawCaption(caption, lines, grid)];
+  const marks = [
+    alignWith('entries', [...frames, ...(relation?.marks ?? [])]),
+    ...drawCaption(shownCaption, lines, grid),
+  ];
   const mark = groupAt(ORIGIN, marks, {
     meaning: { kind: 'compared', value: caption },
     attributes: { role: 'img', 'aria-label': caption },
