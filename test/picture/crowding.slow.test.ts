@@ -7,6 +7,7 @@ import { layOutCluster } from '#picture/cluster/cluster-layout.ts';
 import { buildPartitionLines } from '#picture/cluster/partition-shapes.ts';
 import { minBy, type Point, type Size } from '#picture/layout/point.ts';
 import { requestColumns } from '#picture/logs/logs.ts';
+import { hasTwoTallies } from '#picture/logs/table-footer.ts';
 import { getMessageLane } from '#picture/messages/message-lane.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { sampleSeeds, thinCases } from '../level.ts';
@@ -18,13 +19,23 @@ import { listStopMoments } from './stop-moments.ts';
 
 /** The rule for crowded pictures, at every stop and answer, and in runs with partitions. */
 
-/** The space that the page gives the table, before it is scaled, for a number of rows, beside the ring or alone. */
-const TABLE_SIZES: Readonly<Record<string, (rows: number, isAlone: boolean) => Size>> = {
-  '1358x650': () => ({ width: 560, height: 290 }),
-  '1366x650, with a question': (rows) => ({ width: 640, height: 60 + 26 * rows }),
-  '1024x768': () => ({ width: 470, height: 400 }),
-  '1024x768, presented': (_, isAlone) => ({ width: isAlone ? 550 : 270, height: 200 }),
-  '390x844': (rows) => ({ width: 366, height: 46 + 28 * rows }),
+interface Stage {
+  readonly rows: number;
+  readonly isAlone: boolean;
+  readonly hasQuestion: boolean;
+  readonly hasTwoTallies: boolean;
+}
+
+/** The space that the page gives the table before it is scaled, as measured in Chromium. */
+const TABLE_SIZES: Readonly<Record<string, (stage: Stage) => Size>> = {
+  '1366x650': ({ rows, hasQuestion }) =>
+    hasQuestion ? { width: 640, height: 60 + 26 * rows } : { width: 556, height: 316 },
+  '1024x768': () => ({ width: 473, height: 400 }),
+  '1024x768, presented': ({ isAlone, hasQuestion, hasTwoTallies }) => {
+    const besideRing = hasTwoTallies ? 303 : 268;
+    return { width: isAlone ? 487 : besideRing, height: hasQuestion ? 200 : 274 };
+  },
+  '390x844': ({ rows }) => ({ width: 358, height: Math.min(292, 72 + 30 * rows) }),
 };
 
 function countEntries(world: World): number {
@@ -46,16 +57,16 @@ describe('a crowded table', () => {
       const problems = moments.flatMap(({ title, input, stop, isAnswer }, position) => {
         const emphasis = (isAnswer ? stop.answerFocus : undefined) ?? stop.focus;
         const focus = { servers: (emphasis?.servers ?? []).map(parseAddressOrThrow), entries: emphasis?.entries ?? [] };
-        const columns = requestColumns([...(scenario.view?.columns ?? []), ...(stop.focus?.columns ?? [])]);
-        const isAlone = (stop.focus?.table ?? scenario.view?.table) === 'alone';
-        const rows = listRaftStates(at(sceneWorlds, position)).length;
+        const columns = requestColumns(['term', ...(scenario.view?.columns ?? []), ...(stop.focus?.columns ?? [])]);
+        const stage = {
+          rows: listRaftStates(at(sceneWorlds, position)).length,
+          isAlone: [stop.focus?.table, scenario.view?.table].includes('alone') && stop.focus?.table !== 'beside',
+          hasQuestion: stop.question !== undefined,
+          hasTwoTallies: hasTwoTallies(drawTable(input).layers),
+        };
 
         return Object.entries(TABLE_SIZES).flatMap(([screen, getSize]) => {
-          const { drawing, layers } = drawTable(
-            input,
-            { focus, columns, fullestWorld, sceneWorlds },
-            getSize(rows, isAlone),
-          );
+          const { drawing, layers } = drawTable(input, { focus, columns, fullestWorld, sceneWorlds }, getSize(stage));
           const subjects = [...focus.entries.map(({ index }) => index), ...(layers.subjectIndexes ?? [])];
           const found = [
             ...findBlankSubjects(drawing, subjects),

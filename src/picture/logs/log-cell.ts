@@ -32,12 +32,14 @@ export interface RowWithCells extends LogRowData {
   readonly cells: readonly LogCell[];
 }
 
-/** Returns the boxes of a cell's term and command, in the table's coordinates. */
+/** Returns the boxes of a cell's texts, with those of a replaced entry, in the table's coordinates. */
 export function listCellTextBoxes(cell: LogCell): Box[] {
-  if (cell.term === 0) return [];
-  return layOutEntry(cell)
-    .labels.map(getLabelBox)
-    .map((box) => ({ ...box, x: cell.x + box.x, y: cell.y + box.y }));
+  const listBoxes = (mark: FigureMark): Box[] => {
+    if (mark.kind === 'text') return [getLabelBox(mark)];
+    if (mark.kind !== 'group') return [];
+    return mark.marks.flatMap(listBoxes).map((box) => ({ ...box, x: mark.x + box.x, y: mark.y + box.y }));
+  };
+  return listBoxes(groupAt(cell, drawLogCell(cell)));
 }
 
 type ReplacingCell = EntryCell & Pick<LogCell, 'server' | 'index' | 'replacedTerm' | 'replacedCommand'>;

@@ -54,6 +54,7 @@ const MAX_ROW_HEIGHT = 50;
 /** Three sessions fit in the largest font. */
 const MAX_SESSION_ROW_HEIGHT = 58;
 export const TALLY_COLUMN_WIDTH = 68;
+export const MIN_TALLY_COLUMN_WIDTH = 62;
 
 /** The column count grows in these steps, so that cells do not move with every new entry. */
 const COLUMN_COUNT_STEPS = [3, 4, 6, 8, 12, 16];
@@ -381,8 +382,8 @@ function measureSubjects(cells: CellWidths, needs: LogGridRequirements): number 
 }
 
 /**
- * In a table that may not fold its entries, the columns that nobody asked for give way to the subject's commands. The
- * last to go is commitIndex, which the bars show too. If that is not enough, they all stay.
+ * In a table that may not fold its entries, the other columns give way to the subject's commands: first the tallies'
+ * padding, then what nobody asked for, and last what the bars or the ring show too. If that is not enough, all stay.
  */
 function makeRoomForSubjects(
   columns: readonly MeasuredColumn[],
@@ -393,12 +394,23 @@ function makeRoomForSubjects(
   const subjectsWidth = measureSubjects(cells, needs);
   if (subjectsWidth === 0 || !needs.isWhole) return columns;
 
-  const expendable = columns
+  const narrowed = columns.map((column) => {
+    if (column.id !== 'tallies') return column;
+    const count = Math.floor(column.width / MIN_TALLY_COLUMN_WIDTH);
+    return { ...column, width: count * MIN_TALLY_COLUMN_WIDTH };
+  });
+  const unrequested = narrowed
     .filter(({ id, priority, isRequested }) => !isRequested && (priority < Infinity || id === 'commitIndex'))
     .sort((a, b) => a.priority - b.priority);
-  const options = listIndexes(0, expendable.length).map((count) =>
-    columns.filter((column) => !expendable.slice(0, count).includes(column)),
+  const repeated = narrowed.filter(
+    ({ priority, isRequested, isInCluster }) => isRequested && isInCluster && priority < Infinity,
   );
+
+  const expendable = [...unrequested, ...repeated];
+  const reduced = listIndexes(0, expendable.length).map((count) =>
+    narrowed.filter((column) => !expendable.slice(0, count).includes(column)),
+  );
+  const options = [columns, ...reduced];
   return options.find((kept) => getSpaceBeside(kept) >= needs.lastIndex * cells.termOnly + subjectsWidth) ?? columns;
 }
 

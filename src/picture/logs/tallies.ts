@@ -16,9 +16,15 @@ import { ORIGIN } from '../layout/point.ts';
 import { estimateTextWidth, truncateWithEllipsis, wrapText } from '../layout/text-metrics.ts';
 import { circleMark, type FigureMark, groupAt, type TextMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
-import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getRowMiddleY, hasTwoLineHeader, type LogGrid } from './log-grid.ts';
+import {
+  CAPTION_LINE_HEIGHT,
+  COUNT_LINE_HEIGHT,
+  getRowMiddleY,
+  hasTwoLineHeader,
+  type LogGrid,
+  MIN_TALLY_COLUMN_WIDTH,
+} from './log-grid.ts';
 import type { TallyDrawing, TallyLayer } from './table-types.ts';
-import { MIN_TALLY_COLUMN_WIDTH } from './tally-area.ts';
 
 /** Draws the tallies of a moment as columns of seats beside the logs. */
 

@@ -1,6 +1,7 @@
 import {
   getMinLogWidth,
   type MeasuredColumn,
+  MIN_TALLY_COLUMN_WIDTH,
   MONO_LETTER_WIDTH,
   ONE_LINE_CELL_PADDING,
   type SideColumn,
@@ -8,8 +9,6 @@ import {
 } from './log-grid.ts';
 
 /** Finds the width for the tallies at the right edge of the server table. */
-
-export const MIN_TALLY_COLUMN_WIDTH = 62;
 
 /** The logs keep at least this much for each entry that must be shown. */
 const MIN_ENTRY_WIDTH = 19;
