@@ -1,5 +1,6 @@
 import { findRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
@@ -238,6 +239,9 @@ function findRequestedComparison(view: MomentView, { name, texts }: TableLayerOp
 function findSubjectComparison(view: MomentView, { name, texts }: TableLayerOptions): LogComparison | undefined {
   const { timeline, step, topic, subject } = view;
   if (subject === null || view.isMoving) return undefined;
+
+  // Edited code borrows Raft's trace events, whether or not it makes their comparisons.
+  if (!hasKnownHandlers(timeline.spec)) return undefined;
 
   // That a deposed leader also refuses its vote is not what its stop is about.
   if (topic.kind === 'stop' && topic.stop.when?.['type'] === 'RoleChanged' && view.trail.deposal !== null)

@@ -1,3 +1,4 @@
+import type { EntrySpan } from '#analysis/logs/entry-name.ts';
 import { clamp } from '#base/clamp.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
@@ -164,12 +165,7 @@ export function stepsDown(step: StoryStep): boolean {
   return states?.was.role === 'leader' && states.is.role !== 'leader' && step.after?.up === true;
 }
 
-/** Consecutive entries of a log, starting at index `first`. */
-export interface EntrySpan {
-  readonly log: Log;
-  readonly first: number;
-  readonly last: number;
-}
+export type { EntrySpan };
 
 export function getCarriedEntries(message: WireMessage): EntrySpan | null {
   if (message.type !== 'AppendEntriesRequest' || message.entries.count === 0) return null;
@@ -203,7 +199,7 @@ function keepsTail(was: Log, is: Log): boolean {
 }
 
 /** Whether a new snapshot replaces the whole log, which had another entry at the snapshot's last index. */
-export function conflictsWithSnapshot(was: Log, is: Log): boolean {
+function conflictsWithSnapshot(was: Log, is: Log): boolean {
   const term = was.termAt(is.baseIndex);
   return is.baseIndex > was.baseIndex && term !== undefined && term !== is.baseTerm && !keepsTail(was, is);
 }

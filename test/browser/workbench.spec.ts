@@ -116,7 +116,7 @@ const OLD_LEADER: Scenario = {
 
 test('the current row, the ring, the table and the event are in sight together', async ({ page }) => {
   await openInWorkbench(page, OLD_LEADER, 500);
-  await locateRow(page, patternOf(en.story.logs.replaces.byCommand, { removed: 'a=1', entries: 'a=2' })).click({
+  await locateRow(page, patternOf(en.story.logs.replaces, { removed: 'a=1', entries: 'a=2' })).click({
     position: ON_SENTENCE,
   });
   for (const part of await page.locator('.story-row[aria-current], .cluster-drawing, .log-table, .event-summary').all())

@@ -5,6 +5,7 @@ import type { ServerId } from '#raft/configuration.ts';
 import { type Entry, Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
 import type { CommitPoint } from '#timeline/commitments.ts';
+import { chooseSingleEntryName, listLogs } from './entry-name.ts';
 
 /** Who has an entry. A snapshot holds the entries that it covers. */
 
@@ -20,9 +21,17 @@ export interface LogMoment {
   readonly committed: CommitPoint | null;
 }
 
+/** What it takes to look up an entry that a log has compacted. */
+interface KnownLogs {
+  readonly world: Pick<World, 'hosts'>;
+  readonly committed: CommitPoint | null;
+}
+
 export interface EntryCopies extends EntryId {
   /** A client's command, as its cell shows it. Null for any other entry, and for one that is not known any more. */
   readonly label: string | null;
+  /** Whether the label fits another entry too, and so is no name for this one. */
+  readonly isLabelShared: boolean;
   /** The servers that have it in their log or their snapshot, running or not. */
   readonly holders: readonly ServerId[];
   readonly serverCount: number;
@@ -48,7 +57,7 @@ export function getLogCovering({ log, snapshot }: Server, index: number): Log {
 }
 
 /** Lists logs that agree with `log` and may still have what it has compacted, the log itself first. */
-function* listWitnesses({ world, committed }: Omit<LogMoment, 'spec'>, log: Log): Generator<Log> {
+function* listWitnesses({ world, committed }: KnownLogs, log: Log): Generator<Log> {
   const others = listRaftStates(world).map((server) => server.log);
   for (let point = committed; point !== null; point = point.before) others.push(point.log);
 
@@ -61,7 +70,7 @@ function* listWitnesses({ world, committed }: Omit<LogMoment, 'spec'>, log: Log)
 }
 
 /** Returns the term of a log's entry, also if it has been compacted. Undefined if there is none, or nobody knows it. */
-export function findTermAt(moment: Omit<LogMoment, 'spec'>, log: Log, index: number): number | undefined {
+export function findTermAt(moment: KnownLogs, log: Log, index: number): number | undefined {
   if (index >= log.baseIndex) return log.termAt(index);
   for (const witness of listWitnesses(moment, log)) if (index >= witness.baseIndex) return witness.termAt(index);
   return undefined;
@@ -87,5 +96,7 @@ export function findEntryCopies(moment: LogMoment, { index, term }: EntryId): En
   const [first] = holders;
   const command = first === undefined ? undefined : findEntryAt(moment, getLogCovering(first, index), index)?.command;
   const label = command?.kind === 'client' ? formatCommandLabel(command) : null;
-  return { index, term, label, holders: holders.map(({ id }) => id), serverCount: servers.length };
+  const name = chooseSingleEntryName({ index, term }, command, listLogs(moment.world));
+  const isLabelShared = label !== null && name.commands === null;
+  return { index, term, label, isLabelShared, holders: holders.map(({ id }) => id), serverCount: servers.length };
 }

@@ -1,13 +1,20 @@
 import { lowerBound } from '#base/arrays.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { highestTerm } from '#engine/cluster/leader.ts';
+import type { World } from '#engine/cluster/types.ts';
 import type { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
 import type { CommitPoint } from '#timeline/commitments.ts';
 import { hasEntry } from '../logs/entry-copies.ts';
+import { chooseEntryName, listLogs } from '../logs/entry-name.ts';
 import { type CommitTally, findCommitTally, listDiskHolders, tallyCommit } from '../tallies/commit-tally.ts';
 import { isMajority, listCounted, tallyCopies } from '../tallies/tally.ts';
 import type { ShownTally, TallyMoment } from './types.ts';
+
+function toSubject(log: Log, index: number, world: World): NonNullable<ShownTally['subject']> {
+  const name = chooseEntryName({ log, first: index, last: index }, listLogs(world));
+  return { index, entry: log.entryAt(index), name };
+}
 
 /** Returns the copies of an entry as they were counted when it was committed. */
 export function toCommittedCopies({ view }: TallyMoment, { point, counter, tally }: CommitTally): ShownTally {
@@ -16,7 +23,7 @@ export function toCommittedCopies({ view }: TallyMoment, { point, counter, tally
   const holders = listDiskHolders(view.world, index, tally.term, true);
   const uncounted = holders.filter((id) => !counted.includes(id));
   const isPast = uncounted.length > 0 || counted.some((id) => !holders.includes(id));
-  return { ...tally, status: 'succeeded', uncounted, isPast, subject: { index, entry: counter.log.entryAt(index) } };
+  return { ...tally, status: 'succeeded', uncounted, isPast, subject: toSubject(counter.log, index, view.world) };
 }
 
 /** Counts the disks that have a server's entry now. A committed entry keeps the voters that have committed it. */
@@ -28,7 +35,7 @@ export function toStoredCopies({ timeline, view }: TallyMoment, server: Server, 
 
   const holders = listDiskHolders(world, index, term, isCommitted);
   const tally = tallyCopies(view, isCommitted ? commit.counter : server, index, holders);
-  const copies = { ...tally, uncounted: [], subject: { index, entry: server.log.entryAt(index) } };
+  const copies = { ...tally, uncounted: [], subject: toSubject(server.log, index, world) };
   if (isCommitted) return { ...copies, status: 'succeeded' };
   return { ...copies, status: isMajority(tally) && term < highestTerm(world) ? 'olderTerm' : 'open' };
 }

@@ -3,6 +3,7 @@ import type { ServerId } from '#raft/configuration.ts';
 import type { Entry } from '#raft/log.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import type { EntryName } from '../logs/entry-name.ts';
 import type { Tally } from '../tallies/tally.ts';
 
 export interface TallyMoment {
@@ -26,7 +27,7 @@ export interface ShownTally extends Tally {
   /** The server whose answer has completed the count. */
   readonly deciding?: ServerId | undefined;
   /** For copies. The entry is missing if only snapshots have it. */
-  readonly subject?: { readonly index: number; readonly entry: Entry | undefined };
+  readonly subject?: { readonly index: number; readonly entry: Entry | undefined; readonly name: EntryName };
 }
 
 /** What two tallies show together while the proof of safety holds. */

@@ -1,13 +1,14 @@
+import { hasRaftCommitRule } from '#analysis/broken-rules/commit-rule.ts';
+import { chooseEntryName, listLogs } from '#analysis/logs/entry-name.ts';
 import { getLeadershipStatus, type LeadershipStatus } from '#analysis/preconditions/stall.ts';
-import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
-import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
-import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import type { World } from '#engine/cluster/types.ts';
 import type { CommittedPrefix } from '#picture/logs/log-facts.ts';
+import type { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
+import { formatEntryName } from '#texts/describe/entry-name.ts';
 import { describeLeadership } from '#texts/describe/leadership.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
 
@@ -22,12 +23,19 @@ export interface Situation {
   readonly offer?: Offer;
 }
 
+interface Context extends TextContext {
+  readonly nameEntry: (log: Log, index: number) => string;
+}
+
 /** Says who leads and what keeps the cluster from committing, or else what the leader is doing. */
 export function describeSituation({ timeline, step }: TimelineStep, { texts, name }: TextContext): Situation {
-  const { situation } = texts.narration;
   const world = timeline.worldAt(step);
   const status = getLeadershipStatus(timeline.spec, world);
   if (!hasKnownHandlers(timeline.spec)) return describeUnderCode(status, { texts, name });
+
+  const nameEntry = (log: Log, index: number): string =>
+    formatEntryName(chooseEntryName({ log, first: index, last: index }, listLogs(world)), texts);
+  const context = { texts, name, nameEntry };
 
   const running = listServerHosts(world)
     .filter(({ up }) => up)
@@ -38,8 +46,7 @@ export function describeSituation({ timeline, step }: TimelineStep, { texts, nam
   const leadership = describeLeadership({ ...status, candidates }, { name, texts });
 
   const [newest, ...others] = status.leaders;
-  if (newest === undefined && status.cause === null)
-    return describeElection(status, running, committed, { texts, name });
+  if (newest === undefined && status.cause === null) return describeElection(status, running, committed, context);
 
   const leader = running.find(({ id }) => id === newest?.server);
   if (leader === undefined || newest?.state !== 'followed' || others.length > 0)
@@ -47,7 +54,7 @@ export function describeSituation({ timeline, step }: TimelineStep, { texts, nam
   if (leader.commitIndex < leader.log.lastIndex && leader.log.lastTerm < leader.currentTerm) {
     const followers = running.filter(({ id }) => newest.answers.includes(id));
     const sentence = hasRaftCommitRule(timeline.spec, world, leader)
-      ? explainOlderEntries(leader, followers, committed, { texts, name })
+      ? explainOlderEntries(leader, followers, committed, context)
       : null;
     return sentence === null
       ? { sentence: leadership, isRemarkable: false }
@@ -56,7 +63,7 @@ export function describeSituation({ timeline, step }: TimelineStep, { texts, nam
 
   if (status.candidates.length > 0 || newest.answers.length === 0)
     return { sentence: leadership, isRemarkable: status.candidates.length > 0 };
-  return { sentence: describeWork(leader, name(leader.id), situation), isRemarkable: false };
+  return { sentence: describeWork(leader, context), isRemarkable: false };
 }
 
 /** A role does not say what edited code sends or may commit, so this tells only who leads and whom it reaches. */
@@ -70,11 +77,11 @@ function describeElection(
   status: LeadershipStatus,
   running: readonly Server[],
   committed: CommittedPrefix | null,
-  { texts, name }: TextContext,
+  { texts, name, nameEntry }: Context,
 ): Situation {
   const { situation } = texts.narration;
   if (committed !== null && running.every(({ commitIndex }) => commitIndex < committed.index)) {
-    const unknown = situation.nobodyKnows(nameEntry(committed.log, committed.index, situation));
+    const unknown = situation.nobodyKnows(nameEntry(committed.log, committed.index));
     return { sentence: texts.leadership.none + texts.betweenSentences + unknown, isRemarkable: true };
   }
   // In a script, only a line makes a server time out.
@@ -83,26 +90,12 @@ function describeElection(
   return { sentence: describeLeadership(status, { name, texts }) + timers, isRemarkable: false };
 }
 
-type SituationTexts = Texts['narration']['situation'];
-
-/** Under a custom, broken or forced rule, a leader may commit without an entry of its own term. */
-function hasRaftCommitRule({ rules, broken }: ClusterSpec, { hosts }: World, leader: Server): boolean {
-  const isForced = hosts.some(
-    ({ state }) => state.kind === 'server' && state.raft === leader && (state.forced?.length ?? 0) > 0,
-  );
-  return (
-    rules?.commit === undefined &&
-    !isForced &&
-    !broken.some((name) => getBrokenRule(name).falls?.includes('commitOwnTerm'))
-  );
-}
-
 /** A leader commits entries of older terms only together with one of its own. Null while it still repairs logs. */
 function explainOlderEntries(
   { id, log, commitIndex }: Server,
   followers: readonly Server[],
   committed: CommittedPrefix | null,
-  { texts, name }: TextContext,
+  { texts, name, nameEntry }: Context,
 ): string | null {
   const { situation } = texts.narration;
   // Under a wrong rule, the leader may lack the committed entry.
@@ -111,20 +104,16 @@ function explainOlderEntries(
     committed.index > commitIndex &&
     log.termAt(committed.index) === committed.log.termAt(committed.index)
   )
-    return situation.cannotKnow(name(id), nameEntry(log, committed.index, situation));
+    return situation.cannotKnow(name(id), nameEntry(log, committed.index));
   const isCopied = followers.every((follower) => follower.log.termAt(log.lastIndex) === log.lastTerm);
-  return isCopied ? situation.needsOwnEntry(name(id), nameEntry(log, log.lastIndex, situation)) : null;
+  return isCopied ? situation.needsOwnEntry(name(id), nameEntry(log, log.lastIndex)) : null;
 }
 
-function describeWork({ log, commitIndex, currentTerm }: Server, leader: string, texts: SituationTexts): string {
+function describeWork({ id, log, commitIndex, currentTerm }: Server, { texts, name, nameEntry }: Context): string {
+  const { situation } = texts.narration;
   const count = log.lastIndex - commitIndex;
-  if (count <= 0) return texts.idle(leader, currentTerm);
-  return texts.copies(leader, count === 1 ? nameEntry(log, log.lastIndex, texts) : texts.entries(count));
-}
-
-function nameEntry(log: Server['log'], index: number, texts: SituationTexts): string {
-  const command = log.entryAt(index)?.command;
-  return command?.kind === 'client' ? formatCommandLabel(command) : texts.entry(index);
+  if (count <= 0) return situation.idle(name(id), currentTerm);
+  return situation.copies(name(id), count === 1 ? nameEntry(log, log.lastIndex) : situation.entries(count));
 }
 
 /** Offers a repair only if no leader can be elected without one. */

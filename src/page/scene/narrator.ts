@@ -1,3 +1,4 @@
+import { listLogs } from '#analysis/logs/entry-name.ts';
 import { createWeakCache, weakMemoize } from '#base/memoize.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import type { StoryFact } from '#story/facts/types.ts';
@@ -40,8 +41,11 @@ export function describeCurrentFact(
 ): FactText | null {
   const headline = findNarratedFact(timeline, step, isStepping);
   if (headline === null || headline.atUs <= sinceUs) return null;
-  return cacheText(headline.fact, [texts, name], () => ({
-    ...describeHeadline(headline.fact, { timeline, name, texts }),
+
+  // A headline outlasts its event, and a log may gain an entry with the same command meanwhile.
+  const logsInSight = listLogs(timeline.worldAt(step));
+  return cacheText(headline.fact, [texts, name, ...logsInSight], () => ({
+    ...describeHeadline(headline.fact, { timeline, name, texts, logsInSight }),
     kind: headline.fact.kind,
   }));
 }

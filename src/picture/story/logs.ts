@@ -114,13 +114,13 @@ export function drawLaneLogs(logs: readonly ShownLog[], top: number, layout: Sto
   return { marks: drawn.flatMap(({ marks }) => marks), height };
 }
 
-/** Shows the end of a long log, and at least the first removed entry behind it. A snapshot takes one cell. */
+/** Shows the end of a long log, and as many of the removed entries behind it as fit. A snapshot takes one cell. */
 function chooseWindow(
   { server: { log }, removed }: ShownLog,
   cells: number,
 ): { readonly first: number; readonly last: number } {
   const start = Math.max(1, log.baseIndex);
-  const lastRemoved = removed ? Math.min(removed.last, Math.max(removed.first, start + cells - 1)) : 0;
+  const lastRemoved = removed ? Math.min(removed.last, removed.first + cells - 1) : 0;
   const last = Math.max(log.lastIndex, lastRemoved);
   return { first: Math.max(start, last - cells + 1), last };
 }

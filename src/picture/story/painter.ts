@@ -139,7 +139,7 @@ export class StoryPainter {
     this.story = story;
     this.layout = layout;
     this.options = options;
-    this.context = { timeline: story.timeline, name, texts, rules, namesByIndex: !layout.showsCommands };
+    this.context = { timeline: story.timeline, name, texts, rules };
     this.paintHeadings();
     if (options.omitsNames === true) this.y = 0;
     else this.paintNames();

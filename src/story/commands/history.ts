@@ -1,11 +1,14 @@
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
+import { groupBy } from '#base/arrays.ts';
 import type { Work } from '#base/work.ts';
 import { type Fact, isClientOrder } from '#engine/cluster/types.ts';
 import { findCreationStep } from '#timeline/history/value-history.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { findErasedEntries } from '../erasures.ts';
 import { isTurningFact } from '../facts/importance.ts';
-import { getMainStep, listRowFacts } from '../facts/row-facts.ts';
+import { getContentKey, mergeFacts } from '../facts/merge.ts';
+import { listUnmergedRowFacts } from '../facts/row-facts.ts';
 import type { StoryFact } from '../facts/types.ts';
 import { BLOCK_STEPS, findStoryStep, listStoryRows, type StoryRow } from '../rows.ts';
 import { type EntrySpan, getCarriedEntries, getReceived, type StoryStep } from '../story-step.ts';
@@ -20,25 +23,46 @@ import {
 import type { CommandObstacle } from './obstacles.ts';
 import { type CommandEntry, CommandTracker, holdsEntry, type SentCommand } from './tracker.ts';
 
+/*
+ * A command's history is the story of a run, reduced to the facts that concern one command. It is built in three passes:
+ *
+ * 1. `followCommand` replays the run from the command's sending. A `CommandTracker` sees each step and records the
+ *    command's entries, their commits and what holds them up. The story's facts are then filtered by that record.
+ * 2. `listContextFacts` adds the causes that the replay did not cover, such as a partition from before the sending.
+ * 3. `groupIntoLines` sorts all facts by their step and makes a line of each event.
+ *
+ * A fact is kept if it is the command's own (`isOwn`: about its requests, entries or reply), or if it is context
+ * (`isContext`: a fault or a change of leader that the tracker found to bear on the command).
+ *
+ * The story merges the facts of an exchange into a row, and rows overlap in time. A history therefore takes the facts
+ * unmerged, each with its own step, and uses rows only to learn which facts are worth telling.
+ */
+
 /** Names a command by the step in which its client was told to send it, or by one of its entries. */
 export type CommandSubject = { readonly sentStep: number } | EntryId;
 
-/** The facts of one story row that concern a command, and the moment that they lead to. */
+/** One line of a history. All of its facts happen at the same instant. */
 export interface CommandRow {
+  /** The event whose time the line shows, and that it leads to. It is the last step of the facts. */
   readonly step: number;
+  /** Never empty. */
   readonly facts: readonly StoryFact[];
 }
 
 /** All that has happened to a command up to a step. It depends on no later step. */
 export interface CommandHistory {
   readonly command: SentCommand;
+  /** In strictly ascending order of their steps. */
   readonly rows: readonly CommandRow[];
   readonly fate: CommandFate;
-  /** What holds it up, or else what did. Once it has succeeded, only a lost reply still counts. */
+  /**
+   * Either the one obstacle that holds the command up now (`isCurrent`), or else those that did. After a success the
+   * past ones explain nothing, except for a lost reply, which is why the client may not know of that success.
+   */
   readonly obstacles: readonly (CommandObstacle & { readonly isCurrent: boolean })[];
 }
 
-/** Explaining this many steps takes a few milliseconds. A block is a multiple of it. */
+/** The replay yields after this many steps, which take a few milliseconds. It divides `BLOCK_STEPS`. */
 const SLICE_STEPS = BLOCK_STEPS / 10;
 
 /** Returns null if no client had sent such a command by `lastStep`, as with an entry that the run began with. */
@@ -52,29 +76,24 @@ export function* traceCommand(
   if (command === null) return null;
 
   const tracker = new CommandTracker(timeline, command);
-  const rows = yield* followCommand(timeline, tracker, lastStep);
+  const followed = yield* followCommand(timeline, tracker, lastStep);
   const fate = judgeCommand(timeline, tracker, lastStep);
   const hasSucceeded = fate.kind === 'committed' || (fate.kind === 'read' && fate.isAnswered);
   const current = hasSucceeded ? null : findCurrentObstacle(timeline, tracker, lastStep);
 
-  // The faults that were in force when it was sent, and its rival's commit, can lie outside the rows so far.
+  // The outcome names the rival and the current obstacle, so the lines must show where those came from.
   const rivalStep = findRivalCommitStep(timeline, fate, lastStep);
   if (rivalStep !== null) tracker.contextSteps.add(rivalStep);
   if (current !== null) tracker.addFaultSteps(current, lastStep);
-  const toldSteps = new Set(rows.flatMap(({ facts }) => facts.flatMap(({ steps }) => steps.map(({ step }) => step))));
-  for (const step of tracker.contextSteps) {
-    const row = toldSteps.has(step) ? undefined : findRowOf(timeline, step, lastStep);
-    for (const other of row?.steps ?? []) toldSteps.add(other.step);
-    if (row !== undefined) rows.push(...selectFacts(row, timeline, (fact) => isContext(fact, tracker, row)));
-    yield;
-  }
+  const context = yield* listContextFacts(timeline, tracker, followed, lastStep);
 
   const isAnswered = tracker.finished?.outcome === 'ok';
   const past = tracker.pastObstacles.filter(({ kind }) => !hasSucceeded || (kind === 'replyLost' && !isAnswered));
   const obstacles = (current === null ? past : [current]).map((each) => ({ ...each, isCurrent: each === current }));
-  return { command, rows: rows.sort((a, b) => a.step - b.step), fate, obstacles };
+  return { command, rows: groupIntoLines([...followed, ...context]), fate, obstacles };
 }
 
+/** Goes from an entry to the request that a leader appended it for, and from that to the client's order. */
 function* findSentStep(timeline: Timeline, entry: EntryId, lastStep: number): Work<number | null> {
   const createdStep = yield* findCreationStep(timeline, entry, lastStep);
   const creation = findStoryStep(timeline, createdStep ?? 0);
@@ -98,32 +117,46 @@ function readSentCommand(timeline: Timeline, sentStep: number): SentCommand | nu
   return { client: after.address, request: after.state.requestCount, sentStep, operation: action.order.operation };
 }
 
-/** Goes through the run block by block, until nothing more can happen to the command. */
-function* followCommand(timeline: Timeline, tracker: CommandTracker, lastStep: number): Work<CommandRow[]> {
-  const rows: CommandRow[] = [];
+/**
+ * Returns the command's own facts and their context, from its sending until it is settled. The story groups its rows
+ * block by block, and the tracker must have seen a whole block before that block's facts can be filtered.
+ */
+function* followCommand(timeline: Timeline, tracker: CommandTracker, lastStep: number): Work<StoryFact[]> {
+  const facts: StoryFact[] = [];
+
   for (let first = tracker.command.sentStep; first <= lastStep; ) {
     const last = Math.min(lastStep, Math.ceil(first / BLOCK_STEPS) * BLOCK_STEPS);
-    for (let number = first; number <= last; number++) {
-      if (number === first || number % SLICE_STEPS === 1) {
-        yield;
-        findStoryStep(timeline, Math.min(last, Math.ceil(number / SLICE_STEPS) * SLICE_STEPS));
-      }
-      const step = isQuietStep(timeline, number) ? undefined : findStoryStep(timeline, number);
-      if (step !== undefined) tracker.observe(step);
-    }
+    yield* observeSteps(timeline, tracker, first, last);
 
     for (const row of listStoryRows(timeline, first, last)) {
-      rows.push(
-        ...selectFacts(row, timeline, (fact) => isContext(fact, tracker, row) || isOwn(fact, tracker), tracker),
-      );
+      const isWanted = (fact: StoryFact): boolean => isContext(fact, tracker, row) || isOwn(fact, tracker, timeline);
+      facts.push(...listUnmergedRowFacts(row, timeline).filter(isWanted));
       yield;
     }
+
     if (isSettled(timeline, tracker, last, lastStep)) break;
     first = last + 1;
   }
-  return rows;
+  return facts;
 }
 
+function* observeSteps(timeline: Timeline, tracker: CommandTracker, first: number, last: number): Work<void> {
+  for (let number = first; number <= last; number++) {
+    if (number === first || number % SLICE_STEPS === 1) {
+      yield;
+      // Asking for the slice's last step replays the whole slice at once, which is cheaper than step by step.
+      findStoryStep(timeline, Math.min(last, Math.ceil(number / SLICE_STEPS) * SLICE_STEPS));
+    }
+
+    const step = isQuietStep(timeline, number) ? undefined : findStoryStep(timeline, number);
+    if (step !== undefined) tracker.observe(step);
+  }
+}
+
+/**
+ * Whether no later step can change the command's fate: commits are final, no further entry can be appended for it, and
+ * each of its entries is either committed, or ruled out by a commit and gone from every log.
+ */
 function isSettled(timeline: Timeline, tracker: CommandTracker, step: number, lastStep: number): boolean {
   const world = timeline.worldAt(step);
   if (!areCommitsFinal(timeline, lastStep) || mayBeAppended(tracker, world)) return false;
@@ -135,112 +168,144 @@ function isSettled(timeline: Timeline, tracker: CommandTracker, step: number, la
   );
 }
 
+/** Returns the step that committed the entry which rules the command out, or null if there is no such entry. */
 function findRivalCommitStep({ commitments }: Timeline, fate: CommandFate, lastStep: number): number | null {
   if (fate.kind !== 'replaced') return null;
   return commitments.findFirst(lastStep, ({ index }) => index >= fate.rival.index)?.step ?? null;
 }
 
+/** Returns the facts of the tracker's context steps that are not among the `told` ones. */
+function* listContextFacts(
+  timeline: Timeline,
+  tracker: CommandTracker,
+  told: readonly StoryFact[],
+  lastStep: number,
+): Work<StoryFact[]> {
+  const facts: StoryFact[] = [];
+  const toldSteps = new Set(told.map(getStep));
+
+  for (const step of tracker.contextSteps) {
+    const row = toldSteps.has(step) ? undefined : findRowOf(timeline, step, lastStep);
+    if (row === undefined) continue;
+
+    const found = listUnmergedRowFacts(row, timeline).filter(
+      (fact) => isContext(fact, tracker, row) && !toldSteps.has(getStep(fact)),
+    );
+    facts.push(...found);
+    for (const fact of found) toldSteps.add(getStep(fact));
+    yield;
+  }
+  return facts;
+}
+
 function findRowOf(timeline: Timeline, step: number, lastStep: number): StoryRow | undefined {
-  // A fault's row has all steps of its instant.
+  // A fault's row has all steps of its instant, such as both directions of a cut, so the window ends with that instant.
   const end = Math.min(lastStep, timeline.index.stepAt(timeline.index.atUs(step)));
   return listStoryRows(timeline, step, end).find(({ steps }) => steps.some((other) => other.step === step));
 }
 
-/** Keeps some facts of a row. With a `tracker`, the command's sending gets a row of its own, which leads to that moment. */
-function selectFacts(
-  row: StoryRow,
-  timeline: Timeline,
-  isWanted: (fact: StoryFact) => boolean,
-  tracker?: CommandTracker,
-): CommandRow[] {
-  const wanted = listRowFacts(row, timeline).filter(isWanted);
-  // The count of copies reads "That is 2 of 5", so it needs the copies before it.
-  const hasCopies = wanted.some(({ kind }) => kind === 'stores');
-  const facts = wanted
-    .filter(({ kind }) => kind !== 'tooFewCopies' || hasCopies)
-    .map((fact) => (tracker === undefined ? fact : withoutOtherCommands(fact, tracker)));
-
-  const sentStep = tracker?.command.sentStep ?? 0;
-  const sending = facts.filter(({ steps }) => steps.some(({ step }) => step === sentStep));
-  const others = facts.filter((fact) => !sending.includes(fact));
-
-  const mainStep = getMainStep(row, timeline);
-  const shownStep = others.some(({ steps }) => steps.includes(mainStep)) ? mainStep : others.at(-1)?.steps.at(-1);
-  return [
-    ...(sending.length === 0 ? [] : [{ step: sentStep, facts: sending }]),
-    ...(shownStep === undefined ? [] : [{ step: shownStep.step, facts: others }]),
-  ];
+function getStep({ steps }: StoryFact): number {
+  return steps[0].step;
 }
 
-/** A row says once what a client does with several commands. */
-function withoutOtherCommands(fact: StoryFact, tracker: CommandTracker): StoryFact {
-  if (!('operations' in fact) || fact.operations.length === 1) return fact;
-  const [first = fact.steps[0], ...rest] = fact.steps.filter((step) => isOwn({ ...fact, steps: [step] }, tracker));
-  return { ...fact, operations: [tracker.command.operation], steps: [first, ...rest] };
+/**
+ * Makes a line of each event. Consecutive events share one only if they read alike and happen at the same instant, as
+ * when several followers store an entry at once.
+ */
+function groupIntoLines(facts: readonly StoryFact[]): CommandRow[] {
+  // The sort is stable, so the facts of one step stay in the order of its handler.
+  const sorted = [...facts].sort((a, b) => getStep(a) - getStep(b));
+  const lines: CommandRow[] = [];
+
+  for (const group of groupBy(sorted, getStep)) {
+    // Two rows can tell the same earlier request as their cause.
+    const event = groupBy(group, getContentKey).map(([fact]) => fact);
+    const { step, atUs } = group[0].steps[0];
+
+    const previous = lines.at(-1)?.facts ?? [];
+    const merged = mergeFacts([...previous, ...event]);
+    const continuesLine = previous[0]?.steps[0].atUs === atUs && merged.length === previous.length;
+    if (continuesLine) lines.pop();
+    lines.push({ step, facts: continuesLine ? merged : event });
+  }
+  return lines;
 }
 
+/**
+ * Whether a fact tells one of the tracker's context steps. A fault is told with its whole row, which is one action of the
+ * user. Of any other step only the turning point is told, unless that is an erasure, which is about other entries.
+ */
 function isContext(fact: StoryFact, { contextSteps }: CommandTracker, row: StoryRow): boolean {
-  const steps = row.kind === 'fault' ? row.steps : isTurningFact(fact) && fact.kind !== 'erases' ? fact.steps : [];
-  return steps.some(({ step }) => contextSteps.has(step));
+  if (row.kind === 'fault') return row.steps.some(({ step }) => contextSteps.has(step));
+  return isTurningFact(fact) && fact.kind !== 'erases' && contextSteps.has(getStep(fact));
 }
 
-/** Whether a fact is about the command's requests, its entries or its answer. */
-function isOwn(fact: StoryFact, tracker: CommandTracker): boolean {
+/**
+ * Whether a fact is about the command's requests, its entries or its reply. Messages are recognized by the request's
+ * tag and entries by their index and term, never by the command's text, which other commands may share.
+ */
+function isOwn(fact: StoryFact, tracker: CommandTracker, timeline: Timeline): boolean {
   const { client, request, sentStep, operation } = tracker.command;
-  const someStep = (test: (step: StoryStep) => boolean): boolean => fact.steps.some(test);
-  const hasOwnMessage = ({ transit }: StoryStep): boolean => transit !== null && tracker.isOwnMessage(transit.envelope);
-  // Once an entry is committed, its further copies are routine.
-  const open = tracker.entries.filter((entry) => fact.steps[0].step <= (tracker.commitSteps.get(entry) ?? Infinity));
-  const contains = (span: EntrySpan | null, entries: readonly CommandEntry[]): boolean =>
-    span !== null &&
-    entries.some((entry) => span.first <= entry.index && entry.index <= span.last && holdsEntry(span.log, entry));
+  const [step] = fact.steps;
+  const hasOwnMessage = step.transit !== null && tracker.isOwnMessage(step.transit.envelope);
+  // Copies of an entry are told only until it is committed. Its removal is told at any time.
+  const open = tracker.entries.filter((entry) => step.step <= (tracker.commitSteps.get(entry) ?? Infinity));
 
   switch (fact.kind) {
     case 'sends':
-      return someStep(({ host, sent }) => sent.some((send) => tracker.isOwnMessage({ ...send, from: host ?? 0 })));
+      return step.sent.some(
+        (send) => tracker.isOwnMessage({ ...send, from: step.host ?? 0 }) && fact.operations.includes(operation),
+      );
     case 'cannotSend':
-      return someStep(({ step }) => step === sentStep);
+      return step.step === sentStep;
     case 'finishes':
-      return fact.operations.includes(operation) && someStep(({ step }) => step === tracker.finished?.finishedStep);
+      return fact.operations.includes(operation) && step.step === tracker.finished?.finishedStep;
     case 'leavesClientWaiting':
-      return fact.client === client && fact.operations.includes(operation) && someStep(isPending(client, request));
+      return fact.client === client && fact.operations.includes(operation) && isPending(step, client, request);
     case 'appends':
     case 'receives':
     case 'receivesCommand':
     case 'turnsAway':
     case 'replyLost':
-      return someStep(hasOwnMessage);
+      return hasOwnMessage;
     case 'lost':
     case 'delayed':
     case 'duplicated':
-      return someStep(hasOwnMessage) || contains(getCarriedEntries(fact.message), open);
+      return hasOwnMessage || containsAny(getCarriedEntries(fact.message), open);
     case 'servesRead':
     case 'roundConfirmed':
-      return someStep(({ facts }) => facts.some((event) => event.type === 'ReadServed' && tracker.isOwnTag(event.tag)));
+      return step.facts.some((event) => event.type === 'ReadServed' && tracker.isOwnTag(event.tag));
     case 'event':
       return isOwnEvent(fact.event, tracker);
     case 'commits':
-      return someStep(({ step }) => [...tracker.commitSteps.values()].includes(step));
+      return [...tracker.commitSteps.values()].includes(step.step);
     case 'erases':
-      return contains(fact.entries, tracker.entries) || contains(fact.replacement?.entries ?? null, open);
+      return containsAny(fact.entries, tracker.entries) || containsAny(fact.replacement?.entries ?? null, open);
+    case 'hostFault':
+    case 'codeFails':
+    case 'edited':
     case 'unwritten':
     case 'losesInCrash':
-      return contains(fact.entries, tracker.entries);
+      return containsAny(findErasedEntries(step, timeline), tracker.entries);
     case 'tooFewCopies':
-      return contains({ ...fact.entries, first: 1 }, open);
+      // The fact names only the last acknowledged entry, and the entries before it wait with it.
+      return containsAny({ ...fact.entries, first: 1 }, open);
     default:
-      return 'entries' in fact && contains(fact.entries, open);
+      return 'entries' in fact && containsAny(fact.entries, open);
   }
 }
 
-function isPending(client: number, request: number): (step: StoryStep) => boolean {
-  return ({ hosts }) =>
-    hosts.some(
-      ({ address, state }) => address === client && state.kind === 'client' && state.pending.get(request) !== undefined,
-    );
+function containsAny(span: EntrySpan | null, entries: readonly CommandEntry[]): boolean {
+  if (span === null) return false;
+  return entries.some((entry) => span.first <= entry.index && entry.index <= span.last && holdsEntry(span.log, entry));
 }
 
-/** These say why a command that is in the log twice runs only once, or not at all. */
+function isPending({ hosts }: StoryStep, client: number, request: number): boolean {
+  const state = hosts.find(({ address }) => address === client)?.state;
+  return state?.kind === 'client' && state.pending.get(request) !== undefined;
+}
+
+/** Whether a trace event says why a retried command is not appended again, runs only once, or does not run at all. */
 function isOwnEvent(event: Fact, tracker: CommandTracker): boolean {
   if (event.type === 'CopyFound') return tracker.isOwnTag(event.tag);
   if (event.type !== 'CopyFiltered' && event.type !== 'CommandExpired') return false;

@@ -65,8 +65,12 @@ function readFault(step: StoryStep, { spec }: Timeline): Statement[] {
     case 'Joined':
       return [{ kind: 'hostFault', type: fault.type }];
     case 'DiskWiped': {
-      const wipe: Statement = { kind: 'hostFault', type: fault.type };
-      return step.before?.up === true ? [...readCrash(step), wipe] : [wipe];
+      const statements = step.before?.up === true ? readCrash(step) : [];
+      statements.push({ kind: 'hostFault', type: fault.type });
+
+      const { removed } = getLogChange(step);
+      if (removed !== null) statements.push({ kind: 'losesInCrash', entries: removed });
+      return statements;
     }
     case 'Partitioned':
       if (findPartition(step)?.length === 1) return [{ kind: 'healed' }];

@@ -1,3 +1,5 @@
+import { hasRaftCommitRule } from '#analysis/broken-rules/commit-rule.ts';
+import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { Operation } from '#raft/command.ts';
@@ -6,12 +8,12 @@ import { entriesOf } from '#raft/log.ts';
 import type { CommitValues } from '#raft/rules/basic.ts';
 import { isCoveredByCommitPoint } from '#timeline/commitments.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { findErasedEntries, findInstalledSnapshot } from '../erasures.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import { canExchange } from '../network.ts';
 import { findCommittedPart, findObjection } from '../reasons.ts';
 import { beginsSnapshotTransfer, isCommitRefused } from '../significance.ts';
 import {
-  conflictsWithSnapshot,
   type EntrySpan,
   findFact,
   getCarriedEntries,
@@ -32,7 +34,7 @@ export function readReplication(step: StoryStep, timeline: Timeline): Statement[
   const change = readLogChange(step, timeline);
   const committed = getLeaderCommit(step);
   if (committed === null) {
-    const missingCommit = [...readWithheldCommit(step, timeline), ...readTooFewCopies(step)];
+    const missingCommit = [...readWithheldCommit(step, timeline), ...readTooFewCopies(step, timeline)];
     return [...readRejection(step), ...change, ...readDetails(step), ...missingCommit];
   }
 
@@ -56,7 +58,8 @@ function readRejection(step: StoryStep): Statement[] {
 }
 
 function readLogChange(step: StoryStep, timeline: Timeline): Statement[] {
-  const { added, removed } = getLogChange(step);
+  const { added } = getLogChange(step);
+  const removed = findErasedEntries(step, timeline);
   const envelope = getReceived(step);
   const senderChange = getSenderChange(step);
   const isCopy = added !== null && envelope?.message.type === 'AppendEntriesRequest';
@@ -65,7 +68,8 @@ function readLogChange(step: StoryStep, timeline: Timeline): Statement[] {
   const statements: Statement[] = [];
   if (removed !== null) {
     const wasUncommitted = isKnownUncommitted(removed, step, timeline);
-    statements.push({ kind: 'erases', entries: removed, replacement: copy, senderChange, wasUncommitted });
+    const snapshot = findInstalledSnapshot(step);
+    statements.push({ kind: 'erases', entries: removed, replacement: copy, snapshot, senderChange, wasUncommitted });
     if (wasUncommitted) statements.push(...readWaitingClients(step, removed));
   } else if (copy !== null) statements.push({ kind: 'stores', ...copy, senderChange });
 
@@ -159,7 +163,7 @@ function readWithheldCommit(step: StoryStep, { commitments, spec }: Timeline): S
   return [{ ...common, cause: isCommitted ? 'cannotKnow' : 'oldTerm' }];
 }
 
-function readTooFewCopies(step: StoryStep): Statement[] {
+function readTooFewCopies(step: StoryStep, { spec }: Timeline): Statement[] {
   if (runsEditedCode(step)) return [];
 
   const { was, is: leader } = getServerStates(step) ?? {};
@@ -174,23 +178,31 @@ function readTooFewCopies(step: StoryStep): Statement[] {
   const voters = configuration.voters.length;
   const stored = voters - missing.length;
   if (stored >= majority(configuration) || missing.some((voter) => canExchange(step, id, voter))) return [];
-  return [{ kind: 'tooFewCopies', entries: { log, first: index, last: index }, count: { stored, voters } }];
+
+  const term = log.termAt(index) ?? leader.currentTerm;
+  const holders = listRaftStates(step).filter(
+    (server) => configuration.voters.includes(server.id) && hasEntry(server.log, { index, term }),
+  ).length;
+  const olderTerm = term < leader.currentTerm && hasRaftCommitRule(spec, step, leader) ? term : null;
+  const entries = { log, first: index, last: index };
+  return [{ kind: 'tooFewCopies', entries, count: { stored, voters }, holders, olderTerm }];
 }
 
 /** Reads the snapshots that are taken, received and installed, and the configurations that an erasure brings back. */
-export function readSnapshots(step: StoryStep): Statement[] {
+export function readSnapshots(step: StoryStep, timeline: Timeline): Statement[] {
   const states = getServerStates(step);
   if (states === null) return [];
   const envelope = getReceived(step);
   const leader = envelope?.message.type === 'InstallSnapshotRequest' ? envelope.from : null;
   const index = states.is.log.baseIndex;
   const hasNewBase = index > states.was.log.baseIndex;
-  const hasConflict = conflictsWithSnapshot(states.was.log, states.is.log);
+  const installed = findInstalledSnapshot(step);
   const taken = findFact(step, 'SnapshotTaken');
 
   const statements: Statement[] = [];
-  if (leader !== null && hasNewBase) statements.push({ kind: 'installs', leader, index, hasConflict });
-  else if (leader !== null && beginsSnapshotTransfer(step)) statements.push({ kind: 'receivesSnapshot', leader });
+  if (installed !== null) {
+    if (findErasedEntries(step, timeline) === null) statements.push({ kind: 'installs', ...installed });
+  } else if (leader !== null && beginsSnapshotTransfer(step)) statements.push({ kind: 'receivesSnapshot', leader });
   else if (taken !== undefined) statements.push({ kind: 'takesSnapshot', index: taken.lastIndex });
   else if (hasNewBase) statements.push({ kind: 'discards', index });
 

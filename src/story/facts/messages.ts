@@ -10,6 +10,7 @@ import {
   getReceived,
   getSenderChange,
   getServerStates,
+  runsEditedCode,
   type StoryStep,
 } from '../story-step.ts';
 import type { DeliveryKind, Statement } from './types.ts';
@@ -55,8 +56,10 @@ export function readQuietOutcome(step: StoryStep): Statement[] {
   const { from, message } = envelope;
   const { was, is } = states;
 
-  if ('term' in message && message.term < was.currentTerm && !step.differsFromEngine && step.difference === null)
-    return [{ kind: 'unaffected', cause: 'oldTerm' }];
+  // Edited code can leave a message without effect and never look at its term.
+  const isOfOldTerm = 'term' in message && message.term < was.currentTerm;
+  if (isOfOldTerm && !step.differsFromEngine && step.difference === null)
+    return [runsEditedCode(step) ? UNAFFECTED : { kind: 'unaffected', cause: 'oldTerm' }];
   if (message.type === 'AppendEntriesRequest' && getRequestOutcome(step) === 'accepted')
     return [readKeptLog(message, is)];
   if (message.type === 'RequestVoteResponse' && message.voteGranted) return [readVoteCount(from, was, is)];

@@ -10,6 +10,7 @@ import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type CustomDeviation, findCustomDeviation, type RuleSources } from '../custom-rules.ts';
 import type { Deviation } from '../deviation-kinds.ts';
+import { findErasedEntries } from '../erasures.ts';
 import { findCommittedPart, findObjection, isRefusal, type Objection } from '../reasons.ts';
 import {
   type DifferenceFromRaft,
@@ -89,7 +90,7 @@ function selectViolations(violations: readonly Violation[], isExplained: boolean
 }
 
 function readLoss(step: StoryStep, timeline: Timeline): Remark[] {
-  const { removed } = getLogChange(step);
+  const removed = findErasedEntries(step, timeline);
   // A crash may lose a copy that was not on disk yet, which Raft allows for.
   const entries = removed !== null && step.after?.up === true ? findCommittedPart(timeline, step.step, removed) : null;
   return entries === null ? [] : [{ kind: 'losesCommitted', entries }];

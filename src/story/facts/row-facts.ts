@@ -24,12 +24,19 @@ export function listRowFacts(row: StoryRow, timeline: Timeline): readonly StoryF
   const cached = cache.get(row);
   if (cached !== undefined) return cached;
 
-  const facts = row.kind === 'fault' ? mergeFacts(readFaultRow(row, timeline)) : readExchangeRow(row, timeline);
+  const merged = mergeFacts(listUnmergedRowFacts(row, timeline));
+  const isProtocolExchange = row.kind !== 'fault' && timeline.spec.smallProtocol !== undefined;
+  const facts = isProtocolExchange ? selectProtocolFacts(merged) : merged.map(withoutRepeatedUncommittedNote);
   cache.set(row, facts);
   return facts;
 }
 
-/** Collects the facts of all steps, keeps those that decide something, adds their context and merges equal ones. */
+/** Returns a row's facts in chronological order, each with exactly one step. */
+export function listUnmergedRowFacts(row: StoryRow, timeline: Timeline): readonly StoryFact[] {
+  return row.kind === 'fault' ? readFaultRow(row, timeline) : readExchangeRow(row, timeline);
+}
+
+/** Collects the facts of all steps, keeps those that decide something, and adds their context. */
 function readExchangeRow(row: StoryRow, timeline: Timeline): readonly StoryFact[] {
   const steps = [...row.steps.filter(({ transit }) => transit?.fate !== 'lost'), ...listUnexplainedLosses(row)];
   steps.sort((a, b) => a.step - b.step);
@@ -40,12 +47,7 @@ function readExchangeRow(row: StoryRow, timeline: Timeline): readonly StoryFact[
   const facts = withCauses(withSendTimes(selected, timeline), row, timeline).map((fact) => adaptToRow(fact, stepFacts));
   facts.push(...listUneventfulArrivals(facts, row));
   facts.sort((a, b) => a.steps[0].step - b.steps[0].step);
-
-  const merged = mergeFacts(facts);
-  if (merged.length > 0)
-    return timeline.spec.smallProtocol === undefined
-      ? merged.map(withoutRepeatedUncommittedNote)
-      : selectProtocolFacts(merged);
+  if (facts.length > 0) return facts;
 
   // A row in which nothing was decided describes its first step.
   const first = listStepFacts(getFirstStep(row), timeline).flatMap(addArrival);
@@ -108,7 +110,8 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[]): StoryFact
   if (fact.kind === 'commits' && stepFacts.some(({ kind }) => kind === 'stores' || kind === 'erases'))
     return { ...fact, count: null };
 
-  if (fact.kind !== 'rejects' || !isLogMismatch(fact.steps[0])) return fact;
+  // Only Raft's own handler is known to reject because of the mismatch.
+  if (fact.kind !== 'rejects' || !isLogMismatch(fact.steps[0]) || runsEditedCode(fact.steps[0])) return fact;
 
   // Different mismatches would need a sentence each. Without their details, they merge into one.
   const mismatches = stepFacts.filter(({ kind, steps }) => kind === 'rejects' && isLogMismatch(steps[0]));

@@ -1,4 +1,5 @@
 import { getRaftState } from '#engine/cluster/hosts.ts';
+import { findInstalledSnapshot } from '../erasures.ts';
 import type { StoryRow } from '../rows.ts';
 import { changesServer, isSignificant } from '../significance.ts';
 import { getLeaderCommit, getReceived, isWrongStep, type StoryStep } from '../story-step.ts';
@@ -98,7 +99,7 @@ function isNews(fact: StoryFact, facts: readonly StoryFact[], row: StoryRow): bo
     case 'leavesClientWaiting':
       return !tells('finishes', fact.client);
     case 'receivesSnapshot':
-      return !tells('installs', step.host);
+      return !facts.some(({ hosts, steps }) => hosts[0] === step.host && findInstalledSnapshot(steps[0]) !== null);
     case 'tooFewCopies':
       return facts.some(({ kind }) => kind === 'stores');
     case 'confirmsLeader':

@@ -57,7 +57,7 @@ function readRaftEffects(step: StoryStep, timeline: Timeline): Statement[] {
     ...readRequests(step),
     ...readElection(step, timeline),
     ...readReplication(step, timeline),
-    ...readSnapshots(step),
+    ...readSnapshots(step, timeline),
     ...readEvents(step, isResult),
     ...roleChange.filter(isLast),
     ...readAnswers(step),

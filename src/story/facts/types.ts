@@ -72,6 +72,8 @@ interface LogStatements {
   erases: {
     entries: EntrySpan;
     replacement: { readonly leader: Address; readonly entries: EntrySpan } | null;
+    /** Set if installing a leader's snapshot has erased the entries. The fact then tells that installation too. */
+    snapshot: { readonly leader: Address; readonly index: number } | null;
     senderChange: SenderChange | null;
     /** False also where it cannot be known. */
     wasUncommitted: boolean;
@@ -84,14 +86,17 @@ interface LogStatements {
   commits: { entries: EntrySpan; inherited: EntrySpan | null; wasInheritedCommitted: boolean; count: CopyCount | null };
   /** A majority stores the entry, and the leader leaves its commitIndex below it. */
   withholdsCommit: { entries: EntrySpan; stored: number; term: number; cause: 'oldTerm' | 'cannotKnow' | 'rule' };
-  /** Every server that the leader can reach has acknowledged the entry. */
-  tooFewCopies: { entries: EntrySpan; count: CopyCount };
+  /**
+   * Every server that the leader can reach has acknowledged the entry. `count` is the leader's, and `holders` is the
+   * number of voters that really have it. With `olderTerm`, no number of copies would let this leader commit it.
+   */
+  tooFewCopies: { entries: EntrySpan; count: CopyCount; holders: number; olderTerm: number | null };
   rejects: { leader: Address; message: WireMessage; entries: EntrySpan | null; objection: Objection | null };
   /** Stands for rejections that name different mismatches. */
   mismatches: { leader: Address };
   receivesSnapshot: { leader: Address };
-  /** With `hasConflict`, the log had another entry at `index`, so none of it is kept. */
-  installs: { leader: Address; index: number; hasConflict: boolean };
+  /** The snapshot erases no entry. Otherwise the statement is `erases`. */
+  installs: { leader: Address; index: number };
   takesSnapshot: { index: number };
   discards: { index: number };
   restoresConfiguration: { configuration: Configuration };

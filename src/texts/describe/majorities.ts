@@ -1,10 +1,10 @@
 import type { Pair, ShownTally } from '#analysis/majorities/types.ts';
 import { meetsThreshold, type TallyHalf } from '#analysis/tallies/tally.ts';
 import { at } from '#base/assert.ts';
-import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { Texts } from '../texts.ts';
 import type { TextContext } from '../types.ts';
+import { formatEntryIndexes, formatEntryName } from './entry-name.ts';
 import { formatHostList } from './events/event-context.ts';
 import { formatTally } from './tally.ts';
 
@@ -12,10 +12,19 @@ import { formatTally } from './tally.ts';
 const MAX_COMMAND_LENGTH = 6;
 const MAX_NAMED_SERVERS = 3;
 
-function findShortCommand({ subject }: ShownTally): string | null {
-  const command = subject?.entry?.command;
-  const label = command?.kind === 'client' ? formatCommandLabel(command) : null;
-  return label !== null && label.length <= MAX_COMMAND_LENGTH ? label : null;
+/** Names the entry whose copies are counted. Empty for any other tally. */
+function nameCountedEntry({ subject }: ShownTally, texts: Texts): string {
+  if (subject === undefined) return '';
+  const name = formatEntryName(subject.name, texts);
+  return name.length <= MAX_COMMAND_LENGTH ? name : formatEntryIndexes(subject.name, texts);
+}
+
+/** A column has no room for "entry 8 from term 3". */
+function nameEntryInHeading(tally: ShownTally, texts: Texts): string {
+  const name = nameCountedEntry(tally, texts);
+  const { subject, term } = tally;
+  if (subject === undefined || subject.name.terms === null || name.length <= MAX_COMMAND_LENGTH) return name;
+  return fillTemplate(texts.tallies.subjects.entryOfTerm, { index: subject.index, term });
 }
 
 export interface TallyHeading {
@@ -32,9 +41,8 @@ export function describeTallyHeading(tally: ShownTally, context: TextContext): T
   const { subjects, kinds, headings } = context.texts.tallies;
   const { of, term, status } = tally;
   const server = context.name(tally.server);
-  const entry = findShortCommand(tally) ?? fillTemplate(subjects.entry, { index: tally.subject?.index ?? 0 });
 
-  const name = of === 'copies' ? entry : server;
+  const name = of === 'copies' ? nameEntryInHeading(tally, context.texts) : server;
   const presentKey = status === 'possible' ? status : of;
   const key = tally.isPast === true ? 'pastCopies' : presentKey;
   const heading = { name, subject: name, kind: kinds[key], line: fillTemplate(headings[key], { subject: name }) };
@@ -94,7 +102,6 @@ export function describePair(pair: Pair, tallies: readonly ShownTally[], context
   const servers = pair.kind === 'noMajority' ? pair.servers : pair.tied;
   const [winner, loser] = first.status === 'succeeded' ? [first, election] : [election, first];
   const many = fillTemplate(texts.tallies.manyServers, { count: servers.length });
-  const position = { index: first.subject?.index ?? 0, term: first.term };
 
   return fillTemplateUnchecked(choosePairTemplate(pair, election, texts), {
     names: servers.length > MAX_NAMED_SERVERS ? many : formatHostList(servers, context),
@@ -103,7 +110,7 @@ export function describePair(pair: Pair, tallies: readonly ShownTally[], context
     winner: name(winner.server),
     loser: name(loser.server),
     term: election.term,
-    entry: findShortCommand(first) ?? fillTemplate(texts.tallies.entryOfTerm, position),
+    entry: nameCountedEntry(first, texts),
     share: pair.kind === 'noMajority' ? formatTally(pair.tally, texts) : '',
   });
 }

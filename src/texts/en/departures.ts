@@ -115,6 +115,8 @@ export const departures = {
   uncertain,
   values,
   behaviours,
+  /** Follows what edited code has done, in a step that standard Raft would end alike. */
+  underRaft: '{sentence} Standard Raft would too, for this reason: {why}',
   endangered: 'The safety rule “{title}” may not hold in this run, because a rule is broken: {labels}.',
   endangeredSomehow: 'The safety rule “{title}” does not hold in this run.',
 } as const;

@@ -22,6 +22,7 @@ export const eventSentences = {
   clientStarts: '{who} is ready to send commands.',
   TimerSet: '{who}’s {timer} [[runs out in {duration}||starts]].',
   timerFiredByHand: '{who}’s {timer} [[was fired by hand||runs out]].',
+  resendsRequests: '{who} still lacks replies, so it resends its {message} to {receivers}.',
   TimerFrozen: '{who}’s {timer} is stopped until it is unfrozen.',
   TimerUnfrozen: '{who}’s {timer} resumes where it left off.',
   ClockSet: '{who}’s clock {rate} from now on, and so do its timers.',
@@ -99,7 +100,7 @@ export const eventSentences = {
   hearsFromLeader: '{who} hears from its leader {leader}.',
   logsDiffer: '{who}’s log differs from {leader}’s at index {prevLogIndex}, so {who} appends nothing.',
   LogTruncated:
-    '{who} removes {count} {count:entry|entries} from index {fromIndex} on, because the leader has different entries there.',
+    '{who} removes {count} {count:entry|entries} from index {fromIndex} on: its entry {fromIndex} is from term {existingTerm}, and the leader’s is from term {newTerm}.',
   WriteSuperseded:
     'A write up to index {lastIndex} has completed, but {who} has since replaced those entries. The new ones may not be on disk yet.',
   LeaderHeard: '{leader} is the leader of term {term}. {who} now follows this leader and redirects clients there.',

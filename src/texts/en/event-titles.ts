@@ -13,6 +13,7 @@ export const eventTitles = {
   Started: '{who} starts',
   TimerSet: '{who} sets its {timer}',
   TimerFired: '{who}’s {timer} runs out',
+  resendsRequests: '{who} resends its {message}',
   TimerFrozen: '{who}’s {timer} is frozen',
   TimerUnfrozen: '{who}’s {timer} resumes',
   ClockSet: '{who}’s clock {rate}',

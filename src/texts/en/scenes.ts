@@ -38,7 +38,6 @@ export const narration = {
   situation: {
     idle: (leader: string, term: number) => `${leader} is the leader of term ${term} and sends heartbeats.`,
     copies: (leader: string, what: string) => `The leader, ${leader}, copies ${what} to the others with AppendEntries.`,
-    entry: (index: number) => `entry ${index}`,
     entries: (count: number) => `${count} entries`,
     timers: 'The grey arcs show how long each server waits for a leader.',
     nobodyKnows: (entry: string) => `No running server knows yet that ${entry} is committed.`,

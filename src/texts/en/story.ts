@@ -17,13 +17,8 @@ export const story = {
   },
 
   entries: {
-    entry: 'entry {first}',
-    range: 'entries {first}–{last}',
-    pair: 'entries {first} and {last}',
-    repeated: 'another {command} as entry {first}',
-    noop: 'a no-op as entry {first}',
-    newConfiguration: 'the new configuration',
-    jointConfiguration: 'the joint configuration',
+    repeated: 'another {command} as {entry}',
+    noop: 'a no-op as {entry}',
     configuration: 'the configuration {voters}',
     joint: 'the joint configuration {old} | {voters}',
     withLearners: '{configuration} with the {count:learner|learners} {learners}',
@@ -79,6 +74,8 @@ export const story = {
 
   /** A statement and its reason. */
   because: '{statement}: {reason}.',
+  /** The same under edited code or a custom rule, whose own reason is not known. */
+  becauseUnderRaft: '{statement}. Standard Raft would too: {reason}.',
   /** Reasons against a request. `{sender}` sent it, and the receivers are the subject of the statement. */
   objections: {
     olderTerm: '{sender}’s term is out of date ({theirs} < {own})',
@@ -104,19 +101,10 @@ export const story = {
       frozen: '{who} {count:stores|store} {entries}, which {leader} sent before it was frozen.',
       deposed: '{who} {count:stores|store} {entries}, which {leader} sent while it was leader.',
     },
-    replaces: {
-      byCommand: '{leader} replaces {removed} with {entries} on {who}.',
-      byIndex: '{leader} replaces {removed} on {who} with its own.',
-      byFewer: '{leader} replaces {removed} on {who} with its own {entries}.',
-    },
-    replacesOwn: {
-      byCommand: '{who} {count:replaces|replace} {removed} with {entries}.',
-      byIndex: '{who} {count:replaces|replace} {removed} with {leader}’s.',
-      byFewer: '{who} {count:replaces|replace} {removed} with {leader}’s {entries}.',
-    },
+    replaces: '{leader} replaces {removed} with {entries} on {who}.',
+    replacesOwn: '{who} {count:replaces|replace} {removed} with {entries}.',
     erases: '{who} {count:erases|erase} {removed}.',
     erasedUncommitted: '{removed} {size:was|were} not committed.',
-    oldErasedUncommitted: 'The old {removed} {size:was|were} not committed.',
     committedErased: '{who} {count:loses|lose} {entries}, which {size:was|were} committed.',
     asksAgain: '{leader} asks {who} again, and {who} {count:replies that it has|reply that they have} {entries}.',
     hasAsked: '{who} {count:has|have} answered {leader}’s request: {count:it already has|they already have} {entries}.',
@@ -124,20 +112,27 @@ export const story = {
     commitsAlong: '{leader} commits {entries}, and {inherited} along with {size:it|them}.',
     commitsAndLearns: '{leader} commits {entries}, and now knows that {inherited} {size:is|are} committed too.',
     commitsWithCount: '{leader} commits {entries}: it counts copies on {stored} of {voters} servers.',
-    tooFew: 'That is {stored} of {voters}, too few to commit.',
+    /** `{stored}` is what the leader has counted, and `{holders}` what the logs show. */
+    tooFew: {
+      counted: '{leader} counts {entries} on {stored} of {voters} servers, too few to commit.',
+      uncounted:
+        '{holders} of {voters} servers have {entries}, but {leader} knows of only {stored}, too few to commit.',
+      oldTerm:
+        '{holders} of {voters} servers have {entries}. {leader} may not commit it by counting copies: it is from an older term ({term}).',
+    },
     withholds: {
       oldTerm:
         '{leader} knows of {stored} copies of {entries}, but may not commit it: it is from an older term ({term}).',
       cannotKnow: '{leader} cannot know yet that {entries} is committed: it is from an older term ({term}).',
       rule: '{leader} knows of {stored} copies of {entries}, but does not commit it.',
     },
-    rejectsEntries: '{who} {count:rejects|reject} {entries} from {leader}',
+    rejectsEntries: '{who} {count:rejects|reject} {entries} sent by {leader}',
     rejectsMany: '{who} {count:rejects|reject} {leader}’s request: the logs do not match.',
     rejectsOther: '{who} {count:rejects|reject} {leader}’s {message}',
     receivesSnapshot: '{who} {count:starts|start} receiving {leader}’s snapshot.',
     installs: '{who} {count:installs|install} {leader}’s snapshot up to index {index}.',
-    installsOverConflict:
-      '{who} {count:installs|install} {leader}’s snapshot in place of the whole log, because entry {index} conflicts with it.',
+    installsAndErases:
+      '{who} {count:installs|install} {leader}’s snapshot up to index {index}, which erases {removed}.',
     takesSnapshot: '{who} {count:takes|take} a snapshot up to index {index}.',
     discards: '{who} {count:discards|discard} the log up to index {index}.',
     restoresConfiguration: '{who} {count:goes|go} back to {configuration}.',
@@ -258,7 +253,6 @@ export const story = {
     },
     keeps: '{who} keeps {entries}. The original code would erase {size:it|them}.',
     keepsInstead: '{who} keeps {entries}. The original code would replace {size:it|them} with {replacement}.',
-    keepsOwn: '{who} keeps its own {entries}. The original code would take the leader’s.',
     adds: '{who} adds an entry of term {term} at index {index}. The original code would not add that entry.',
     lacks: '{who}’s log lacks {entries}. In the original code, it would have {size:it|them}.',
     unsaved: {
@@ -375,7 +369,6 @@ export const story = {
     timeout: 'next timeout: {ms} ms',
     secondLeader: '2nd leader of term {term}',
     lacksEntry: 'lacks {entries}',
-    entry: 'entry {index}',
     underRaft: 'Raft: {text}',
   },
 
@@ -412,11 +405,12 @@ export const story = {
     cannotCommit: '{who} cannot commit {entries}.',
     tooFewReason: 'It cannot reach a majority.',
     sendsAgain: '{who} sends {command} again.',
-    old: 'The old {entries}',
+    erasedBySnapshot: '{removed} {size:is|are} erased by {leader}’s snapshot.',
     overwritten: '{removed} {size:is|are} overwritten.',
     erased: '{removed} {size:is|are} erased.',
     neverCommitted: '{size:It was|They were} never committed.',
     edited: '{who} is edited by hand.',
+    reasonUnderRaft: 'Standard Raft would too: {reason}',
     objections: {
       olderTerm: '{sender}’s term is out of date.',
       olderLog: '{who}’s log is more up to date.',

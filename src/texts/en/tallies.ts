@@ -4,7 +4,8 @@ export const tallies = {
   subjects: {
     election: '{server}, term {term}',
     read: 'read at {server}',
-    entry: 'entry {index}',
+    /** An entry whose index alone fits another one too. */
+    entryOfTerm: '{index}, term {term}',
   },
 
   seats: {
@@ -62,8 +63,6 @@ export const tallies = {
     noneShared: 'No server is in both majorities',
     olderTerm: 'Copies from an older term prove nothing',
   },
-  /** Names an entry whose command does not tell it from another. */
-  entryOfTerm: 'entry {index} of term {term}',
   manyServers: '{count} servers',
   miscounts: {
     twice: 'No majority: {names} counted more than once',

@@ -33,6 +33,16 @@ export const words = {
   roleNames: { follower: 'follower', 'pre-candidate': 'pre-candidate', candidate: 'candidate', leader: 'leader' },
   index: 'index {first}',
   indexes: 'indexes {first} to {last}',
+  entryNames: {
+    entry: 'entry {first}',
+    pair: 'entries {first} and {last}',
+    range: 'entries {first}–{last}',
+    ofTerm: '{indexes} from term {term}',
+    ofTerms: '{indexes} from terms {term}–{lastTerm}',
+    withCommand: '{entries} ({command})',
+    newConfiguration: 'the new configuration',
+    jointConfiguration: 'the joint configuration',
+  },
   /** A server's responses to a client. */
   answers: {
     redirect: 'ask the leader',

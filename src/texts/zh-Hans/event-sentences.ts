@@ -20,6 +20,7 @@ export const eventSentences = {
   clientStarts: '{who} 可以发送命令了。',
   TimerSet: '{who} 的{timer}[[将在 {duration} 后到期||开始计时]]。',
   timerFiredByHand: '{who} 的{timer}[[被手动触发||到期]]。',
+  resendsRequests: '{who} 还没有收齐应答，于是向 {receivers} 重发 {message}。',
   TimerFrozen: '{who} 的{timer}停住，直到放开。',
   TimerUnfrozen: '{who} 的{timer}从停住之处继续。',
   ClockSet: '从现在起 {who} 的时钟{rate}，它的定时器也随之而变。',
@@ -86,7 +87,8 @@ export const eventSentences = {
   logsMatchWithEntries: '{who} 收到领导者 {leader} 的消息。算上请求中的条目，两者的日志到索引 {lastIndex} 为止一致。',
   hearsFromLeader: '{who} 收到领导者 {leader} 的消息。',
   logsDiffer: '{who} 的日志在索引 {prevLogIndex} 处与 {leader} 的不一致，所以 {who} 什么也不追加。',
-  LogTruncated: '{who} 从索引 {fromIndex} 起移除 {count} 个条目，因为领导者在那里有别的条目。',
+  LogTruncated:
+    '{who} 从索引 {fromIndex} 起移除 {count} 个条目：它的条目 {fromIndex} 属于任期 {existingTerm}，而领导者的属于任期 {newTerm}。',
   WriteSuperseded: '到索引 {lastIndex} 的写入已完成，但 {who} 此后替换了这些条目。这次写入并不表明新条目已落盘。',
   LeaderHeard: '{leader} 是任期 {term} 的领导者。{who} 跟随它，并让客户端去找它。',
   EntriesDurable: '到索引 {lastIndex} 的写入已完成。即使 {who} 崩溃，这些条目仍在。',

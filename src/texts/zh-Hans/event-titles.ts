@@ -13,6 +13,7 @@ export const eventTitles = {
   Started: '{who} 启动',
   TimerSet: '{who} 设置{timer}',
   TimerFired: '{who} 的{timer}到期',
+  resendsRequests: '{who} 重发 {message}',
   TimerFrozen: '{who} 的{timer}被冻结',
   TimerUnfrozen: '{who} 的{timer}继续运行',
   ClockSet: '{who} 的时钟{rate}',

@@ -31,7 +31,6 @@ export const narration: Texts['narration'] = {
   situation: {
     idle: (leader, term) => `${leader} 是任期 ${term} 的领导者，正在向其他服务器发送心跳。`,
     copies: (leader, what) => `${leader} 是领导者，正在用 AppendEntries 把 ${what} 复制给其他服务器。`,
-    entry: (index) => `${index} 号条目`,
     entries: (count) => `${count} 个条目`,
     timers: '灰色弧线显示每台服务器还会等多久。',
     nobodyKnows: (entry) => `运行中的服务器都还不知道 ${entry} 已提交。`,

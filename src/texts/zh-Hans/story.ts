@@ -10,13 +10,8 @@ export const story = {
   tags: { edit: '修改', cutOff: '隔离', ChangeConfiguration: '变更', TakeSnapshot: '快照', TransferLeadership: '移交' },
 
   entries: {
-    entry: '条目 {first}',
-    range: '条目 {first} 到 {last}',
-    pair: '条目 {first} 和 {last}',
-    repeated: '另一个 {command} 作为条目 {first}',
-    noop: '一个 no-op 作为条目 {first}',
-    newConfiguration: '新配置',
-    jointConfiguration: '联合配置',
+    repeated: '另一个 {command} 作为{entry}',
+    noop: '一个 no-op 作为{entry}',
     configuration: '配置 {voters}',
     joint: '联合配置 {old} | {voters}',
     withLearners: '{configuration}（学习者 {learners}）',
@@ -70,6 +65,7 @@ export const story = {
   },
 
   because: '{statement}：{reason}。',
+  becauseUnderRaft: '{statement}。标准 Raft 也会这样做：{reason}。',
   objections: {
     olderTerm: '{sender} 的任期 {theirs} 比自己的 {own} 旧',
     emptyLog: '{sender} 的日志是空的',
@@ -94,19 +90,10 @@ export const story = {
       frozen: '{who} 存入 {leader} 暂停前发出的 {entries}。',
       deposed: '{who} 存入 {leader} 在任时发出的 {entries}。',
     },
-    replaces: {
-      byCommand: '{leader} 把 {who} 上的 {removed} 替换为 {entries}。',
-      byIndex: '{leader} 用自己的条目替换 {who} 上的 {removed}。',
-      byFewer: '{leader} 用自己的 {entries} 替换 {who} 上的 {removed}。',
-    },
-    replacesOwn: {
-      byCommand: '{who} 把 {removed} 替换为 {entries}。',
-      byIndex: '{who} 用 {leader} 的条目替换 {removed}。',
-      byFewer: '{who} 用 {leader} 的 {entries} 替换 {removed}。',
-    },
+    replaces: '{leader} 把 {who} 上的 {removed} 替换为 {entries}。',
+    replacesOwn: '{who} 把 {removed} 替换为 {entries}。',
     erases: '{who} 移除 {removed}。',
     erasedUncommitted: '{removed} 此前没有提交。',
-    oldErasedUncommitted: '原来的 {removed} 此前没有提交。',
     committedErased: '{who} 丢失了已提交的 {entries}。',
     asksAgain: '{leader} 再次询问 {who}，得到的回复是已经存有 {entries}。',
     hasAsked: '{leader} 此前询问过 {who}，得到的回复是已经存有 {entries}。',
@@ -114,7 +101,12 @@ export const story = {
     commitsAlong: '{leader} 提交 {entries}，{inherited} 也随之提交。',
     commitsAndLearns: '{leader} 提交 {entries}，并由此得知 {inherited} 也已提交。',
     commitsWithCount: '{leader} 提交 {entries}：据它所知，{voters} 台服务器中有 {stored} 台存有副本。',
-    tooFew: '{voters} 台中只有 {stored} 台存有副本，不够提交。',
+    tooFew: {
+      counted: '据 {leader} 统计，{voters} 台服务器中有 {stored} 台存有 {entries}，不够提交。',
+      uncounted: '{voters} 台服务器中有 {holders} 台存有 {entries}，但 {leader} 只知道其中 {stored} 台，不够提交。',
+      oldTerm:
+        '{voters} 台服务器中有 {holders} 台存有 {entries}。{leader} 不能靠数副本来提交：该条目属于较旧的任期 {term}。',
+    },
     withholds: {
       oldTerm: '{leader} 知道 {entries} 有 {stored} 个副本，但不能提交：该条目属于较旧的任期 {term}。',
       cannotKnow: '{leader} 还无法知道 {entries} 已提交：该条目属于较旧的任期 {term}。',
@@ -125,7 +117,7 @@ export const story = {
     rejectsOther: '{who} 拒绝 {leader} 的 {message}',
     receivesSnapshot: '{who} 开始接收 {leader} 的快照。',
     installs: '{who} 安装 {leader} 的快照，快照到索引 {index} 为止。',
-    installsOverConflict: '{who} 用 {leader} 的快照取代整个日志，因为条目 {index} 与快照冲突。',
+    installsAndErases: '{who} 安装 {leader} 到索引 {index} 为止的快照，{removed} 因此被移除。',
     takesSnapshot: '{who} 生成到索引 {index} 为止的快照。',
     discards: '{who} 丢弃到索引 {index} 为止的日志。',
     restoresConfiguration: '{who} 退回到 {configuration}。',
@@ -238,7 +230,6 @@ export const story = {
     },
     keeps: '{who} 保留了 {entries}。原来的代码会将其移除。',
     keepsInstead: '{who} 保留了 {entries}。原来的代码会将其替换为 {replacement}。',
-    keepsOwn: '{who} 保留了自己的 {entries}。原来的代码会换成领导者的条目。',
     adds: '{who} 在索引 {index} 处追加了一个任期 {term} 的条目。原来的代码不会追加该条目。',
     lacks: '{who} 的日志中没有 {entries}。按照原来的代码，应当有。',
     unsaved: {
@@ -347,7 +338,6 @@ export const story = {
     timeout: '下次超时：{ms} ms',
     secondLeader: '任期 {term} 的第二个领导者',
     lacksEntry: '缺少 {entries}',
-    entry: '条目 {index}',
     underRaft: '按 Raft：{text}',
   },
 
@@ -383,11 +373,12 @@ export const story = {
     cannotCommit: '{who} 无法提交 {entries}。',
     tooFewReason: '它联系不到多数派。',
     sendsAgain: '{who} 再次发送 {command}。',
-    old: '原来的 {entries}',
+    erasedBySnapshot: '{removed} 被 {leader} 的快照移除。',
     overwritten: '{removed} 被覆盖。',
     erased: '{removed} 被移除。',
     neverCommitted: '此前从未提交。',
     edited: '{who} 被手动修改。',
+    reasonUnderRaft: '标准 Raft 也会这样做：{reason}',
     objections: {
       olderTerm: '{sender} 的任期已过时。',
       olderLog: '{who} 的日志更新。',

@@ -2,7 +2,7 @@ export const tallies = {
   subjects: {
     election: '{server} 任期 {term}',
     read: '{server} 处的读',
-    entry: '条目 {index}',
+    entryOfTerm: '{index}（任期 {term}）',
   },
   seats: {
     counted: '已计入',
@@ -57,7 +57,6 @@ export const tallies = {
     noneShared: '两个多数派没有共同的服务器',
     olderTerm: '较旧任期的副本不能作为依据',
   },
-  entryOfTerm: '任期 {term} 的条目 {index}',
   manyServers: '{count} 台服务器',
   miscounts: {
     twice: '不是多数派：{names} 被重复计入',

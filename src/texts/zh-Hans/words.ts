@@ -33,6 +33,16 @@ export const words = {
   roleNames: { follower: '跟随者', 'pre-candidate': '预候选人', candidate: '候选人', leader: '领导者' },
   index: '索引 {first}',
   indexes: '索引 {first} 至 {last}',
+  entryNames: {
+    entry: '条目 {first}',
+    pair: '条目 {first} 和 {last}',
+    range: '条目 {first} 到 {last}',
+    ofTerm: '任期 {term} 的{indexes}',
+    ofTerms: '任期 {term} 到 {lastTerm} 的{indexes}',
+    withCommand: '{entries}（{command}）',
+    newConfiguration: '新配置',
+    jointConfiguration: '联合配置',
+  },
   answers: {
     redirect: '请找领导者',
     refused: '不知道领导者',

@@ -3,7 +3,6 @@ import { getMainStep } from '#story/facts/row-facts.ts';
 import { foldRepetition } from '#story/folds.ts';
 import { BLOCK_STEPS, getFirstStep, listStoryRows } from '#story/rows.ts';
 import { listRowsOf, type StoryItem } from '#story/story.ts';
-import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { describeStoryItem, toPlainText } from '#texts/describe/story/story.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -69,19 +68,13 @@ export class RowSearch {
 
   private matches(item: StoryItem): boolean {
     const { texts, name } = this.context;
-    const wordings = cacheWordings(item, [texts, name], () =>
-      listWordings(item, { texts, name, timeline: this.timeline }),
+    const context = { texts, name, timeline: this.timeline };
+    const text = cacheText(item, [texts, name], () =>
+      toSearchText(toPlainText(describeStoryItem(item, context), context)),
     );
-    return wordings.some((text) => this.words.every((word) => text.includes(word)));
+    return this.words.every((word) => text.includes(word));
   }
 }
 
 /** Every keystroke starts a new search over the same rows. */
-const cacheWordings = createWeakCache<StoryItem, readonly string[]>();
-
-/** A narrow story names entries by their index, and a wide one by their command. Either wording counts. */
-function listWordings(item: StoryItem, context: StoryTextContext): string[] {
-  return [true, false].map((namesByIndex) =>
-    toSearchText(toPlainText(describeStoryItem(item, { ...context, namesByIndex }), context)),
-  );
-}
+const cacheText = createWeakCache<StoryItem, string>();

@@ -1,10 +1,10 @@
 import { groupBy } from '#base/arrays.ts';
-import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { findStoryStep } from '#story/rows.ts';
 import { findFact, getReceived, getServerStates, type StoryStep, winsElection } from '#story/story-step.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
+import { nameEntries, withLogsOf } from '#texts/describe/story/context.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { ClusterView, dryRunRaftStep } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -169,9 +169,8 @@ export function listHarmLabels(steps: readonly StoryStep[], context: StoryTextCo
 }
 
 /** Names the entry as a server that has committed it stores it, or else by its index. */
-function nameLostEntry(step: StoryStep, index: number, { name, texts }: StoryTextContext): string {
+function nameLostEntry(step: StoryStep, index: number, context: StoryTextContext): string {
   const holder = listRaftStates(step).find(({ id, commitIndex }) => id !== step.host && commitIndex >= index);
-  const entry = holder?.log.entryAt(index);
-  if (entry?.command.kind === 'client') return formatCommandLabel(entry.command, name);
-  return fillTemplate(texts.story.laneLabels.entry, { index });
+  if (holder === undefined) return fillTemplate(context.texts.entryNames.entry, { first: index });
+  return nameEntries({ log: holder.log, first: index, last: index }, withLogsOf([step], context));
 }

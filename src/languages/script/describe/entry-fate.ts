@@ -18,9 +18,13 @@ export function formatListWithOr(names: readonly string[], { texts }: TextContex
   return fillTemplate(texts.whyAnswers.or, { others: names.slice(0, -1).join(texts.betweenNames), last });
 }
 
-function nameEntry({ label, index, term }: EntryCopies, { texts }: TextContext, isInside = false): string {
+function nameEntry(
+  { label, isLabelShared, index, term }: EntryCopies,
+  { texts }: TextContext,
+  isInside = false,
+): string {
   const { fate } = texts.whyAnswers;
-  if (label !== null) return fillTemplate(fate.named, { label, index });
+  if (label !== null && !isLabelShared) return fillTemplate(fate.named, { label, index });
   return fillTemplate(isInside ? fate.unnamedInside : fate.unnamed, { index, term });
 }
 

@@ -1,6 +1,7 @@
 import { formatMs } from '#base/time.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { findRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, ELECTION_TIMER, type Fact } from '#engine/cluster/types.ts';
 import type { AppendEntriesRequest } from '#raft/messages.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
@@ -43,7 +44,8 @@ export function describeDecision(
   if (namedFact.type === 'OperationFinished') return describeReply(namedFact, words);
 
   const facts = timeline.eventsOf(step).map(({ fact }) => fact);
-  // The labels give Raft's reasons, which are not those of a broken rule.
+  // The labels give Raft's reasons, which are not those of edited code or of a broken rule.
+  if (!hasKnownHandlers(timeline.spec)) return {};
   if (facts.some((fact) => 'decision' in fact && fact.decision.brokenBy !== undefined)) return {};
 
   const after = findRaftState(timeline.worldAt(step), host);

@@ -3,7 +3,7 @@ import type { Fact, TraceEvent } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { type ComparisonName, explainComparisons } from '#raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValues } from '#raft/rules.ts';
-import { fillTemplateUnchecked, type PlaceholderNames } from '../../template.ts';
+import { fillTemplate, fillTemplateUnchecked, type PlaceholderNames } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
 import type { ExplainedEvent, HostNamer } from '../../types.ts';
 import { toTemplateValues } from '../template-values.ts';
@@ -186,7 +186,12 @@ export function explainEvent(
   if (decision === undefined) return { ...text, ruling: null };
 
   const context = { self: server, who: server === null ? '' : name(server), name, texts };
-  return { ...text, ruling: { rule: decision.rule, why: formatExplanation(fact, decision, context, doubts) } };
+  const why = formatExplanation(fact, decision, context, doubts);
+  if (doubts?.hasEditedCode !== true) return { ...text, ruling: { rule: decision.rule, why } };
+
+  // The decision is Raft's own for the same state, so it says nothing about the code's reason.
+  const labelled = fillTemplate(texts.departures.underRaft, { sentence: text.sentence, why });
+  return { ...text, ruling: { rule: decision.rule, why: labelled } };
 }
 
 function formatExplanation(

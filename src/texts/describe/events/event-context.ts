@@ -1,4 +1,4 @@
-import type { Fact, FactType, WireMessage } from '#engine/cluster/types.ts';
+import type { ClusterEnvelope, Fact, FactType, WireMessage } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
@@ -11,6 +11,8 @@ export interface EventTextContext extends TextContext {
   readonly self: Address | null;
   /** The message that the event's step handles. */
   readonly received?: WireMessage | undefined;
+  /** The messages that the event's step sends. */
+  readonly sent?: readonly ClusterEnvelope[];
   /** Whether the event's step fires a timer before it is due. */
   readonly isFiredByHand?: boolean;
 }

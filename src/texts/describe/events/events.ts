@@ -45,7 +45,7 @@ const SENTENCES_ASSUMING_LISTING: ReadonlySet<string> = new Set<keyof Texts['eve
   ...(['timesOut', 'timesOutAgain', 'asksForPreVotes', 'asksForPreVotesAgain', 'winsPreVotes'] as const),
   ...(['timesOutByHand', 'asksForPreVotesByHand'] as const),
   ...(['startsAsFollower', 'Restarted', 'diskHangs', 'WriteStarted', 'EntriesDurable', 'BatchSent'] as const),
-  ...(['notCommitted', 'logsDiffer', 'LeaderHeard', 'operationFailed'] as const),
+  ...(['notCommitted', 'logsDiffer', 'LeaderHeard', 'operationFailed', 'resendsRequests'] as const),
 ]);
 
 function isInDoubt(sentence: string, doubts: RaftGuaranteeCaveats | null): boolean {
@@ -70,8 +70,9 @@ export function describeEvent(
   const arrival = stepEvents.map((each) => each.fact).find((each) => each.type === 'MessageReceived');
   const received = arrival?.envelope.message;
   const isFiredByHand = stepEvents.some((each) => each.fact.type === 'TimerFired' && each.fact.byHand);
+  const sent = stepEvents.flatMap((each) => (each.fact.type === 'MessageSent' ? each.fact.envelope : []));
   const who = server === null ? '' : name(server);
-  const context: EventTextContext = { self: server, who, name, texts, received, isFiredByHand };
+  const context: EventTextContext = { self: server, who, name, texts, received, sent, isFiredByHand };
 
   const [title, sentence] =
     fact.type === 'Did'
@@ -104,6 +105,8 @@ function describeFact(
     ];
   }
 
-  const sentence = isInDoubt(choice.sentence, doubts) ? undefined : sentences[choice.sentence];
+  // Edited code borrows Raft's events for a step that ends alike. It need not have made their comparisons.
+  const isBorrowed = doubts?.hasEditedCode === true && decision !== undefined;
+  const sentence = isBorrowed || isInDoubt(choice.sentence, doubts) ? undefined : sentences[choice.sentence];
   return [title, sentence === undefined ? `${title}${fullStop}` : fillTemplateUnchecked(sentence, values)];
 }

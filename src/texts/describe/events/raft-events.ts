@@ -53,9 +53,10 @@ export const raftEventDescribers = {
     }
     return chooseEventText('logsMatch', values, values.prevLogIndex === 0 ? 'hearsFromLeader' : 'logsMatch');
   },
-  LogTruncated: ({ fromIndex, removed: { length } }, { texts }) => {
+  LogTruncated: ({ fromIndex, removed: { length }, decision }, { texts }) => {
+    const { existingTerm, newTerm } = decision.values;
     const indexes = formatIndexRange(fromIndex, fromIndex + length - 1, texts);
-    return chooseEventText('LogTruncated', { indexes, fromIndex, count: length });
+    return chooseEventText('LogTruncated', { indexes, fromIndex, count: length, existingTerm, newTerm: newTerm ?? 0 });
   },
   EntriesAppended: ({ firstIndex, count }, { texts }) =>
     chooseEventText('EntriesAppended', { indexes: formatIndexRange(firstIndex, firstIndex + count - 1, texts), count }),

@@ -1,4 +1,4 @@
-import { type ClusterEnvelope, type ClusterOrder, isClientOrder } from '#engine/cluster/types.ts';
+import { type ClusterEnvelope, type ClusterOrder, HEARTBEAT_TIMER, isClientOrder } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import type { TemplateValues } from '../../template.ts';
 import {
@@ -15,6 +15,7 @@ import {
   chooseEventText,
   type EventDescriberMap,
   type EventTextContext,
+  formatHostList,
   formatPartitionGroups,
 } from './event-context.ts';
 import { describeWireMessage } from './message.ts';
@@ -64,6 +65,16 @@ export const simulationEventDescribers = {
   TimerSet: ({ timer, delayUs }, context) =>
     chooseEventText('TimerSet', { timer: getTimerLabel(timer, context), duration: formatDurationMs(delayUs) }),
   TimerFired: ({ timer, byHand }, context) => {
+    // A candidate uses the heartbeat timer to repeat its requests, and sends no heartbeats.
+    const { sent = [], texts } = context;
+    const requests = sent.filter(
+      ({ message }) => message.type === 'RequestVoteRequest' || message.type === 'PreVoteRequest',
+    );
+    if (timer === HEARTBEAT_TIMER && requests[0] !== undefined) {
+      const receivers = formatHostList([...new Set(requests.map(({ to }) => to))], context);
+      return chooseEventText('resendsRequests', { receivers, message: getMessageNoun(requests[0].message, texts) });
+    }
+
     const values = { timer: getTimerLabel(timer, context) };
     return byHand ? chooseEventText('TimerFired', values, 'timerFiredByHand') : chooseEventText('TimerFired', values);
   },

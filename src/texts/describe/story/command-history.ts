@@ -41,7 +41,7 @@ function describeFate(fate: CommandFate, names: Names, context: StoryTextContext
     case 'replaced': {
       const { rival, index, isFinal } = fate;
       const { rivals } = context.texts.commandHistory;
-      const isNamed = rival.label !== null && rival.label !== names.command;
+      const isNamed = rival.label !== null && !rival.isLabelShared && rival.label !== names.command;
       const values = { rival: isNamed ? rival.label : rivals.unnamed, index: rival.index };
       const reason = fillTemplate(rival.index === index ? rivals.sameIndex : rivals.newerTerm, values);
       return fillTemplate(isFinal ? fates.lost : fates.replaced, { ...names, reason });

@@ -1,20 +1,27 @@
-import { formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
+import { chooseEntryName, type EntryName, listLogs } from '#analysis/logs/entry-name.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import type { Command, Operation } from '#raft/command.ts';
+import type { Operation } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
+import type { Log } from '#raft/log.ts';
 import type { RuleSources } from '#story/custom-rules.ts';
+import { findInstalledSnapshot } from '#story/erasures.ts';
 import type { Objection } from '#story/reasons.ts';
-import type { EntrySpan } from '#story/story-step.ts';
+import { type EntrySpan, getLogChange, type StoryStep } from '#story/story-step.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import type { TextContext } from '../../types.ts';
+import { formatEntryIndexes, formatEntryName } from '../entry-name.ts';
 import { formatHostList, formatListWithAnd } from '../events/event-context.ts';
 import { nameOperation } from '../phrases.ts';
 import { toTemplateValues } from '../template-values.ts';
 
 export interface StoryTextContext extends TextContext {
   readonly timeline: Timeline;
-  /** Names entries by their index, for a picture whose cells are too narrow for commands. */
+  /** An entry's name must fit no other entry of these logs. */
+  readonly logsInSight?: readonly Log[];
+  /** Names entries by their index, for a figure of the article that shows no commands. */
   readonly namesByIndex?: boolean;
   /** The sources of the run's custom rules. With them, a note quotes the values that such a rule compared. */
   readonly rules?: RuleSources | undefined;
@@ -35,49 +42,56 @@ export function countEntries({ first, last }: EntrySpan): number {
   return last - first + 1;
 }
 
-/** Quotes what would not read as a command: a read, and the bare numbers that traces often use. */
-function nameCommand(command: Command): string {
-  const isRead = command.kind === 'client' && command.operation.kind === 'get';
-  const label = isRead ? formatOperation(command.operation) : formatCommandLabel(command);
-  return /^\p{L}\S*$/u.test(label) ? label : `“${label}”`;
+/**
+ * Adds the logs that a reader sees beside a sentence about these steps: all logs after the last one, and each log that
+ * one of them has shortened, because a row also draws the removed entries.
+ */
+export function withLogsOf<Context extends StoryTextContext>(steps: readonly StoryStep[], context: Context): Context {
+  const logs = new Set(context.logsInSight);
+  for (const log of listLogs({ hosts: steps.at(-1)?.hosts ?? [] })) logs.add(log);
+
+  for (const step of steps) {
+    const former = getRaftState(step.before)?.log;
+    const isShortened = getLogChange(step).removed !== null || findInstalledSnapshot(step) !== null;
+    if (former !== undefined && isShortened) logs.add(former);
+  }
+  return { ...context, logsInSight: [...logs] };
 }
 
-/** Names a span's first command if the entry before it has the same one. */
-export function nameRepeatedCommand({ log, first }: EntrySpan): string | null {
-  const command = log.entryAt(first)?.command;
-  const previous = log.entryAt(first - 1)?.command;
-  if (command?.kind !== 'client' || previous?.kind !== 'client') return null;
-  return nameCommand(command) === nameCommand(previous) ? nameCommand(command) : null;
+export function chooseName(span: EntrySpan, { logsInSight = [], namesByIndex }: StoryTextContext): EntryName {
+  const name = chooseEntryName(span, logsInSight);
+  return namesByIndex === true ? { ...name, commands: null } : name;
 }
 
-/** More entries than this are named by their indexes. */
-const MAX_NAMED_ENTRIES = 2;
-
-/** Names entries as their cells show them: `x=1 and x=2`, or else `entries 3 to 7`. */
+/** Names entries by their commands, or else by their indexes and, where needed, their terms. */
 export function nameEntries(span: EntrySpan, context: StoryTextContext): string {
-  const size = countEntries(span);
-  if (size > MAX_NAMED_ENTRIES) return nameIndexes(span, context);
-  const commands = Array.from({ length: size }, (_, offset) => span.log.entryAt(span.first + offset)?.command);
-  const [only] = commands;
-  const { newConfiguration, jointConfiguration } = context.texts.story.entries;
-  if (size === 1 && only?.kind === 'configuration')
-    return only.configuration.old === null ? newConfiguration : jointConfiguration;
-  const labels = commands.flatMap((command) => (command?.kind === 'client' ? nameCommand(command) : []));
-  // A command that is in the log twice would seem to be copied and committed twice.
-  const repeatsPrevious = nameRepeatedCommand(span) !== null;
-  const isUnclear = new Set(labels).size < size || repeatsPrevious || context.namesByIndex === true;
-  return isUnclear ? nameIndexes(span, context) : formatListWithAnd(labels, context.texts);
+  return formatEntryName(chooseName(span, context), context.texts);
 }
 
-/** A configuration that is removed is not the new one, so it is named by its index. */
+/** A configuration that is removed is not "the new configuration", so it is named by its index. */
 export function nameRemovedEntries(span: EntrySpan, context: StoryTextContext): string {
-  const isConfiguration = span.log.entryAt(span.first)?.command.kind === 'configuration';
-  return isConfiguration ? nameIndexes(span, context) : nameEntries(span, context);
+  const name = chooseName(span, context);
+  const hasNew = name.commands?.some(
+    (command) => command.kind === 'configuration' && command.configuration.old === null,
+  );
+  return hasNew === true ? formatEntryIndexes(name, context.texts) : formatEntryName(name, context.texts);
 }
 
-export function nameIndexes({ first, last }: EntrySpan, { texts }: StoryTextContext): string {
-  const { entry, pair, range } = texts.story.entries;
-  return fillTemplate(first === last ? entry : last === first + 1 ? pair : range, { first, last });
+/** Names removed entries at the start of a sentence. A command keeps its case, and any other name gets a capital. */
+export function nameAsSubject(span: EntrySpan, context: StoryTextContext): string {
+  const name = nameRemovedEntries(span, context);
+  const startsWithCommand =
+    chooseName(span, context).commands?.[0]?.kind === 'client' && name !== nameIndexes(span, context);
+  return startsWithCommand ? name : name.charAt(0).toUpperCase() + name.slice(1);
+}
+
+export function nameIndexes(span: EntrySpan, context: StoryTextContext): string {
+  return formatEntryIndexes(chooseName(span, context), context.texts);
+}
+
+/** Whether a refusal's reason is only Raft's. Edited code or a custom rule may refuse without comparing those values. */
+export function hasUnknownReasons({ timeline: { spec } }: StoryTextContext): boolean {
+  return !hasKnownHandlers(spec) || spec.rules !== undefined;
 }
 
 export function nameConfiguration({ voters, learners, old }: Configuration, context: StoryTextContext): string {
@@ -98,12 +112,13 @@ export function addObjection(
   objection: Objection | null,
   { sender, count }: { readonly sender: string; readonly count: number },
   { name, texts }: StoryTextContext,
+  template: string = texts.story.because,
 ): string {
   if (objection === null) return statement + texts.fullStop;
   const values = { ...toTemplateValues(objection, name), sender, count };
   const key = objection.kind === 'olderLog' && objection.theirs === 0 ? 'emptyLog' : objection.kind;
   const reason = fillTemplateUnchecked(texts.story.objections[key], values);
-  return fillTemplate(texts.story.because, { statement, reason });
+  return fillTemplateUnchecked(template, { statement, reason });
 }
 
 /** More commands than this are only counted. */

@@ -1,6 +1,6 @@
 import { groupBy } from '#base/arrays.ts';
 import { listDifferencesAtStart } from '#story/raft-twin.ts';
-import type { DifferenceFromRaft, DifferingValue } from '#story/story-step.ts';
+import type { DifferenceFromRaft, DifferingValue, EntrySpan } from '#story/story-step.ts';
 import { fillTemplate } from '../../template.ts';
 import { describeEvent } from '../events/events.ts';
 import { getMessageNoun, getTimerLabel } from '../phrases.ts';
@@ -41,12 +41,13 @@ export function describeDifference(difference: DifferenceFromRaft, who: string, 
       return fillTemplate(difference.isYes ? answers.yes : answers.no, { who, to: name(difference.to) });
     }
     case 'keeps': {
-      const values = { who, entries: nameEntries(difference.entries, context), size: countEntries(difference.entries) };
-      if (difference.replacement === null) return fillTemplate(differences.keeps, values);
+      const { entries, replacement } = difference;
+      const logsInSight = [...(context.logsInSight ?? []), entries.log, (replacement ?? entries).log];
+      const nameSpan = (span: EntrySpan): string => nameEntries(span, { ...context, logsInSight });
 
-      const replacement = nameEntries(difference.replacement, context);
-      if (replacement === values.entries) return fillTemplate(differences.keepsOwn, values);
-      return fillTemplate(differences.keepsInstead, { ...values, replacement });
+      const values = { who, entries: nameSpan(entries), size: countEntries(entries) };
+      if (replacement === null) return fillTemplate(differences.keeps, values);
+      return fillTemplate(differences.keepsInstead, { ...values, replacement: nameSpan(replacement) });
     }
     case 'adds':
       return fillTemplate(differences.adds, { who, index: difference.entries.first, term: difference.term });

@@ -8,6 +8,7 @@ import { pickPrincipalEvent } from '../../principal.ts';
 import type { Texts } from '../../texts.ts';
 import type { EventText, HostNamer } from '../../types.ts';
 import { describeEvent } from '../events/events.ts';
+import { withLogsOf } from './context.ts';
 import { describeDifference } from './differences.ts';
 import { describeFact } from './facts.ts';
 
@@ -21,7 +22,7 @@ export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: 
   const step = findEditedStep(timeline, event);
   if (step === null || step.host === null || !isToldByItsStep(event, step)) return text;
 
-  const context = { timeline, name, texts };
+  const context = withLogsOf([step], { timeline, name, texts });
   const facts = findFault(step) === undefined ? listStepFacts(step, timeline) : [];
   const sentences = facts.length === 0 ? [text.sentence] : facts.map((fact) => describeFact(fact, context));
   if (step.difference !== null && timeline.spec.code?.isOwn === false)

@@ -3,22 +3,26 @@ import type { Fact } from '#engine/cluster/types.ts';
 import type { Statement, StatementOf, StoryFact } from '#story/facts/types.ts';
 import { fillTemplate } from '../../template.ts';
 import { describeManualEdit } from '../edits.ts';
+import { nameCommand } from '../entry-name.ts';
 import { formatPartitionGroups } from '../events/event-context.ts';
 import { describeEvent } from '../events/events.ts';
 import { formatCommandResult } from '../events/message.ts';
 import { getMessageNoun } from '../phrases.ts';
 import {
   addObjection,
+  chooseName,
   countEntries,
+  hasUnknownReasons,
+  nameAsSubject,
   nameConfiguration,
   nameEntries,
   nameHosts,
   nameIndexes,
   nameOperations,
   nameRemovedEntries,
-  nameRepeatedCommand,
   type StoryTextContext,
   type Subjects,
+  withLogsOf,
 } from './context.ts';
 
 /** The wording of each kind of fact. What happened has been worked out in run/story/facts. */
@@ -72,7 +76,7 @@ const DESCRIBERS: Describers = {
       ...subjects,
       candidate: sender,
     });
-    return addObjection(statement, objection, { sender, count: subjects.count }, context);
+    return addObjection(statement, objection, { sender, count: subjects.count }, context, getReasonTemplate(context));
   },
   tooFewVotes: ({ votes, needed }, { elections, subjects }) =>
     fillTemplate(elections.tooFew, { candidate: subjects.who, votes, needed }),
@@ -138,21 +142,27 @@ const DESCRIBERS: Describers = {
       stored,
       term,
     }),
-  tooFewCopies: ({ count }, { logs }) => fillTemplate(logs.tooFew, count),
+  tooFewCopies: describeTooFewCopies,
   rejects: ({ leader, message, entries, objection }, context) => {
     const values = { ...context.subjects, leader: context.name(leader) };
     const statement =
       entries === null
         ? fillTemplate(context.logs.rejectsOther, { ...values, message: getMessageNoun(message, context.texts) })
         : fillTemplate(context.logs.rejectsEntries, { ...values, entries: nameEntries(entries, context) });
-    return addObjection(statement, objection, { sender: values.leader, count: values.count }, context);
+    return addObjection(
+      statement,
+      objection,
+      { sender: values.leader, count: values.count },
+      context,
+      getReasonTemplate(context),
+    );
   },
   mismatches: ({ leader }, { logs, subjects, name }) =>
     fillTemplate(logs.rejectsMany, { ...subjects, leader: name(leader) }),
   receivesSnapshot: ({ leader }, { logs, subjects, name }) =>
     fillTemplate(logs.receivesSnapshot, { ...subjects, leader: name(leader) }),
-  installs: ({ leader, index, hasConflict }, { logs, subjects, name }) =>
-    fillTemplate(hasConflict ? logs.installsOverConflict : logs.installs, { ...subjects, leader: name(leader), index }),
+  installs: ({ leader, index }, { logs, subjects, name }) =>
+    fillTemplate(logs.installs, { ...subjects, leader: name(leader), index }),
   takesSnapshot: ({ index }, { logs, subjects }) => fillTemplate(logs.takesSnapshot, { ...subjects, index }),
   discards: ({ index }, { logs, subjects }) => fillTemplate(logs.discards, { ...subjects, index }),
   restoresConfiguration: ({ configuration }, context) =>
@@ -263,7 +273,12 @@ const EVENTS_IN_FULL: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
 
 export function describeFact(fact: StoryFact, context: StoryTextContext): string {
   const describe = DESCRIBERS[fact.kind] as (fact: StoryFact, wording: Wording) => string;
-  return describe(fact, { ...context.texts.story, ...context, subjects: nameHosts(fact.hosts, context) });
+  const subjects = nameHosts(fact.hosts, context);
+  return describe(fact, { ...context.texts.story, ...withLogsOf(fact.steps, context), subjects });
+}
+
+function getReasonTemplate(context: Wording): string {
+  return hasUnknownReasons(context) ? context.becauseUnderRaft : context.because;
 }
 
 function nameMessage(
@@ -274,40 +289,56 @@ function nameMessage(
 }
 
 function nameAppended({ entries, isElectionNoOp }: StatementOf<'appends'>, context: Wording): string {
-  if (isElectionNoOp) return fillTemplate(context.entries.noop, { first: entries.first });
-  if (countEntries(entries) > 1) return nameEntries(entries, context);
+  const entry = nameIndexes(entries, context);
+  if (isElectionNoOp) return fillTemplate(context.entries.noop, { entry });
 
-  const repeated = nameRepeatedCommand(entries);
-  if (repeated !== null) return fillTemplate(context.entries.repeated, { command: repeated, first: entries.first });
-  const command = entries.log.entryAt(entries.first)?.command;
-  return command?.kind === 'configuration'
-    ? nameConfiguration(command.configuration, context)
-    : nameEntries(entries, context);
+  const command = countEntries(entries) === 1 ? entries.log.entryAt(entries.first)?.command : undefined;
+  if (command?.kind === 'configuration') return nameConfiguration(command.configuration, context);
+
+  // Later sentences name this entry by its index, so this one links the index to the command.
+  const isRepeated = command?.kind === 'client' && chooseName(entries, context).commands === null;
+  if (!isRepeated || context.namesByIndex === true) return nameEntries(entries, context);
+  return fillTemplate(context.entries.repeated, { command: nameCommand(command, context.texts), entry });
 }
 
 function describeErasure(fact: StatementOf<'erases'>, context: Wording): string {
-  const { logs, subjects, texts } = context;
-  const { entries, replacement, senderChange, wasUncommitted } = fact;
-  const indexes = nameIndexes(entries, context);
-  let removed = nameRemovedEntries(entries, context);
-  let sentence = fillTemplate(logs.erases, { ...subjects, removed });
-
-  if (replacement !== null) {
-    const added = nameEntries(replacement.entries, context);
-    const isByIndex = removed === indexes || removed === added || added === nameIndexes(replacement.entries, context);
-    if (isByIndex) removed = indexes;
-    const templates = senderChange === null ? logs.replaces : logs.replacesOwn;
-    const values = { ...subjects, removed, entries: added, leader: context.name(replacement.leader) };
-
-    if (!isByIndex) sentence = fillTemplate(templates.byCommand, values);
-    else if (countEntries(replacement.entries) >= countEntries(entries))
-      sentence = fillTemplate(templates.byIndex, values);
-    else sentence = fillTemplate(templates.byFewer, { ...values, entries: nameIndexes(replacement.entries, context) });
-  }
+  const { logs, texts } = context;
+  const { entries, wasUncommitted } = fact;
+  const removed = nameRemovedEntries(entries, context);
+  const sentence = describeRemoval(fact, removed, context);
   if (!wasUncommitted) return sentence;
 
-  const harmless = removed === indexes ? logs.oldErasedUncommitted : logs.erasedUncommitted;
-  return sentence + texts.betweenSentences + fillTemplate(harmless, { removed, size: countEntries(entries) });
+  const size = countEntries(entries);
+  return (
+    sentence +
+    texts.betweenSentences +
+    fillTemplate(logs.erasedUncommitted, { removed: nameAsSubject(entries, context), size })
+  );
+}
+
+function describeRemoval(
+  { replacement, snapshot, senderChange }: StatementOf<'erases'>,
+  removed: string,
+  context: Wording,
+): string {
+  const { logs, subjects, name } = context;
+  const values = { ...subjects, removed };
+  if (snapshot !== null)
+    return fillTemplate(logs.installsAndErases, { ...values, leader: name(snapshot.leader), index: snapshot.index });
+  if (replacement === null) return fillTemplate(logs.erases, values);
+
+  const entries = nameEntries(replacement.entries, context);
+  if (senderChange !== null) return fillTemplate(logs.replacesOwn, { ...values, entries });
+  return fillTemplate(logs.replaces, { ...values, entries, leader: name(replacement.leader) });
+}
+
+function describeTooFewCopies(fact: StatementOf<'tooFewCopies'>, context: Wording): string {
+  const { tooFew } = context.logs;
+  const { count, holders, olderTerm } = fact;
+  const values = { ...count, holders, leader: context.subjects.who, entries: nameEntries(fact.entries, context) };
+
+  if (olderTerm !== null) return fillTemplate(tooFew.oldTerm, { ...values, term: olderTerm });
+  return fillTemplate(holders > count.stored ? tooFew.uncounted : tooFew.counted, values);
 }
 
 function describeCommit(
@@ -321,8 +352,7 @@ function describeCommit(
       ? fillTemplate(logs.commits, values)
       : fillTemplate(logs.commitsWithCount, { ...values, ...count });
 
-  const older = nameEntries(inherited, context);
-  const named = { ...values, inherited: older === values.entries ? nameIndexes(inherited, context) : older };
+  const named = { ...values, inherited: nameEntries(inherited, context) };
   if (wasInheritedCommitted) return fillTemplate(logs.commitsAndLearns, { ...named, size: countEntries(inherited) });
   return fillTemplate(logs.commitsAlong, { ...named, size: countEntries(entries) });
 }

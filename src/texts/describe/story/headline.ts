@@ -1,5 +1,5 @@
 import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
-import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
+import { hasKnownHandlers, hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import { listNotes } from '#story/facts/notes.ts';
 import { listStepFacts, listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
@@ -11,12 +11,13 @@ import { describeEvent } from '../events/events.ts';
 import { toTemplateValues } from '../template-values.ts';
 import {
   countEntries,
+  hasUnknownReasons,
+  nameAsSubject,
   nameEntries,
   nameHosts,
-  nameIndexes,
   nameOperations,
-  nameRemovedEntries,
   type StoryTextContext,
+  withLogsOf,
 } from './context.ts';
 import { describeFact } from './facts.ts';
 import { describeNotes } from './notes.ts';
@@ -29,7 +30,8 @@ export interface HeadlineText {
   readonly isReasonUsual?: boolean;
 }
 
-export function describeHeadline(fact: StoryFact, context: StoryTextContext): HeadlineText {
+export function describeHeadline(fact: StoryFact, textContext: StoryTextContext): HeadlineText {
+  const context = withLogsOf(fact.steps, textContext);
   const { timeline } = context;
   const text =
     keepShared(fact, context) ??
@@ -79,6 +81,11 @@ function shortenUnderCode(fact: StoryFact, context: StoryTextContext): HeadlineT
   return { main: describeFact(fact.kind === 'commits' ? { ...fact, count: null } : fact, context) };
 }
 
+/** Under a changed rule, a server can count votes or copies that do not exist, in a step that is itself correct. */
+function withMajorityReason(main: string, reason: string, { timeline }: StoryTextContext): HeadlineText {
+  return hasUnchangedRules(timeline.spec) ? { main, reason, isReasonUsual: true } : { main };
+}
+
 function shortenElectionFact(fact: StoryFact, context: StoryTextContext): HeadlineText | null {
   const { headlines } = context.texts.story;
   const subjects = nameHosts(fact.hosts, context);
@@ -103,7 +110,7 @@ function shortenElectionFact(fact: StoryFact, context: StoryTextContext): Headli
     case 'alreadyWon':
       return { main: describeFact(fact, context), reason: headlines.alreadyWonReason };
     case 'wins':
-      return { main: describeFact(fact, context), reason: headlines.winReason, isReasonUsual: true };
+      return withMajorityReason(describeFact(fact, context), headlines.winReason, context);
     case 'stepsDown': {
       const main = describeFact({ ...fact, cause: 'other' }, context);
       return fact.cause === 'other' ? { main } : { main, reason: headlines.stepDownReasons[fact.cause] };
@@ -132,7 +139,7 @@ function shortenLogFact(fact: StoryFact, context: StoryTextContext): HeadlineTex
     case 'commits': {
       const main = fillTemplate(logs.commits, { ...values, leader: values.who });
       if (fact.inherited === null || fact.wasInheritedCommitted)
-        return { main, reason: fillTemplate(headlines.commitReason, values), isReasonUsual: true };
+        return withMajorityReason(main, fillTemplate(headlines.commitReason, values), context);
       return {
         main,
         reason: fillTemplate(headlines.commitsAlong, { inherited: nameEntries(fact.inherited, context) }),
@@ -143,6 +150,8 @@ function shortenLogFact(fact: StoryFact, context: StoryTextContext): HeadlineTex
       if (fact.cause === 'rule') return { main: fillTemplate(headlines.withholds, values) };
       return { main: fillTemplate(headlines.mayNotCommit, values), reason: headlines.oldTermReason };
     case 'tooFewCopies':
+      if (fact.olderTerm !== null)
+        return { main: fillTemplate(headlines.mayNotCommit, values), reason: headlines.oldTermReason };
       return { main: fillTemplate(headlines.cannotCommit, values), reason: headlines.tooFewReason };
     default:
       return null;
@@ -172,15 +181,16 @@ function shortenCopy(fact: Extract<StoryFact, { kind: 'stores' }>, context: Stor
 }
 
 function shortenErasure(
-  { entries, replacement, wasUncommitted }: Extract<StoryFact, { kind: 'erases' }>,
+  { entries, replacement, snapshot, wasUncommitted }: Extract<StoryFact, { kind: 'erases' }>,
   context: StoryTextContext,
 ): HeadlineText {
   const { headlines } = context.texts.story;
-  const named = nameRemovedEntries(entries, context);
-  const removed = named === nameIndexes(entries, context) ? fillTemplate(headlines.old, { entries: named }) : named;
-  const values = { removed, size: countEntries(entries) };
+  const values = { removed: nameAsSubject(entries, context), size: countEntries(entries) };
 
-  const main = fillTemplate(replacement === null ? headlines.erased : headlines.overwritten, values);
+  const main =
+    snapshot === null
+      ? fillTemplate(replacement === null ? headlines.erased : headlines.overwritten, values)
+      : fillTemplate(headlines.erasedBySnapshot, { ...values, leader: context.name(snapshot.leader) });
   return wasUncommitted ? { main, reason: fillTemplate(headlines.neverCommitted, values) } : { main };
 }
 
@@ -225,9 +235,13 @@ function withObjection(
   main: string,
   objection: Objection | null,
   names: { readonly who: string; readonly sender: string },
-  { name, texts }: StoryTextContext,
+  context: StoryTextContext,
 ): HeadlineText {
   if (objection === null) return { main };
+
+  const { name, texts } = context;
   const template = texts.story.headlines.objections[objection.kind];
-  return { main, reason: fillTemplateUnchecked(template, { ...toTemplateValues(objection, name), ...names }) };
+  const reason = fillTemplateUnchecked(template, { ...toTemplateValues(objection, name), ...names });
+  if (!hasUnknownReasons(context)) return { main, reason };
+  return { main, reason: fillTemplate(texts.story.headlines.reasonUnderRaft, { reason }) };
 }

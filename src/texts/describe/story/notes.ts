@@ -14,11 +14,14 @@ import {
   nameRemovedEntries,
   type StoryTextContext,
   type Subjects,
+  withLogsOf,
 } from './context.ts';
 import { describeCodeAtStart, describeDifference } from './differences.ts';
 
 /** Words the notes of a row, and says once what holds for several servers. */
-export function describeNotes(notes: readonly StoryNote[], context: StoryTextContext): string[] {
+export function describeNotes(notes: readonly StoryNote[], textContext: StoryTextContext): string[] {
+  const steps = notes.map(({ step }) => step);
+  const context = withLogsOf(steps, textContext);
   const groups = groupBy(notes, (note) => describeNote(note, { who: '', count: 1 }, context));
   return groups.flatMap((group) => {
     const hosts = group.map(({ step }) => step.host);

@@ -14,7 +14,7 @@ import type { StoryRow } from '#story/rows.ts';
 import type { StoryItem } from '#story/story.ts';
 import { getLeaderCommit, startsElection, startsPreVote } from '#story/story-step.ts';
 import { fillTemplate } from '../../template.ts';
-import { countEntries, nameEntries, nameHosts, type StoryTextContext } from './context.ts';
+import { countEntries, nameEntries, nameHosts, type StoryTextContext, withLogsOf } from './context.ts';
 import { describeFact } from './facts.ts';
 import { describeNotes } from './notes.ts';
 
@@ -44,7 +44,9 @@ export function describeStoryItem(item: StoryItem, context: StoryTextContext): S
   }
 
   const { name, texts, namesByIndex, rules } = context;
-  return cacheRowText(item, [name, texts, namesByIndex, rules], () => describeRow(item, context));
+  return cacheRowText(item, [name, texts, namesByIndex, rules], () =>
+    describeRow(item, withLogsOf(item.steps, context)),
+  );
 }
 
 /** Joins an item's sentence and notes, for readers who get no colour. */
@@ -105,7 +107,7 @@ export function describeFacts(facts: readonly StoryFact[], context: StoryTextCon
     const values = {
       ...nameHosts(copy.hosts, context),
       leader: context.name(copy.leader),
-      entries: nameEntries(copy.entries, context),
+      entries: nameEntries(copy.entries, withLogsOf(commit.steps, context)),
       size: countEntries(copy.entries),
     };
     sentences.splice(position, 2, '', fillTemplate(context.texts.story.logs.copiesAndCommits, values));

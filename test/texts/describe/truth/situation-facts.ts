@@ -23,14 +23,17 @@ type IsNamed = (entry: IndexedEntry) => boolean;
 
 const LEADER = placeholder('leader');
 
-/** An entry is named by its command or by its index, so each message about one has two forms. */
+/** An entry is named by its command by its index, or by its index and term. */
 function aboutEntry(
   describe: (entry: string) => string,
   isTrue: (history: History, isNamed: IsNamed, id: number) => boolean,
 ): MessageFact<History>[] {
   const toFact = (entry: string, named: typeof hasIndex): MessageFact<History> =>
     fact(describe(entry), (history, { leader = 0, number }) => isTrue(history, named(number), leader));
-  return [toFact('x={number}', hasValue), toFact(situation.entry(placeholder('number')), hasIndex)];
+  const withTerm: MessageFact<History> = fact(describe('entry {number} from term {term}'), (history, { leader = 0, number, term }) =>
+    isTrue(history, (entry) => entry.index === number && entry.term === term, leader),
+  );
+  return [toFact('x={number}', hasValue), toFact('entry {number}', hasIndex), withTerm];
 }
 
 const isNewer = (a: Log, b: Log): boolean => (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0;

@@ -33,6 +33,26 @@ export function holds({ log }: Pick<Server, 'log'>, span: EntrySpan): boolean {
 export const gains = ({ was, is }: ServerStep, span: EntrySpan): boolean => holds(is, span) && !holds(was, span);
 export const loses = ({ was, is }: ServerStep, span: EntrySpan): boolean => holds(was, span) && !holds(is, span);
 
+/** Returns the indexes of the entries that a server had, and that neither its new snapshot nor its log has. */
+export function listErasedBySnapshot({ was, is }: ServerStep, { steps }: History): number[] {
+  // A snapshot covers only committed entries.
+  const findCoveredTerm = (index: number): number | undefined => {
+    const knower = steps.find(
+      (step) => step.is !== null && step.is.commitIndex >= index && step.is.log.termAt(index) !== undefined,
+    );
+    return knower?.is?.log.termAt(index);
+  };
+  const indexes = Array.from(
+    { length: was.log.lastIndex - was.log.baseIndex },
+    (_, offset) => was.log.baseIndex + 1 + offset,
+  );
+
+  return indexes.filter((index) => {
+    const term = index < is.log.baseIndex ? (findCoveredTerm(index) ?? was.log.termAt(index)) : is.log.termAt(index);
+    return term !== was.log.termAt(index);
+  });
+}
+
 /** Whether the server says yes to the request that it receives. */
 export const agrees = ({ sent }: Step): boolean =>
   sent.some(

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Statement, StatementOf } from '#story/facts/types.ts';
+import type { EntrySpan } from '#story/story-step.ts';
 import type { History } from '../history.ts';
 import { isServerStep, listEndedOperations, type ServerStep, type Step, wins } from '../step.ts';
 import {
@@ -12,6 +13,7 @@ import {
   isCut,
   isTrueObjection,
   isTrueOfSender,
+  listErasedBySnapshot,
   loses,
   matches,
   receives,
@@ -29,6 +31,20 @@ const countVotes = ({ is }: ServerStep): number =>
 const countMajority = ({ is }: ServerStep): number => Math.floor(is.configuration.voters.length / 2) + 1;
 const listServers = ({ hosts }: Step): number[] =>
   hosts.filter(({ state }) => state.kind === 'server').map(({ address }) => address);
+
+const followsRaft = ({ spec }: History): boolean =>
+  spec.broken.length === 0 && spec.rules === undefined && spec.code === undefined;
+
+function isTrueSnapshotErasure(
+  entries: EntrySpan,
+  { leader, index }: NonNullable<StatementOf<'erases'>['snapshot']>,
+  step: ServerStep,
+  history: History,
+): boolean {
+  if (!receives(step, leader, { lastIndex: index }) || !holds(step.was, entries)) return false;
+  const erased = listErasedBySnapshot(step, history);
+  return !followsRaft(history) || (erased[0] === entries.first && erased.at(-1) === entries.last);
+}
 
 /** Each check is asked about every step of its fact. A new kind of fact does not compile without one. */
 const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> } = {
@@ -108,8 +124,8 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
   appends: ({ entries }, step) => gains(step, { ...entries, last: Math.min(entries.last, step.is.log.lastIndex) }),
   stores: ({ leader, entries, senderChange }, step, history) =>
     receives(step, leader) && gains(step, entries) && isTrueOfSender(senderChange, step, history),
-  erases: ({ entries, replacement, wasUncommitted }, step, history) =>
-    loses(step, entries) &&
+  erases: ({ entries, replacement, snapshot, wasUncommitted }, step, history) =>
+    (snapshot === null ? loses(step, entries) : isTrueSnapshotErasure(entries, snapshot, step, history)) &&
     (replacement === null || (receives(step, replacement.leader) && holds(step.is, replacement.entries))) &&
     !(wasUncommitted && wasKnownCommitted(history, step.number, entries.first, entries.log.termAt(entries.first))),
   acknowledgesCopy: ({ leader, entries: { log, last } }, step) =>
@@ -132,18 +148,29 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
       history.spec.broken.length > 0 ||
       !wasKnownCommitted(history, number, last, term)) &&
     (cause !== 'cannotKnow' || isCommitted(history, number, last, is)),
-  tooFewCopies: ({ entries: { last }, count }, step) =>
-    step.is.commitIndex < last && countKnownCopies(step.is, last) <= count.stored && count.stored < countMajority(step),
+  tooFewCopies: ({ entries: { last }, count, holders, olderTerm }, step) => {
+    const { is } = step;
+    const term = is.log.termAt(last);
+    const logs = is.configuration.voters.flatMap((id) => findServer(step, id)?.log ?? []);
+    const shown = logs.filter((log) => log.termAt(last) === term).length;
+    const compacted = logs.filter((log) => log.baseIndex > last).length;
+    return (
+      is.commitIndex < last &&
+      countKnownCopies(is, last) <= count.stored &&
+      count.stored < countMajority(step) &&
+      shown <= holders &&
+      holders <= shown + compacted &&
+      (olderTerm === null || (olderTerm === term && olderTerm < is.currentTerm))
+    );
+  },
   rejects: ({ leader, message, objection }, step) =>
     receives(step, leader, { type: message.type }) && !agrees(step) && isTrueObjection(objection, step),
   mismatches: ({ leader }, step) => receives(step, leader) && sends(step, { success: false }),
   receivesSnapshot: ({ leader }, step) => receives(step, leader, { type: 'InstallSnapshotRequest' }),
-  installs: ({ leader, index, hasConflict }, step) =>
-    hasConflict ===
-      (step.is.log.lastIndex === index &&
-        (step.was.log.termAt(index) ?? step.is.log.baseTerm) !== step.is.log.baseTerm) &&
+  installs: ({ leader, index }, step, history) =>
     receives(step, leader, { lastIndex: index }) &&
-    step.is.log.baseIndex === index,
+    step.is.log.baseIndex === index &&
+    (!followsRaft(history) || listErasedBySnapshot(step, history).length === 0),
   takesSnapshot: ({ index }, { was, is }) => is.snapshot !== was.snapshot && is.snapshot?.lastIndex === index,
   discards: ({ index }, { was, is }) => was.log.baseIndex < index && is.log.baseIndex === index,
   restoresConfiguration: ({ configuration }, step) => hasEvent(step, { type: 'ConfigurationRestored', configuration }),
