@@ -55,6 +55,7 @@ export const DEVIATION_KINDS = {
   refusesEntries: ['replication', '5.3'],
   cutsLog: ['replication', '5.3'],
   keepsConflict: ['replication', '5.3'],
+  appendsAgain: ['replication', '5.3'],
   storesOther: ['replication', '5.3'],
   confirmsTooMuch: ['replication', '5.3'],
   confirmsTooLittle: ['replication', '5.3'],

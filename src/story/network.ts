@@ -25,10 +25,13 @@ export function canExchange(network: Pick<World, 'hosts' | 'links'>, server: Add
   return isRunning && !isCutBetween(network, server, other);
 }
 
+export function isCut({ hosts, links }: Pick<World, 'hosts' | 'links'>, from: Address, to: Address): boolean {
+  return links[(from - 1) * hosts.length + to - 1]?.cut === true;
+}
+
 /** Returns whether the link between two servers is cut in either direction. */
-export function isCutBetween({ hosts, links }: Pick<World, 'hosts' | 'links'>, a: Address, b: Address): boolean {
-  const isCut = (from: Address, to: Address): boolean => links[(from - 1) * hosts.length + to - 1]?.cut === true;
-  return isCut(a, b) || isCut(b, a);
+export function isCutBetween(network: Pick<World, 'hosts' | 'links'>, a: Address, b: Address): boolean {
+  return isCut(network, a, b) || isCut(network, b, a);
 }
 
 /** Returns the steps in which a row's messages are lost, except those that a partition or a crashed server explains. */

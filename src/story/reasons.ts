@@ -80,7 +80,7 @@ export function isRefusal(step: StoryStep): boolean {
 
 /**
  * Returns whether the term has rival candidates, and none can win even with all free votes that it can reach. Candidates
- * that are cut off from each other are no rivals: the partition is why they fail.
+ * whose messages cannot reach each other are no rivals: the network is why they fail.
  */
 export function isSplitVote(step: StoryStep, term: number): boolean {
   const running = step.hosts.filter(({ up }) => up).flatMap((host) => getRaftState(host) ?? []);
@@ -93,8 +93,11 @@ export function isSplitVote(step: StoryStep, term: number): boolean {
   return hasRivals && !inTerm.some(({ role }) => role === 'leader') && !candidates.some(canWin);
 }
 
+const TOTAL_LOSS_PPM = 1_000_000;
+
 function reaches({ hosts, links }: StoryStep, from: Address, to: Address): boolean {
-  return links[(from - 1) * hosts.length + to - 1]?.cut !== true;
+  const link = links[(from - 1) * hosts.length + to - 1];
+  return link === undefined || from === to || (!link.cut && link.lossPpm < TOTAL_LOSS_PPM);
 }
 
 /** Returns the servers that have voted for a candidate in a term, or still can. */

@@ -131,8 +131,11 @@ function withViolation(
   // A later stop has something of its own to say, so the violation steps back, and does not return after it.
   if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
   if (!isNow && hasSceneMovedOn(state, broken)) return content;
-  if (!isNow && hasRunMovedOn(state, context, broken))
+  if (!isNow && hasRunMovedOn(state, context, broken)) {
+    // A what-if's line above is taken by its changes, and a projector would cut off whatever follows them.
+    if (content.kind === 'whatIf') return { ...content, below: rule, isBelowOptional: false };
     return { ...content, above: [content.above, rule].filter(Boolean).join(betweenSentences) };
+  }
 
   const main = narrator.peek()?.describeViolationDetails(broken, context.name, context.texts) ?? title;
   // A what-if goes on naming the change that has led to this.

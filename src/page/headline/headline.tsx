@@ -80,7 +80,7 @@ export function Headline() {
       >
         {isVisible && changes}
         {tag + above !== '' && (
-          <p className="headline-above">
+          <p className="headline-above" data-not-raft={tag === context.texts.topbar.notRaft || undefined}>
             {tag !== '' && <b>{tag}</b>} <Sentence>{above}</Sentence>
           </p>
         )}

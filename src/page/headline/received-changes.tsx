@@ -1,13 +1,21 @@
+import { describeInheritedCuts } from '#texts/describe/inherited-cuts.ts';
+import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
-import { useTexts } from '../store/texts.ts';
+import { useTextContext } from '../store/texts.ts';
 import type { Branch } from '../store/types.ts';
 import { useBranchChanges } from './use-branch-changes.ts';
 
 /** Says how a what-if from a link differs from its original, since its recipient has not seen the change being made. */
 export default function ReceivedChanges({ original }: { readonly original: Branch }) {
-  const { branches, betweenSentences } = useTexts();
-  const sentences = useBranchChanges(original, useAppState(currentBranch));
+  const context = useTextContext();
+  const { branches, betweenSentences } = context.texts;
+  const changed = useAppState(currentBranch);
+  const sentences = useBranchChanges(original, changed);
+
+  const { timeline, step } = useDisplayedStep();
+  const cuts = describeInheritedCuts(timeline.worldAt(changed.forkStep), timeline.worldAt(step), context);
+  if (cuts !== null) sentences.push(cuts);
 
   return (
     <p className="headline-above headline-changes">

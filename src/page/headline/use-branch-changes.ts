@@ -45,5 +45,8 @@ export function useBranchChanges(original: Branch, changed: Branch): string[] {
   // What another what-if has added is not "the rest of the scene".
   const kind = original.parent === null ? base : 'free';
   const line = findScriptLine(originalSpec, changed.forkStep);
-  return [...sentences, ...describeActionChanges(changes, { texts, name, base: kind, line })];
+  return [
+    ...sentences,
+    ...describeActionChanges(changes, { texts, name, base: kind, line, serverCount: changedSpec.servers }),
+  ];
 }

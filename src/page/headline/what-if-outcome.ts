@@ -7,6 +7,7 @@ import { type CommandHistory, traceCommand } from '#story/commands/history.ts';
 import { findLeaderObstacle } from '#story/commands/obstacles.ts';
 import { listStepFacts } from '#story/facts/step-facts.ts';
 import { BLOCK_STEPS, findStoryStep, listStoryRows } from '#story/rows.ts';
+import { describeInheritedCuts } from '#texts/describe/inherited-cuts.ts';
 import { describeLeaders, describeStallCause } from '#texts/describe/leadership.ts';
 import { describeCommandOutcome } from '#texts/describe/story/command-history.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
@@ -14,8 +15,8 @@ import { describeFact } from '#texts/describe/story/facts.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findNextWhatIfStep, isAtWhatIfRow } from '../scene/row-stepping.ts';
-import { listOwnActions, listOwnBrokenRules } from '../scene/what-if-changes.ts';
-import { getCurrentRun } from '../store/current-run.ts';
+import { findForkStep, listOwnActions, listOwnBrokenRules } from '../scene/what-if-changes.ts';
+import { findReceivedOriginal, getCurrentRun } from '../store/current-run.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppState, Branch } from '../store/types.ts';
 import { describeSituation } from './situation.ts';
@@ -57,19 +58,36 @@ function listSentences(state: AppState, original: Branch, context: StoryTextCont
   if (violation !== undefined)
     return [texts.scenePlayback.outcomes.violated(texts.invariants[violation.invariant].title), ...cluster.slice(0, 1)];
 
+  const cuts = listInheritedCuts(state, original, context);
   const sentStep = listOwnActions(state, original).findLast(
     ({ step: applied, action }) => applied <= step && action.do === 'tell' && isClientOrder(action.order),
   )?.step;
   const own = trace(timeline, sentStep, step);
   if (own !== null) {
     const isExplained = own.fate.kind === 'committed' || own.obstacles.length > 0;
-    return [...describeCommandOutcome(own, context), ...(isExplained ? [] : cluster)];
+    return [...describeCommandOutcome(own, context), ...(isExplained ? [] : [...cluster, ...cuts])];
   }
 
   const unsent = describeUnsentCommand(sentStep, context);
   const bug = listOwnBrokenRules(state, original).length > 0 ? [describeHarmlessBug(step, context)] : [];
   const waiting = trace(timeline, findLatestWaitingCommand(world), step);
-  return [...unsent, ...bug, ...cluster, ...(waiting === null ? [] : describeWaiting(waiting, status, context))];
+  return [
+    ...unsent,
+    ...bug,
+    ...cluster,
+    ...(waiting === null ? [] : describeWaiting(waiting, status, context)),
+    ...cuts,
+  ];
+}
+
+/** A what-if from a link names them in its list of changes instead. */
+function listInheritedCuts(state: AppState, original: Branch, context: StoryTextContext): string[] {
+  if (findReceivedOriginal(state) !== null) return [];
+
+  const { timeline } = context;
+  const atFork = timeline.worldAt(findForkStep(state, original));
+  const sentence = describeInheritedCuts(atFork, timeline.worldAt(state.cursor.step), context);
+  return sentence === null ? [] : [sentence];
 }
 
 /** Says who leads, and why a candidate or an older entry is still waiting. */
@@ -82,7 +100,11 @@ function describeCluster(status: LeadershipStatus, step: number, context: StoryT
 
   const world = timeline.worldAt(step);
   const hopeless = listRaftStates(world)
-    .filter((server) => status.candidates.includes(server.id) && findLeaderObstacle(world, server) !== null)
+    .filter(
+      (server) =>
+        status.candidates.includes(server.id) &&
+        findLeaderObstacle(world, server, { needsWrite: true, replied: [] }) !== null,
+    )
     .map(({ id }) => name(id));
   const { sentence, offer } = describeSituation({ timeline, step }, context);
 

@@ -1,12 +1,12 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
-import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage } from '#engine/cluster/types.ts';
 import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { getVisibleBrokenRules } from '#scenario/types.ts';
-import { describeUserAction } from '#texts/describe/actions.ts';
+import { nameChanges } from '#texts/describe/action-groups.ts';
 import type { TextContext } from '#texts/types.ts';
 import { anchorToTime } from '#timeline/editing/edit.ts';
 import { listScriptReleases } from '#timeline/source-map.ts';
-import type { AppliedAction } from '#timeline/timeline.ts';
+import type { AppliedAction, Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getSnapshotBranch, isShownToOthers, listLineage } from '../store/current-run.ts';
 import type { AppState, Branch } from '../store/types.ts';
@@ -68,21 +68,34 @@ export function listOwnBrokenRules(state: AppState, original: Branch): ReturnTyp
   return getVisibleBrokenRules(state.scenario).filter((rule) => !before.includes(rule));
 }
 
-/** The headline names only this many of the user's most recent actions. */
-const MAX_NAMED_ACTIONS = 3;
+/** The headline names only this many of the user's most recent changes. */
+const MAX_NAMED_CHANGES = 3;
 
 function describeOwnActions(state: AppState, own: readonly AppliedAction[], { texts, name }: TextContext): string[] {
   const { timeline } = getSnapshotBranch(state);
-  const past = own.filter(({ step }) => step <= state.cursor.step);
-  const named = past.slice(-MAX_NAMED_ACTIONS).map(({ action, step }) => {
-    const facts = 'message' in action ? timeline.eventsOf(step).map(({ fact }) => fact) : [];
-    return describeUserAction(action, name, texts, facts.find((fact) => 'envelope' in fact)?.envelope.message);
-  });
+  const past = own
+    .filter(({ step }) => step <= state.cursor.step)
+    .map(({ action, step }) => ({
+      action,
+      atUs: timeline.index.atUs(step),
+      findMessage: () => ('message' in action ? findMessageOfStep(timeline, step) : undefined),
+    }));
 
-  // One change can consist of several actions that read alike.
-  const earlier = past.slice(0, -MAX_NAMED_ACTIONS).map(({ action }) => describeUserAction(action, name, texts));
-  const unnamed = new Set(earlier.filter((change) => !named.includes(change)));
-  return [...new Set(named), ...(unnamed.size > 0 ? [texts.scenePlayback.moreChanges(unnamed.size)] : [])];
+  // A repeated command is named once.
+  const changes = nameChanges(past, { texts, name, serverCount: timeline.spec.servers }).map(({ text }) => text);
+  const named = [...new Set(changes.slice(-MAX_NAMED_CHANGES))];
+  const unnamed = new Set(changes.filter((change) => !named.includes(change)));
+  return unnamed.size === 0 ? named : [...named, texts.scenePlayback.moreChanges(unnamed.size)];
+}
+
+function findMessageOfStep(timeline: Timeline, step: number): WireMessage | undefined {
+  const facts = timeline.eventsOf(step).map(({ fact }) => fact);
+  return facts.find((fact) => 'envelope' in fact)?.envelope.message;
+}
+
+/** Returns the step after which the current run has left its original. */
+export function findForkStep(state: AppState, original: Branch): number {
+  return listForks(state, original)[0]?.[0].forkStep ?? 0;
 }
 
 /** Returns the line above a what-if's headline: what the user has changed up to the cursor, and whether that is Raft. */

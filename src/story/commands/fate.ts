@@ -12,6 +12,7 @@ import type { World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Server } from '#raft/server.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type CommandObstacle, findLeaderObstacle } from './obstacles.ts';
 import { type CommandEntry, type CommandTracker, holdsEntry } from './tracker.ts';
@@ -102,8 +103,12 @@ function findRival(moment: LogMoment, entry: CommandEntry): EntryCopies | null {
 export function findCurrentObstacle(timeline: Timeline, tracker: CommandTracker, step: number): CommandObstacle | null {
   const world = timeline.worldAt(step);
   const obstacles = tracker.listKeepers(world.hosts).map((leader): CommandObstacle | null => {
-    const isWaitingForEntry = hasUnchangedRules(timeline.spec) && needsOwnEntry(leader, tracker);
-    return findLeaderObstacle(world, leader) ?? (isWaitingForEntry ? { kind: 'noOwnEntry', server: leader.id } : null);
+    const obstacle = findLeaderObstacle(world, leader, tracker.getNeed(leader, messagesInFlight(world)));
+    // The remaining obstacles follow from Raft's rules.
+    if (obstacle !== null || !hasUnchangedRules(timeline.spec)) return obstacle;
+
+    if (waitsForOwnDisk(timeline, world, leader, tracker)) return { kind: 'diskHangs', server: leader.id };
+    return needsOwnEntry(leader, tracker) ? { kind: 'noOwnEntry', server: leader.id } : null;
   });
   if (obstacles.length > 0) return obstacles.includes(null) ? null : (obstacles[0] ?? null);
 
@@ -111,6 +116,14 @@ export function findCurrentObstacle(timeline: Timeline, tracker: CommandTracker,
     inbox.some((item) => item.kind === 'envelope' && tracker.isOwnMessage(item)),
   );
   return frozen?.paused === true ? { kind: 'frozen', server: frozen.address } : null;
+}
+
+/** Unless a leader writes in parallel, an entry that is not on its own disk reaches no follower. */
+function waitsForOwnDisk({ spec }: Timeline, world: World, leader: Server, tracker: CommandTracker): boolean {
+  const view = new ClusterView(spec, world);
+  const entry = tracker.findEntryOn(leader);
+  if (entry === undefined || view.config(leader.id).parallelLeaderWrite) return false;
+  return view.host(leader.id)?.diskSpeed === 'hangs' && leader.durableIndex < entry.index;
 }
 
 /** A read waits for a commit of the leader's term, and an older entry is committed only together with one. */

@@ -14,6 +14,8 @@ interface Obstacles {
   noMajority: { cutOff: readonly Address[]; stopped: readonly Address[]; isPartition: boolean };
   crashed: object;
   frozen: object;
+  /** The leader's own disk has stalled, and it sends an entry only after it has written it. */
+  diskHangs: object;
   /** The leader has to commit an entry of its own term first. */
   noOwnEntry: object;
   /** The client's request was lost on its way to the server. */
@@ -24,21 +26,35 @@ interface Obstacles {
 
 type Network = Pick<World, 'hosts' | 'links'>;
 
-/** Returns what keeps a running leader from hearing from a majority, or null. */
-export function findLeaderObstacle(network: Network, { id: server, configuration }: Server): CommandObstacle | null {
+/** What a server needs a majority for. */
+export interface Need {
+  /** Whether a voter must write to its disk before it replies, as for an entry or a vote, but not for a read. */
+  readonly needsWrite: boolean;
+  /** The voters that count even if they cannot be reached, because their reply has arrived or is on its way. */
+  readonly replied: readonly Address[];
+}
+
+/** Returns what keeps a running leader or candidate from getting the replies of a majority, or null. */
+export function findLeaderObstacle(
+  network: Network,
+  { id: server, configuration }: Server,
+  { needsWrite, replied }: Need,
+): CommandObstacle | null {
   const findHost = (id: Address) => network.hosts.find(({ address }) => address === id);
   if (findHost(server)?.paused === true) return { kind: 'frozen', server };
 
-  const isWorking = (id: Address): boolean => {
+  const canReply = (id: Address): boolean => {
     const host = findHost(id);
-    return host?.up === true && !host.paused && host.diskSpeed !== 'hangs';
+    if (host?.up !== true || host.paused) return false;
+    // A server holds back every reply while a write is pending.
+    return host.diskSpeed !== 'hangs' || (!needsWrite && host.writes.length === 0);
   };
   const others = votersOf(configuration).filter((id) => id !== server);
   const cutOff = others.filter((id) => findHost(id) !== undefined && isCutBetween(network, server, id));
-  const stopped = others.filter((id) => !cutOff.includes(id) && !isWorking(id));
+  const stopped = others.filter((id) => !cutOff.includes(id) && !canReply(id));
 
-  const reached = others.filter((id) => !cutOff.includes(id) && !stopped.includes(id));
-  if (isQuorum(configuration, [server, ...reached])) return null;
+  const counted = others.filter((id) => replied.includes(id) || (!cutOff.includes(id) && !stopped.includes(id)));
+  if (isQuorum(configuration, [server, ...counted])) return null;
 
   const isPartition = cutOff.length > 0 && findPartition(network) !== null;
   return { kind: 'noMajority', server, cutOff, stopped, isPartition };
@@ -57,7 +73,10 @@ export function listFaultSteps(timeline: Timeline, obstacle: CommandObstacle, st
 
   if (obstacle.kind === 'noMajority')
     return [...obstacle.cutOff.flatMap(findCut), ...obstacle.stopped.flatMap(findStop)];
-  const isStopped = obstacle.kind === 'frozen' || (obstacle.kind === 'undelivered' && obstacle.isReceiverDown);
+  const isStopped =
+    obstacle.kind === 'frozen' ||
+    obstacle.kind === 'diskHangs' ||
+    (obstacle.kind === 'undelivered' && obstacle.isReceiverDown);
   return isStopped ? findStop(obstacle.server) : [];
 }
 

@@ -1,9 +1,11 @@
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
+import { hasKnownHandlers, hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Command, Operation, RequestTag } from '#raft/command.ts';
+import { votersOf } from '#raft/configuration.ts';
 import type { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -16,7 +18,7 @@ import {
   stepsDown,
   winsElection,
 } from '../story-step.ts';
-import { type CommandObstacle, findLeaderObstacle, listFaultSteps } from './obstacles.ts';
+import { type CommandObstacle, findLeaderObstacle, listFaultSteps, type Need } from './obstacles.ts';
 
 /** One order to a client. Its tag tells it from other commands with the same text, and stays the same in retries. */
 export interface SentCommand extends RequestTag {
@@ -77,6 +79,28 @@ export class CommandTracker {
     });
   }
 
+  /** Returns the command's first entry in a leader's log. Undefined if the leader keeps it as a read instead. */
+  findEntryOn({ log }: Server): CommandEntry | undefined {
+    return this.entries.find((entry) => holdsEntry(log, entry));
+  }
+
+  /** Says what a leader needs its majority for. `inFlight` are messages that may still complete that majority. */
+  getNeed(leader: Server, inFlight: readonly ClusterEnvelope[] = []): Need {
+    const entry = this.findEntryOn(leader);
+    const read = leader.reads.toArray().find(({ tag }) => this.isOwnTag(tag));
+    const hasReplied = (follower: Address): boolean => {
+      if (leader.role !== 'leader') return false;
+      if (entry !== undefined) return (leader.matchIndex[follower] ?? 0) >= entry.index;
+      return read !== undefined && (leader.rounds.answered[follower] ?? 0) >= read.round;
+    };
+    const isReplying = (follower: Address): boolean =>
+      inFlight.some(({ from, to, doomed }) => from === follower && to === leader.id && !doomed);
+
+    const replied = votersOf(leader.configuration).filter((voter) => hasReplied(voter) || isReplying(voter));
+    // Edited code and broken rules may reply without waiting for the disk.
+    return { needsWrite: entry !== undefined && hasUnchangedRules(this.timeline.spec), replied };
+  }
+
   observe(step: StoryStep): void {
     this.observeClient(step);
     this.observeMessage(step);
@@ -98,7 +122,9 @@ export class CommandTracker {
     const { from, to, message } = envelope;
 
     if (message.type === 'ClientResponse') {
-      const isRefusal = message.status === 'refused' || message.status === 'transferring';
+      // The obstacle states Raft's reason for a refusal, which edited code need not share.
+      const isRefusal =
+        hasKnownHandlers(this.timeline.spec) && (message.status === 'refused' || message.status === 'transferring');
       if (fate === 'lost' && this.finished === null) this.addObstacle({ kind: 'replyLost', server: from });
       else if (fate === 'received' && isRefusal && this.entries.length === 0)
         this.pastObstacles = [{ kind: 'turnedAway', server: from, status: message.status }];
@@ -161,7 +187,7 @@ export class CommandTracker {
 
   private observeObstacles(step: StoryStep): void {
     this.keepers = this.listKeepers(step.hosts);
-    const obstacles = this.keepers.flatMap((leader) => findLeaderObstacle(step, leader) ?? []);
+    const obstacles = this.keepers.flatMap((leader) => findLeaderObstacle(step, leader, this.getNeed(leader)) ?? []);
     for (const obstacle of obstacles) this.addObstacle(obstacle);
     if (isDeepEqual(obstacles, this.obstacles)) return;
 

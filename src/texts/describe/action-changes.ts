@@ -2,13 +2,14 @@ import { isDeepEqual } from '#base/deep-equal.ts';
 import { usToMs } from '#base/time.ts';
 import { type ActionChanges, getRepeatIntervalUs, type TimedAction } from '#timeline/editing/action-changes.ts';
 import type { TextContext } from '../types.ts';
-import { describeUserAction } from './actions.ts';
+import { type NamedChange, nameChanges } from './action-groups.ts';
 
 interface Context extends TextContext {
   /** The kind of run that the what-if branched from. */
   readonly base: 'free' | 'scene' | 'script';
   /** The last line of the script that the what-if has begun, if any. */
   readonly line: number | null;
+  readonly serverCount: number;
 }
 
 /** A list names this many actions, and counts the others. */
@@ -16,24 +17,24 @@ const MAX_NAMED_ACTIONS = 3;
 
 /** Returns sentences about the actions that a what-if has moved, added and removed. */
 export function describeActionChanges(changes: ActionChanges, context: Context): string[] {
-  const { texts, name, base, line } = context;
+  const { texts, base, line } = context;
   const labels = texts.branches.received;
-  const describe = ({ action, findMessage }: TimedAction): string =>
-    describeUserAction(action, name, texts, findMessage());
-  const describeWithTime = (timed: TimedAction): string => {
-    if (base === 'script' || timed.atUs === null) return describe(timed);
-    const everyUs = getRepeatIntervalUs(timed);
-    const ms = String(Math.round(usToMs(timed.atUs)));
-    return everyUs === null
-      ? texts.pins.at(describe(timed), ms)
-      : labels.repeated(describe(timed), ms, usToMs(everyUs));
+  const addTime = ({ text, first }: NamedChange<TimedAction>): string => {
+    if (base === 'script' || first.atUs === null) return text;
+    const everyUs = getRepeatIntervalUs(first);
+    const ms = String(Math.round(usToMs(first.atUs)));
+    return everyUs === null ? texts.pins.at(text, ms) : labels.repeated(text, ms, usToMs(everyUs));
   };
-  const list = (actions: readonly TimedAction[]): string =>
-    labels.list(actions.slice(0, MAX_NAMED_ACTIONS).map(describeWithTime), actions.length - MAX_NAMED_ACTIONS);
+  const list = (actions: readonly TimedAction[]): string => {
+    const named = nameChanges(actions, context);
+    return labels.list(named.slice(0, MAX_NAMED_ACTIONS).map(addTime), named.length - MAX_NAMED_ACTIONS);
+  };
 
   const move = base === 'script' ? null : findMove(changes);
-  if (move !== null)
-    return [labels.moved(labels.list(changes.added.map(describe), 0), usToMs(move.fromUs), usToMs(move.toUs))];
+  if (move !== null) {
+    const moved = nameChanges(changes.added, context).map(({ text }) => text);
+    return [labels.moved(labels.list(moved, 0), usToMs(move.fromUs), usToMs(move.toUs))];
+  }
 
   // A script holds the timers back, and leaving it releases them. Nobody has asked for that.
   const added = changes.added.filter(({ action }) => base !== 'script' || action.do !== 'unfreezeTimer');

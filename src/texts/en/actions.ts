@@ -96,3 +96,9 @@ export const actionTargets = {
   message: 'message {ordinal} from {from} to {to}',
   duplicateMessage: 'duplicate {copy} of message {ordinal} from {from} to {to}',
 } as const;
+
+/** Names for the several actions of one command. */
+export const actionGroups = {
+  crashAndRestartAll: 'crash and restart all servers',
+  bothWays: { cut: 'cut {from} ↔ {to}', heal: 'restore {from} ↔ {to}' },
+} as const;

@@ -38,6 +38,9 @@ export const branches = {
     },
   },
 
+  stillCut: (cuts: readonly string[]) => `Still cut from before: ${cuts.join('; ')}.`,
+  stillPartitioned: (sides: string) => `Still split from before: ${sides}.`,
+
   /** How a what-if from a link differs from its original. */
   received: {
     tag: 'Changed in this what-if',

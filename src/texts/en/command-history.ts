@@ -42,6 +42,7 @@ export const commandHistory = {
       stopped: '{who} could not reply.',
       frozen: '{server} was frozen.',
     },
+    diskHangs: '{server}’s disk has stalled, so {server} cannot store {command}.',
     crashedBeforeCommit: '{server} crashed before it could commit {command}.',
     crashedBeforeAnswer: '{server} crashed before it could answer.',
     needsOwnEntry: '{server} can commit {command} only together with an entry from its own term.',

@@ -76,3 +76,8 @@ export const actionTargets = {
   message: '{from} 到 {to} 的消息 {ordinal}',
   duplicateMessage: '{from} 到 {to} 的消息 {ordinal} 的副本 {copy}',
 } as const;
+
+export const actionGroups = {
+  crashAndRestartAll: '使所有服务器崩溃并重启',
+  bothWays: { cut: '切断 {from} ↔ {to}', heal: '修复 {from} ↔ {to}' },
+} as const;

@@ -40,6 +40,9 @@ export const branches: Texts['branches'] = {
     },
   },
 
+  stillCut: (cuts) => `此前切断的链路仍未修复：${cuts.join('；')}。`,
+  stillPartitioned: (sides) => `此前的分区仍然存在：${sides}。`,
+
   received: {
     tag: '这个“假如”的改动',
     list: (items, more) => items.join('；') + (more > 0 ? `；另有 ${more} 项` : ''),

@@ -40,6 +40,7 @@ export const commandHistory = {
       stopped: '{who} 当时无法应答。',
       frozen: '{server} 当时已暂停。',
     },
+    diskHangs: '{server} 的磁盘卡住了，所以无法存入 {command}。',
     crashedBeforeCommit: '{server} 还没提交 {command} 就崩溃了。',
     crashedBeforeAnswer: '{server} 还没应答就崩溃了。',
     needsOwnEntry: '{server} 只能连同本任期的条目一起提交 {command}。',

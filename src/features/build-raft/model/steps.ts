@@ -119,6 +119,7 @@ export const BUILD_STEPS = [
       'dropsEntries',
       'sendsNoEntries',
       'sendsOtherLog',
+      'appendsAgain',
       'storesOther',
       'confirmsTooMuch',
       'confirmsTooLittle',

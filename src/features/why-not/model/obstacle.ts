@@ -22,6 +22,11 @@ export type Obstacle = { readonly isLasting: boolean } & TaggedUnion<
   }
 >;
 
+interface HeldUpElection {
+  readonly conditions: readonly WhyNotCondition[];
+  readonly obstacle: Obstacle;
+}
+
 const LASTING_CLAIMS: readonly ConditionClaimKey[] = [
   ...(['running', 'linked', 'mayStand', 'allowed', 'hasDisk', 'upToDate', 'noContact'] as const),
   ...(['holdsEntry', 'ownTermEntry', 'reconsidered', 'isSentTo', 'takesCommands'] as const),
@@ -43,19 +48,28 @@ export function findObstacle(view: ClusterView, conditions: readonly WhyNotCondi
 
 /** Returns what holds up the running server that is closest to being elected. */
 export function findElectionObstacle(view: ClusterView): Obstacle | null {
+  return findClosestElection(view)?.obstacle ?? null;
+}
+
+/** Returns the election that an answer about the missing leader is about, with what holds it up. */
+export function findClosestElection(view: ClusterView): HeldUpElection | null {
   const mayStand = ({ starting }: ElectionProspect): boolean =>
     starting.every(({ claim, holds }) => holds || claim.key !== 'mayStand');
   const isFollower = ({ id }: ElectionProspect): number => Number(view.server(id)?.role === 'follower');
   const getDueUs = ({ id }: ElectionProspect): number => view.electionDueUs(id) ?? Number.MAX_SAFE_INTEGER;
 
-  const obstacles = rankElectionProspects(view, ({ id }) => view.isRunning(id))
+  const elections = rankElectionProspects(view, ({ id }) => view.isRunning(id))
     .filter(mayStand)
     .sort((a, b) => isFollower(a) - isFollower(b) || a.effort - b.effort || getDueUs(a) - getDueUs(b))
-    .flatMap(({ starting, winning }) => findObstacle(view, [...starting, ...winning]) ?? []);
+    .flatMap(({ starting, winning }): HeldUpElection[] => {
+      const conditions = [...starting, ...winning];
+      const obstacle = findObstacle(view, conditions);
+      return obstacle === null ? [] : [{ conditions, obstacle }];
+    });
 
   // A voter that has just restarted delays the candidate by less than anybody's timeout.
-  const isBrief = (obstacle: Obstacle): boolean => !obstacle.isLasting || hasAbsence(obstacle, 'restarted');
-  return obstacles.find(isBrief) ?? obstacles[0] ?? null;
+  const isBrief = ({ obstacle }: HeldUpElection): boolean => !obstacle.isLasting || hasAbsence(obstacle, 'restarted');
+  return elections.find(isBrief) ?? elections[0] ?? null;
 }
 
 export function hasAbsence(obstacle: Obstacle | null, reason: MissingQuorum['absences'][number]['reason']): boolean {

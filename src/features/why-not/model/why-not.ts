@@ -27,6 +27,7 @@ import type { ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { ClusterView, dryRunRaftStep, simulateBecomingCandidate } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { findClosestElection } from './obstacle.ts';
 import { leaveScript } from './trial-start.ts';
 
 /**
@@ -160,7 +161,10 @@ function buildConditions(
       return prospect === null ? [] : [...prospect.starting, ...prospect.winning];
     }
     case 'anyLeader':
-      return findCurrentOrNextLeader(view).conditions.flatMap(({ parts }) => parts);
+      // The list is about the same server as the short answer, unless no running server may start an election.
+      return (
+        findClosestElection(view)?.conditions ?? findCurrentOrNextLeader(view).conditions.flatMap(({ parts }) => parts)
+      );
     case 'stand':
       return evaluateElectionProspect(view, question.server)?.starting ?? [];
     case 'vote':

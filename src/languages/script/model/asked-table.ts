@@ -3,7 +3,10 @@ import type { Work } from '#base/work.ts';
 import { buildLogTableAt } from '#languages/driver/model/entry-fate.ts';
 import type { LogTable, LogTableRow } from '#languages/driver/model/fate-types.ts';
 import { observeMoment } from '#languages/driver/model/observed-moment.ts';
+import { hasMistakes } from '#languages/driver/model/procedures/advice.ts';
+import { playOutlook } from '#languages/driver/model/procedures/winners.ts';
 import { listPresentWinners } from '#languages/driver/model/remarks.ts';
+import { startDriver } from '#languages/driver/model/start.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { canExchange } from '#story/network.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
@@ -22,7 +25,17 @@ export function* buildAskedTable(timeline: Timeline, step: number, line: PlayedL
   const view = new ClusterView(moment.spec, moment.world);
   // The line has played its elections, so it also knows of votes that were cast before a fault.
   const winners = line.question === 'whoCanWin' ? listPresentWinners(line.remarks) : null;
-  const rows = table.rows.map((row) => countReachableVotes(row, view, winners));
+  const rows = table.rows.map((row) => {
+    const counted = countReachableVotes(row, view, winners);
+    if (!hasMistakes(moment.spec) || !row.isRunning) return counted;
+
+    // Under a broken rule or edited code, the reachable votes do not decide. The line's answer plays the election too.
+    const played = playOutlook(startDriver(moment), view, row);
+    const canWin = winners?.includes(row.server) ?? played.canWin;
+    return canWin === played.canWin && canWin !== counted.tally.isEnough
+      ? { ...row, ...played }
+      : { ...counted, canWin };
+  });
   return { ...table, rows, assumesRepairs: false, countsFaults: true };
 }
 

@@ -78,6 +78,8 @@ function describeObstacle(
     }
     case 'frozen':
       return [fillTemplate(tense.frozen, values)];
+    case 'diskHangs':
+      return [fillTemplate(obstacles.diskHangs, values)];
     case 'crashed':
       return [fillTemplate(isRead ? obstacles.crashedBeforeAnswer : obstacles.crashedBeforeCommit, values)];
     case 'noOwnEntry':

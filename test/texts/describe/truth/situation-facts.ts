@@ -30,8 +30,10 @@ function aboutEntry(
 ): MessageFact<History>[] {
   const toFact = (entry: string, named: typeof hasIndex): MessageFact<History> =>
     fact(describe(entry), (history, { leader = 0, number }) => isTrue(history, named(number), leader));
-  const withTerm: MessageFact<History> = fact(describe('entry {number} from term {term}'), (history, { leader = 0, number, term }) =>
-    isTrue(history, (entry) => entry.index === number && entry.term === term, leader),
+  const withTerm: MessageFact<History> = fact(
+    describe('entry {number} from term {term}'),
+    (history, { leader = 0, number, term }) =>
+      isTrue(history, (entry) => entry.index === number && entry.term === term, leader),
   );
   return [toFact('x={number}', hasValue), toFact('entry {number}', hasIndex), withTerm];
 }

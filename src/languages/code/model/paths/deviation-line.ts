@@ -46,7 +46,7 @@ const KINDS_BY_MATCHER: readonly (readonly [Matcher, ...DeviationKind[]])[] = [
     'answersOther',
     'refusesAppended',
   ],
-  [appends, 'appendsUnelected', 'appendsOtherTerm', 'storesOther'],
+  [appends, 'appendsUnelected', 'appendsOtherTerm', 'appendsAgain', 'storesOther'],
   [removes, 'cutsLog', 'overwrites', 'dropsEntries'],
   [assigns('currentTerm'), 'termFalls', 'leaderTimesOut'],
   [grantsOrChangesVote, 'forgetsVote'],

@@ -52,6 +52,7 @@ export const did = {
   refusesEntries: 'rejects {peer}’s request although its log matches at index {prevLogIndex}',
   cutsLog: 'removes the entry at index {index}, which does not conflict with the request',
   keepsConflict: 'keeps the entry at index {index} in spite of a conflict with the leader',
+  appendsAgain: 'appends entry {index} again, although its log already has that entry',
   storesOther: 'has the wrong entry at index {index} after this request',
   confirmsTooMuch: 'acknowledges its log up to index {index}, which is more than the request covers',
   confirmsTooLittle: 'acknowledges only up to index {index}, which is less than the request covers',

@@ -52,6 +52,7 @@ export const did = {
   refusesEntries: '的日志在索引 {prevLogIndex} 处相符，却拒绝了 {peer} 的请求',
   cutsLog: '删除了索引 {index} 处与请求并不冲突的条目',
   keepsConflict: '与领导者冲突，却保留了索引 {index} 处的条目',
+  appendsAgain: '再次追加了日志中已有的条目 {index}',
   storesOther: '在索引 {index} 处的内容与请求不符',
   confirmsTooMuch: '确认日志到索引 {index}，超出了请求覆盖的部分',
   confirmsTooLittle: '只确认到索引 {index}，少于请求覆盖的部分',

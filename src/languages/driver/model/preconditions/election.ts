@@ -171,9 +171,19 @@ function timerExpiredCondition(
     next.push({ kind: 'act', actions: [{ do: 'fireTimer', server: id, timer: ELECTION_TIMER }] });
     if (dueAtUs !== null) next.push({ kind: 'timer', server: id, timer: ELECTION_TIMER, dueAtUs });
   }
-  const rule = again ? (role === 'pre-candidate' ? 'repeatPreVoteRequests' : 'splitVote') : 'electionTimeoutRule';
+  const timeoutRule = again && role === 'pre-candidate' ? 'repeatPreVoteRequests' : 'electionTimeoutRule';
+  const rule = again && hasLostVoteToRival(view, server) ? 'splitVote' : timeoutRule;
   const claim = { key: 'timerOut', server: id, dueAtUs, again, ...outlook } as const;
   return createCondition(claim, rule, isCandidate, { next });
+}
+
+/** An election can also fail because no request arrives, or because of the candidate's log. That is no split vote. */
+function hasLostVoteToRival(view: ClusterView, server: Server): boolean {
+  if (server.role !== 'candidate') return false;
+  return server.votesRefused.some((id) => {
+    const voter = view.server(id);
+    return voter?.currentTerm === server.currentTerm && voter.votedFor !== null && voter.votedFor !== server.id;
+  });
 }
 
 /** Returns the servers that could become leader next, the easiest first. `fits` filters them by their logs. */

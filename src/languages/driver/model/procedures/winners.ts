@@ -102,12 +102,20 @@ export function findOutlook(driver: ScriptDriver, view: ClusterView, server: Ser
   for (const other of repaired.servers)
     if (!repaired.isRunning(other)) restart(repaired, { server: other, crashesFirst: false });
 
-  const { defeat, voters } = tryElection(repaired, server);
-  const canWin = defeat === null;
-  if (canWin === outlook.canWin) return outlook;
+  const played = playOutlook(repaired, view, outlook);
+  return played.canWin === outlook.canWin ? outlook : played;
+}
 
-  const poll = { of: 'votes', term: outlook.tally.term, granted: [server, ...voters], refused: [] } as const;
-  return { server, canWin, tally: tallyVotes(view, driver.state(server), poll) };
+/** Replaces what the logs suggest about a server's election with the result of playing it. */
+export function playOutlook(
+  driver: ScriptDriver,
+  view: ClusterView,
+  { server, tally }: ElectionOutlook,
+): ElectionOutlook {
+  const { defeat, voters } = tryElection(driver, server);
+  const canWin = defeat === null;
+  const poll = { of: 'votes', term: tally.term, granted: [server, ...voters], refused: [] } as const;
+  return { server, canWin, tally: tallyVotes(view, view.server(server) ?? driver.state(server), poll) };
 }
 
 /** Returns why the server loses an election in a copy of the run, or null if it wins. */

@@ -54,14 +54,33 @@ function checkStoredEntries(
   const lastNew = getLastCoveredIndex(request);
   const index = findFirstDifferent(is.log, request);
 
+  const repeated = findRepeatedEntry(step, request);
+  const reportWrongEntry = (wrongIndex: number): void => {
+    if (repeated === null) report.forbid('storesOther', { peer, index: wrongIndex });
+    else report.forbid('appendsAgain', { peer, index: repeated });
+  };
+
   if (index !== null && index <= acknowledged) {
     const isOldEntry = index <= is.log.lastIndex && is.log.entryAt(index) === was.log.entryAt(index);
-    report.forbid(isOldEntry ? 'keepsConflict' : 'storesOther', { peer, index });
+    if (isOldEntry) report.forbid('keepsConflict', { peer, index });
+    else reportWrongEntry(index);
     return;
   }
 
   const lastAllowed = findFirstRemoved(was.log, is.log) === null ? Math.max(lastNew, was.log.lastIndex) : lastNew;
-  if (is.log.lastIndex > lastAllowed) report.forbid('storesOther', { peer, index: lastAllowed + 1 });
+  if (is.log.lastIndex > lastAllowed) reportWrongEntry(lastAllowed + 1);
+}
+
+/** Returns the index of the request's entry that the log had already, and that the step has appended first. Else null. */
+function findRepeatedEntry({ was, is }: ServerStep, { prevLogIndex, entries }: AppendEntriesRequest): number | null {
+  const appended = is.log.entryAt(was.log.lastIndex + 1);
+  if (appended === undefined || findFirstRemoved(was.log, is.log) !== null) return null;
+
+  const offset = entriesOf(entries).findIndex((entry, position) => {
+    const stored = was.log.entryAt(prevLogIndex + 1 + position);
+    return stored !== undefined && entriesEqual(stored, entry) && entriesEqual(appended, entry);
+  });
+  return offset < 0 ? null : prevLogIndex + 1 + offset;
 }
 
 /** The reply's index is not part of Figure 2, so a wrong one only explains what the leader does with it. */

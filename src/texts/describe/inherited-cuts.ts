@@ -1,0 +1,23 @@
+import { listServerHosts } from '#engine/cluster/hosts.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { findPartition, isCut } from '#story/network.ts';
+import type { TextContext } from '../types.ts';
+import { formatHostList, formatPartitionGroups } from './events/event-context.ts';
+
+/**
+ * Names the cuts that a what-if has taken over from its original and that are still in place. Nobody has just seen them
+ * being made, and yet they shape the outcome. Null if there are none.
+ */
+export function describeInheritedCuts(atFork: World, now: World, context: TextContext): string | null {
+  const { texts, name } = context;
+  const servers = listServerHosts(atFork).map(({ address }) => address);
+  const cuts = servers
+    .map((from) => ({ from, to: servers.filter((to) => isCut(atFork, from, to) && isCut(now, from, to)) }))
+    .filter(({ to }) => to.length > 0);
+  if (cuts.length === 0) return null;
+
+  const groups = findPartition(now);
+  if (groups !== null && groups.join('|') === findPartition(atFork)?.join('|'))
+    return texts.branches.stillPartitioned(formatPartitionGroups(groups, context));
+  return texts.branches.stillCut(cuts.map(({ from, to }) => `${name(from)} → ${formatHostList(to, context)}`));
+}
