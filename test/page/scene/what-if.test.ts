@@ -22,7 +22,7 @@ it('names the bug that the lecturer has switched on at every moment, and none of
   const line = `${en.topbar.notRaft}: ${scenePlayback.inFull(scenePlayback.bugs([en.brokenRules.longerLogWins], []))}`;
   for (const { tag, above } of headlines) expect(`${tag}: ${above}`.slice(0, line.length)).toBe(line);
   expect(timeline().appliedActions.length).toBeGreaterThan(1);
-  const refusal = headlines.find(({ below }) => below === fillTemplate(story.deviations.refuses, { who: 'S5' }));
+  const refusal = headlines.find(({ below }) => below?.startsWith(fillTemplate(story.deviations.refuses, { who: 'S5' })));
   expect(refusal?.main).toMatch(/^S5 steps down\. S5 refuses/);
   expect(headlines.at(-1)?.main).toBe(scenePlayback.outcomes.violated(en.invariants.leaderCompleteness.title));
 });
@@ -75,4 +75,29 @@ it('names a changed setting, and a removed action', async () => {
     'without: x=7',
   );
   expect(readHeadline().above).toBe('without: x=7');
+});
+
+it('gives one name to crashing and restarting all servers', async () => {
+  await presentScene('first-election');
+  const servers = Array.from({ length: timeline().spec.servers }, (_, index) => index + 1);
+  performActions(...(['crash', 'restart'] as const).flatMap((what) => servers.map((server) => ({ do: what, server }))));
+
+  expect(readWhatIf().at(-1)?.above).toBe(scenePlayback.changes([en.actionGroups.crashAndRestartAll]));
+});
+
+it('names the scene’s cuts in an outcome that they have shaped', async () => {
+  await presentScene('old-term-trap', 7);
+  performActions({ do: 'restart', server: 5 });
+
+  expect(readWhatIf().at(-1)?.below).toContain(en.branches.stillCut(['S1 → S2, S3 and S4']));
+});
+
+it('keeps a violated rule out of the line that names the bug', async () => {
+  await presentScene('old-term-trap', 7);
+  applySettings((scenario) => ({ ...scenario, broken: ['commitOldTerm'] }), 'bug');
+  const headlines = readWhatIf();
+
+  const question = scenePlayback.inFull(scenePlayback.bugs([en.brokenRules.commitOldTerm], []));
+  expect(new Set(headlines.map(({ above }) => above))).toEqual(new Set([question]));
+  expect(headlines.some(({ kind, below }) => kind === 'whatIf' && below?.includes('is violated at event'))).toBe(true);
 });

@@ -11,7 +11,7 @@ import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
 import { describeHeadline } from '#texts/describe/story/headline.ts';
 import { en } from '#texts/en/index.ts';
-import { HAS_FULL_SAMPLES, sampleSeeds } from '../../level.ts';
+import { sampleSeeds } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { History, listEntries } from '../../texts/describe/truth/history.ts';
 import { isServerStep } from '../../texts/describe/truth/step.ts';
@@ -84,7 +84,11 @@ function findNameProblems(fact: StoryFact, context: StoryTextContext, replay: Hi
 
 const seen = new Set<string>();
 
-it.each(sampleSeeds([1], 200))('tells run %i exactly, in its histories and its story', (seed) => {
+const SEEDS = sampleSeeds([1], 200);
+/** A sample of this size has every case. */
+const COVERING_SAMPLE = 100;
+
+it.each(SEEDS)('tells run %i exactly, in its histories and its story', (seed) => {
   const { spec, faultySteps } = createCommandRun(seed);
   const timeline = runTimeline(spec, { steps: Math.min(MAX_STEPS, faultySteps) });
   const replay = new History(spec).advanceTo(timeline.steps);
@@ -120,7 +124,7 @@ it.each(sampleSeeds([1], 200))('tells run %i exactly, in its histories and its s
 });
 
 afterAll(() => {
-  if (!HAS_FULL_SAMPLES) return;
+  if (SEEDS.length < COVERING_SAMPLE) return;
   const cases = ['erased by a snapshot', 'repeated command', 'change of members'];
   const obstacles = ['noMajority', 'frozen', 'crashed', 'noOwnEntry', 'undelivered', 'replyLost', 'turnedAway'];
   expect([...seen]).toEqual(expect.arrayContaining([...cases, ...obstacles]));

@@ -31,7 +31,7 @@ const BASIC_TESTS = {
   /** A round trip takes longer than a heartbeat, so every reply is to an earlier request than the latest. */
   slowNetwork: {
     network: { latencyMs: 35 },
-    actions: [{ ...send(200, 'set x 1', 'S1'), every: 40, until: 800 }],
+    actions: Array.from({ length: 16 }, (_, index) => send(200 + 40 * index, `set x ${index + 1}`, 'S1')),
   },
 
   commandAtFollower: { servers: 5, actions: [send(130, 'set x 1', 'S2')] },

@@ -1,0 +1,21 @@
+import type { Locator } from '@playwright/test';
+import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
+
+function isCutOff(locator: Locator): Promise<boolean> {
+  return locator.evaluate((element) => element.scrollWidth > element.clientWidth);
+}
+
+for (const language of ['en', 'zh']) {
+  for (const viewport of [{ width: 1024, height: 768 }, { width: 1366, height: 650 }]) {
+    test(`a presentation shows the whole label of Crash in ${language}, ${viewport.width} px wide`, async ({ page }) => {
+      await page.setViewportSize(viewport);
+      await page.goto(`./#/scene/old-term-trap?stop=7&mode=stage&language=${language}`);
+      const label = page.locator('.action-servers span').first();
+      await expect(label).toContainText('S1');
+      await waitUntilIdle(page);
+
+      expect(await isCutOff(label)).toBe(false);
+    });
+  }
+}

@@ -1,0 +1,281 @@
+import { describe, expect, it } from 'vitest';
+import { chooseEntryName } from '#analysis/logs/entry-name.ts';
+import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { at } from '#base/assert.ts';
+import { runToCompletion } from '#base/work.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { computeStoryLayout } from '#picture/story/layout.ts';
+import { drawLaneLogs, listShownLogs } from '#picture/story/logs.ts';
+import { Log } from '#raft/log.ts';
+import { traceCommand } from '#story/commands/history.ts';
+import { deriveMomentView } from '#story/moment/moment-view.ts';
+import { listStoryRows } from '#story/rows.ts';
+import { buildStory } from '#story/story.ts';
+import { formatEntryName } from '#texts/describe/entry-name.ts';
+import { describePair, describeTallyHeading } from '#texts/describe/majorities.ts';
+import { describeCommandOutcome, describeCommandRow } from '#texts/describe/story/command-history.ts';
+import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
+import { formatTranscript } from '#texts/describe/story/transcript.ts';
+import { en } from '#texts/en/index.ts';
+import { pickPrincipalEvent } from '#texts/principal.ts';
+import type { Texts } from '#texts/texts.ts';
+import { texts as zhHans } from '#texts/zh-Hans/index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { runTimeline } from '../../run-timeline.ts';
+
+const name = formatAddress;
+const submit = (atMs: number, command: string, server = 'S1') => ({
+  at: atMs,
+  do: 'submit',
+  client: 'C1',
+  server,
+  command,
+});
+
+function tellStory(timeline: Timeline, texts: Texts = en): string {
+  return formatTranscript(buildStory(timeline, { lastStep: timeline.steps }), { timeline, name, texts }).join('\n');
+}
+
+function tellHistory(timeline: Timeline, nth: number, texts: Texts = en) {
+  const { step: sentStep } = at(
+    timeline.appliedActions.filter(({ action }) => action.do === 'tell'),
+    nth,
+  );
+  const history = runToCompletion(traceCommand(timeline, { sentStep }, timeline.steps));
+  if (history === null) throw new Error('no command was sent');
+
+  const context = { timeline, name, texts };
+  const lines = history.rows.map((row) => ({ step: row.step, text: describeCommandRow(row, context) }));
+  return { outcome: describeCommandOutcome(history, context).join(texts.betweenSentences), lines };
+}
+
+function tellEvents(timeline: Timeline, texts: Texts = en): string[] {
+  return Array.from({ length: timeline.steps }, (_, offset) => {
+    const event = pickPrincipalEvent(timeline.eventsOf(offset + 1));
+    return event === null ? '' : describeEventInRun(timeline, event, name, texts).sentence;
+  });
+}
+
+/** Builds a log from `term:value` for writes to x. */
+function toEntries(written: string): { term: number; value: number }[] {
+  return written.split(' ').map((entry) => ({ term: Number(entry.split(':')[0]), value: Number(entry.split(':')[1]) }));
+}
+
+function toServer(number: number, currentTerm: number, written: string, more: object = {}): object {
+  const log = toEntries(written).map(({ term, value }) => ({ term, command: `set x ${value}` }));
+  return { id: `S${number}`, state: { currentTerm, log, ...more } };
+}
+
+describe('the name of an entry', () => {
+  const toLog = (written: string): Log =>
+    Log.of(
+      toEntries(written).map(({ term, value }) => ({
+        term,
+        command: { kind: 'client', operation: { kind: 'set', key: 'x', value } },
+      })),
+    );
+
+  it.each([
+    ['1:1 1:2', [2, 2], '1:1 2:3', 'x=2', 'x=2'],
+    ['1:1 1:1', [2, 2], '1:1', 'entry 2', '条目 2'],
+    ['1:1 3:2', [2, 2], '1:1 2:2', 'entry 2 from term 3', '任期 3 的条目 2'],
+    ['1:1 1:2 1:3', [1, 3], '1:1', 'entries 1–3', '条目 1 到 3'],
+    ['1:1 2:2 2:3', [1, 3], '1:1 1:4', 'entries 1–3 from terms 1–2', '任期 1 到 2 的条目 1 到 3'],
+    ['1:1 1:1', [2, 2], '1:1 1:2', 'entry 2 from term 1 (x=1)', '任期 1 的条目 2（x=1）'],
+  ] as const)('in the log %s at %j, beside %s, is “%s”', (own, [first, last], other, english, chinese) => {
+    const chosen = chooseEntryName({ log: toLog(own), first, last }, [toLog(other)]);
+    expect([en, zhHans].map((texts) => formatEntryName(chosen, texts))).toEqual([english, chinese]);
+  });
+
+  it('has its term below a tally, if the candidate has the same command from another term', () => {
+    const holders = [1, 2].map((number) => toServer(number, 3, '1:1 3:8', { commitIndex: 2 }));
+    const scenario = {
+      raftlight: 1,
+      servers: [...holders, toServer(3, 3, '1:1 2:8')],
+      timers: { scriptMs: { S3: [1] } },
+    };
+    const timeline = runTimeline(scenario, { steps: 1 });
+    const { majorities } = deriveMomentView({ timeline, step: 1, hidden: NOTHING_HIDDEN, stops: [] });
+    const { pair, tallies } = majorities;
+    if (pair === null) throw new Error('the moment shows no pair');
+
+    expect(describePair(pair, tallies, { name, texts: en })).toBe('S3 lacks entry 2 from term 3');
+    expect(describePair(pair, tallies, { name, texts: zhHans })).toContain('任期 3 的条目 2');
+    expect(describeTallyHeading(at(tallies, 0), { name, texts: en }).subject).toBe('2, term 3');
+  });
+});
+
+/** S1 appends a=1 and b=2 in a minority, while S3 wins the other side and commits c=3. */
+function splitAndHeal(...beforeHealing: object[]): Timeline {
+  const actions = [
+    ...['x', 'y', 'z'].map((key, position) => submit(100 + 10 * position, `set ${key} 7`)),
+    {
+      at: 200,
+      do: 'partition',
+      groups: [
+        ['S1', 'S2'],
+        ['S3', 'S4', 'S5'],
+      ],
+    },
+    submit(210, 'set a 1'),
+    submit(225, 'set b 2'),
+    { at: 340, do: 'fireTimer', server: 'S3', timer: 'election' },
+    submit(500, 'set c 3', 'S3'),
+    ...beforeHealing,
+    { at: 700, do: 'healAll' },
+  ];
+  const settings = { network: { latencyMs: [8, 16] }, raft: { electionTimeoutMs: [400, 500] } };
+  const timers = { scriptMs: { S1: [20] } };
+  return runTimeline({ raftlight: 1, servers: 5, ...settings, timers, actions }, { atUs: 900_000 });
+}
+
+describe('two entries that a new leader replaces with one', () => {
+  const timeline = splitAndHeal();
+
+  it('are told by the one term that differs', () => {
+    const sentence =
+      'S2 removes 2 entries from index 4 on: its entry 4 is from term 1, and the leader’s is from term 2.';
+    expect(tellEvents(timeline)).toContain(sentence);
+    expect(tellEvents(timeline, zhHans)).toContain(
+      'S2 从索引 4 起移除 2 个条目：它的条目 4 属于任期 1，而领导者的属于任期 2。',
+    );
+  });
+
+  it('are both struck out in a story that is too narrow for commands', () => {
+    const story = buildStory(timeline, { lastStep: timeline.steps });
+    const layout = computeStoryLayout([story], 660, false, true);
+    const logs = listStoryRows(timeline, 1, timeline.steps).flatMap(({ steps }) => listShownLogs(timeline, steps));
+    const replaced = logs.filter(({ server, removed }) => server.id === 2 && removed);
+
+    expect(layout.showsCommands).toBe(false);
+    expect(JSON.stringify(drawLaneLogs(replaced, 0, layout).marks).match(/"data-look":"removed"/g)).toHaveLength(2);
+  });
+});
+
+describe('entries that a snapshot erases', () => {
+  const timeline = splitAndHeal(submit(520, 'set d 4', 'S3'), submit(540, 'set e 5', 'S3'), {
+    at: 650,
+    do: 'snapshot',
+    server: 'S3',
+  });
+
+  it('are named in the story', () => {
+    expect(tellStory(timeline)).toMatch(/installs? S3’s snapshot up to index 6, which erases a=1 and b=2\./);
+    expect(tellStory(timeline, zhHans)).toContain('安装 S3 到索引 6 为止的快照，a=1 和 b=2 因此被移除。');
+  });
+
+  it('have a line for each server in the history', () => {
+    const erasures = tellHistory(timeline, 3).lines.filter(({ text }) => text.includes('which erases a=1'));
+    expect(erasures.map(({ step }) => timeline.index.server(step)).sort()).toEqual([1, 2]);
+  });
+
+  it('have their leader step down at its own event, and not at the reply to the client', () => {
+    const { lines } = tellHistory(timeline, 3);
+    const change = timeline.laneChanges.find(({ address, term }) => address === 1 && term === 2);
+    const stepsDown = lines.find(({ text }) => text.includes('steps down'));
+
+    expect(stepsDown?.step).toBe(change?.step);
+    expect(stepsDown?.text).not.toContain('C1');
+    expect(lines.find(({ text }) => text.startsWith('C1 does not know'))?.step).toBeGreaterThan(
+      change?.step ?? Infinity,
+    );
+  });
+});
+
+const THREE = { raftlight: 1, servers: 3, network: { latencyMs: 10 }, timers: { scriptMs: { S1: [20] } } } as const;
+
+it('tells that a wiped disk takes a command with it', () => {
+  const actions = [
+    { at: 90, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
+    submit(100, 'set x 1'),
+    { at: 150, do: 'wipe', server: 'S1' },
+  ];
+  const { lines } = tellHistory(runTimeline({ ...THREE, actions }, { atUs: 160_000 }), 0);
+  expect(lines.at(-1)?.text).toBe('S1 crashes. S1 loses its disk. S1 loses x=1.');
+});
+
+describe('a count of copies', () => {
+  const cutOff = (atMs: number, ...servers: string[]) =>
+    servers.map((to) => ({ at: atMs, do: 'cut', from: to, to: 'S1' }));
+
+  it('is the leader’s, where the logs show more', () => {
+    const actions = [...cutOff(90, 'S3', 'S4', 'S5'), submit(100, 'set x 1')];
+    const timeline = runTimeline({ ...THREE, servers: 5, actions }, { atUs: 140_000 });
+
+    expect(tellStory(timeline)).toContain('5 of 5 servers have x=1, but S1 knows of only 2, too few to commit.');
+    expect(tellStory(timeline, zhHans)).toContain('5 台服务器中有 5 台存有 x=1，但 S1 只知道其中 2 台，不够提交。');
+  });
+
+  it('is not the reason if the entry is from an older term', () => {
+    const servers = ['1:1 2:2', '1:1 2:2', '1:1', '1:1', '1:1'].map((log, offset) =>
+      toServer(offset + 1, 3, log, { commitIndex: 1 }),
+    );
+    const actions = ['S2', 'S4', 'S5'].map((to) => ({ at: 41, do: 'cut', from: 'S1', to, both: true }));
+    const timeline = runTimeline({ ...THREE, servers, actions }, { atUs: 150_000 });
+
+    expect(tellStory(timeline)).toContain(
+      '3 of 5 servers have x=2. S1 may not commit it by counting copies: it is from an older term (2).',
+    );
+    expect(tellStory(timeline)).not.toContain('too few');
+  });
+});
+
+describe('the obstacle of a command', () => {
+  const hang = (server: string) => ({ at: 90, do: 'setDisk', server, hangs: true });
+  const tellOutcome = (more: object, texts: Texts = en, atUs = 200_000): string =>
+    tellHistory(runTimeline({ ...THREE, ...more }, { atUs }), 0, texts).outcome;
+
+  it('is the followers’ disks, if they hang', () => {
+    const actions = [hang('S2'), hang('S3'), submit(100, 'set x 1')];
+    expect(tellOutcome({ actions })).toContain('S1 cannot reach a majority. S2 and S3 cannot reply.');
+  });
+
+  it('is the leader’s own disk, if that hangs', () => {
+    const actions = [hang('S1'), submit(100, 'set x 1')];
+    expect(tellOutcome({ actions })).toContain('S1’s disk has stalled, so S1 cannot store x=1.');
+    expect(tellOutcome({ actions }, zhHans)).toContain('S1 的磁盘卡住了');
+  });
+
+  it('is no disk for a read, which nobody writes', () => {
+    const raft = { reads: 'readIndex', noOpOnElection: true };
+    expect(tellOutcome({ raft, actions: [hang('S2'), hang('S3'), submit(100, 'get x')] }, en, 115_000)).toBe(
+      'C1 has no answer to “get x”.',
+    );
+  });
+
+  it('is the new leader’s lack of an entry of its own term', () => {
+    const actions = [
+      submit(100, 'set x 1'),
+      { at: 125, do: 'crash', server: 'S1' },
+      { at: 130, do: 'fireTimer', server: 'S2', timer: 'election' },
+    ];
+    const more = {
+      servers: 5,
+      actions: [...['S3', 'S4', 'S5'].map((to) => ({ at: 95, do: 'cut', from: 'S1', to })), ...actions],
+    };
+    expect(tellOutcome(more, en, 250_000)).toContain(
+      'S2 can commit x=1 only together with an entry from its own term.',
+    );
+  });
+
+  it('is the same for a read', () => {
+    const more = { raft: { reads: 'readIndex', noOpOnElection: false }, actions: [submit(100, 'get x')] };
+    expect(tellOutcome(more)).toContain('S1 may not answer until it has committed an entry from its own term.');
+  });
+});
+
+describe('candidates whose messages are all lost', () => {
+  const scriptMs = { S1: [20], S2: [20], S3: [20] };
+  const timeline = runTimeline({ ...THREE, network: { lossPercent: 100 }, timers: { scriptMs } }, { atUs: 140_000 });
+
+  it('resend their requests, and have no heartbeat', () => {
+    expect(tellEvents(timeline)).toContain('S1 still lacks replies, so it resends its RequestVote to S2 and S3.');
+    expect(tellEvents(timeline, zhHans)).toContain('S1 还没有收齐应答，于是向 S2 和 S3 重发 RequestVote。');
+    expect(tellEvents(timeline).join()).not.toContain('heartbeat');
+  });
+
+  it('have not split the vote', () => {
+    expect(tellStory(timeline)).toContain('starts an election');
+    expect(tellStory(timeline)).not.toContain('Split vote');
+  });
+});
