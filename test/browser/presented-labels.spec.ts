@@ -1,14 +1,21 @@
 import type { Locator } from '@playwright/test';
+import { en } from '../english.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
+import { runPaletteCommand } from './palette.ts';
 
 function isCutOff(locator: Locator): Promise<boolean> {
   return locator.evaluate((element) => element.scrollWidth > element.clientWidth);
 }
 
 for (const language of ['en', 'zh']) {
-  for (const viewport of [{ width: 1024, height: 768 }, { width: 1366, height: 650 }]) {
-    test(`a presentation shows the whole label of Crash in ${language}, ${viewport.width} px wide`, async ({ page }) => {
+  for (const viewport of [
+    { width: 1024, height: 768 },
+    { width: 1366, height: 650 },
+  ]) {
+    test(`a presentation shows the whole label of Crash in ${language}, ${viewport.width} px wide`, async ({
+      page,
+    }) => {
       await page.setViewportSize(viewport);
       await page.goto(`./#/scene/old-term-trap?stop=7&mode=stage&language=${language}`);
       const label = page.locator('.action-servers span').first();
@@ -19,3 +26,14 @@ for (const language of ['en', 'zh']) {
     });
   }
 }
+
+test('a 4:3 projector shows the whole of a bug that the lecturer switches on', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto('./#/scene/old-term-trap?stop=7&mode=stage');
+  await waitUntilIdle(page);
+  await runPaletteCommand(page, en.brokenRules.commitOldTerm);
+
+  const line = page.locator('.headline-above');
+  await expect(line).toContainText(en.brokenRules.commitOldTerm.slice(1));
+  expect(await isCutOff(line)).toBe(false);
+});

@@ -133,10 +133,12 @@ function withViolation(
   if (!isNow && hasSceneMovedOn(state, broken)) return content;
   if (!isNow && hasRunMovedOn(state, context, broken)) {
     // A what-if's line above is taken by its changes, and a projector would cut off whatever follows them.
-    if (content.kind === 'whatIf') {
-      const reason = content.isBelowOptional === true ? '' : content.below;
-      return { ...content, below: [reason, rule].filter(Boolean).join(betweenSentences), isBelowOptional: false };
-    }
+    if (content.kind === 'whatIf')
+      return {
+        ...content,
+        below: [content.below, rule].filter(Boolean).join(betweenSentences),
+        isBelowOptional: false,
+      };
     return { ...content, above: [content.above, rule].filter(Boolean).join(betweenSentences) };
   }
 

@@ -8,7 +8,12 @@ import { editCode } from '../code/programs.ts';
 
 beforeAll(interpreterPort.load);
 
-/** C falls two terms behind, so a pre-vote that carries its own term looks stale to A. */
+const ANSWERS_ONLY_NEXT_TERM = {
+  'preVote.refuse': 'return',
+  'preVote.grant': 'if term == currentTerm + 1:\n  reply(term, true)',
+};
+
+/** C falls two terms behind A. */
 const SCRIPT = `servers: A B C
 with: preVote
 C is isolated
@@ -28,11 +33,11 @@ function ask(code?: string): { readonly line: boolean; readonly table: boolean |
   const { scenario, world, lines } = compiled.value;
   const timeline = runTimeline(scenario, { steps: world.step });
   const { rows } = runToCompletion(buildAskedTable(timeline, world.step, lines.at(-1)));
-  return { line: lines.at(-1)?.remarks.every(({ key }) => key !== 'cannotWin') === true, table: rows[0]?.canWin };
+  return { line: lines.at(-1)?.answer === 'yes', table: rows[0]?.canWin };
 }
 
 it('gives the same answer as the line, where edited code loses an election that the logs would win', () => {
-  const code = editCode({ 'preVote.grant': 'reply(currentTerm, true)' }, { preVote: true });
+  const code = editCode(ANSWERS_ONLY_NEXT_TERM, { preVote: true });
   expect(ask()).toEqual({ line: true, table: true });
   expect(ask(code)).toEqual({ line: false, table: false });
 });

@@ -22,7 +22,9 @@ it('names the bug that the lecturer has switched on at every moment, and none of
   const line = `${en.topbar.notRaft}: ${scenePlayback.inFull(scenePlayback.bugs([en.brokenRules.longerLogWins], []))}`;
   for (const { tag, above } of headlines) expect(`${tag}: ${above}`.slice(0, line.length)).toBe(line);
   expect(timeline().appliedActions.length).toBeGreaterThan(1);
-  const refusal = headlines.find(({ below }) => below?.startsWith(fillTemplate(story.deviations.refuses, { who: 'S5' })));
+  const refusal = headlines.find(({ below }) =>
+    below?.startsWith(fillTemplate(story.deviations.refuses, { who: 'S5' })),
+  );
   expect(refusal?.main).toMatch(/^S5 steps down\. S5 refuses/);
   expect(headlines.at(-1)?.main).toBe(scenePlayback.outcomes.violated(en.invariants.leaderCompleteness.title));
 });
