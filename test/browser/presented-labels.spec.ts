@@ -31,7 +31,7 @@ test('a 4:3 projector shows the whole of a bug that the lecturer switches on', a
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.goto('./#/scene/old-term-trap?stop=7&mode=stage');
   await waitUntilIdle(page);
-  await runPaletteCommand(page, en.brokenRules.commitOldTerm);
+  await runPaletteCommand(page, en.workbench.breakRule(en.brokenRules.commitOldTerm));
 
   const line = page.locator('.headline-above');
   await expect(line).toContainText(en.brokenRules.commitOldTerm.slice(1));

@@ -14,7 +14,7 @@ export default function ReceivedChanges({ original }: { readonly original: Branc
   const sentences = useBranchChanges(original, changed);
 
   const { timeline, step } = useDisplayedStep();
-  const cuts = describeInheritedCuts(timeline.worldAt(changed.forkStep), timeline.worldAt(step), context);
+  const cuts = describeInheritedCuts(timeline, changed.forkStep, step, context);
   if (cuts !== null) sentences.push(cuts);
 
   return (

@@ -84,9 +84,7 @@ function listSentences(state: AppState, original: Branch, context: StoryTextCont
 function listInheritedCuts(state: AppState, original: Branch, context: StoryTextContext): string[] {
   if (findReceivedOriginal(state) !== null) return [];
 
-  const { timeline } = context;
-  const atFork = timeline.worldAt(findForkStep(state, original));
-  const sentence = describeInheritedCuts(atFork, timeline.worldAt(state.cursor.step), context);
+  const sentence = describeInheritedCuts(context.timeline, findForkStep(state, original), state.cursor.step, context);
   return sentence === null ? [] : [sentence];
 }
 

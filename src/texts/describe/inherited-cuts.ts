@@ -1,5 +1,5 @@
 import { listServerHosts } from '#engine/cluster/hosts.ts';
-import type { World } from '#engine/cluster/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { findPartition, isCut } from '#story/network.ts';
 import type { TextContext } from '../types.ts';
 import { formatHostList, formatPartitionGroups } from './events/event-context.ts';
@@ -8,8 +8,16 @@ import { formatHostList, formatPartitionGroups } from './events/event-context.ts
  * Names the cuts that a what-if has taken over from its original and that are still in place. Nobody has just seen them
  * being made, and yet they shape the outcome. Null if there are none.
  */
-export function describeInheritedCuts(atFork: World, now: World, context: TextContext): string | null {
+export function describeInheritedCuts(timeline: Timeline, forkStep: number, step: number, context: TextContext): string | null {
   const { texts, name } = context;
+  // A new partition replaces all earlier cuts.
+  const isReplaced = timeline.appliedActions.some(
+    (applied) => applied.action.do === 'partition' && forkStep < applied.step && applied.step <= step,
+  );
+  if (isReplaced) return null;
+
+  const atFork = timeline.worldAt(forkStep);
+  const now = timeline.worldAt(step);
   const servers = listServerHosts(atFork).map(({ address }) => address);
   const cuts = servers
     .map((from) => ({ from, to: servers.filter((to) => isCut(atFork, from, to) && isCut(now, from, to)) }))

@@ -74,8 +74,8 @@ export const story = {
 
   /** A statement and its reason. */
   because: '{statement}: {reason}.',
-  /** The same under edited code or a custom rule, whose own reason is not known. */
-  becauseUnderRaft: '{statement}. Standard Raft would too: {reason}.',
+  /** Introduces Raft's reason under edited code or a custom rule, whose own reason is not known. */
+  sameUnderRaft: 'Under standard Raft, {who} would too',
   /** Reasons against a request. `{sender}` sent it, and the receivers are the subject of the statement. */
   objections: {
     olderTerm: '{sender}’s term is out of date ({theirs} < {own})',
@@ -192,10 +192,11 @@ export const story = {
     readIndex: '{server} answers the {size:read|reads}.',
     forwarded: '{server} answers the {size:read|reads}, using the leader’s readIndex.',
     lease: '{server} answers on its own, using its lease.',
-    local: '{server} serves it as a local read, without asking the others.',
+    local: '{server} serves {size:a local read|local reads}, without asking the others.',
     answers: '{server} replies to {client}.',
     done: '{client} is told that {command} {size:is|are} done.',
     result: '{client} gets {result} for {command}.',
+    resultFails: '{client} is told that {command} had no effect: {result}.',
     reads: '{client} reads {key}={result}.',
     readsNothing: '{client} finds that {key} has no value.',
     askedAt: '{statement} (asked at {ms} ms).',

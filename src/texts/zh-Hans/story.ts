@@ -65,7 +65,7 @@ export const story = {
   },
 
   because: '{statement}：{reason}。',
-  becauseUnderRaft: '{statement}。标准 Raft 也会这样做：{reason}。',
+  sameUnderRaft: '按照标准 Raft，{who} 也会这样做',
   objections: {
     olderTerm: '{sender} 的任期 {theirs} 比自己的 {own} 旧',
     emptyLog: '{sender} 的日志是空的',
@@ -180,6 +180,7 @@ export const story = {
     answers: '{server} 应答 {client}。',
     done: '{client} 得知 {command} 已完成。',
     result: '{client} 的 {command} 得到结果 {result}。',
+    resultFails: '{client} 得知 {command} 没有生效：{result}。',
     reads: '{client} 读到 {key}={result}。',
     readsNothing: '{client} 读到 {key} 没有值。',
     askedAt: '{statement}（请求发于 {ms} ms）。',

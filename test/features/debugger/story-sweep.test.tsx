@@ -25,7 +25,7 @@ it.each(SEEDS)('finds each row of run %i by its displayed words', async (seed) =
   const texts = getDebuggerTexts(language);
   const { spec, faultySteps } = createCommandRun(seed);
   const timeline = runTimeline(spec, { steps: Math.min(MAX_STEPS, faultySteps) });
-  const context = { timeline, texts, name: formatAddress, namesByIndex: seed % 3 === 0 };
+  const context = { timeline, texts, name: formatAddress };
 
   const missed = listStoryRows(timeline, 1, timeline.steps).flatMap((row) => {
     const words = toPlainText(describeStoryItem(row, context), context);

@@ -53,7 +53,7 @@ it('names a dropped message by its kind', async () => {
 it('counts the changes that it has no room to name', async () => {
   await openAt('first-election', 1);
   for (const to of [2, 3]) applyActions({ do: 'drop', message: { from: 1, to, ordinal: 1, copy: 0 } });
-  for (const server of [1, 2, 3]) applyActions({ do: 'crash', server });
+  for (const action of ['crash', 'restart', 'pause'] as const) applyActions({ do: action, server: 3 });
   expect(headline()).toHaveTextContent(en.scenePlayback.moreChanges(2));
 });
 

@@ -23,7 +23,7 @@ function countDistinct(entries: readonly IndexedEntry[]): number {
 /** Reads the names of entries in a sentence, and returns those that fit two entries at a step of a replay. */
 export function findAmbiguousNames(sentence: string, step: Step): string[] {
   // A reason such as "it has no entry 3" is about a position, and "another x=1" announces that the command is no name.
-  const statement = sentence.replace(/(: |\. Standard Raft).*/, '').replace(/another \S+ as/, '');
+  const statement = sentence.replace(/(: |\. Under standard Raft).*/, '').replace(/another \S+ as/, '');
   const inSight = listEntriesInSight(step);
   const ambiguous: string[] = [];
 

@@ -112,13 +112,12 @@ export function addObjection(
   objection: Objection | null,
   { sender, count }: { readonly sender: string; readonly count: number },
   { name, texts }: StoryTextContext,
-  template: string = texts.story.because,
 ): string {
   if (objection === null) return statement + texts.fullStop;
   const values = { ...toTemplateValues(objection, name), sender, count };
   const key = objection.kind === 'olderLog' && objection.theirs === 0 ? 'emptyLog' : objection.kind;
   const reason = fillTemplateUnchecked(texts.story.objections[key], values);
-  return fillTemplateUnchecked(template, { statement, reason });
+  return fillTemplate(texts.story.because, { statement, reason });
 }
 
 /** More commands than this are only counted. */

@@ -1,3 +1,4 @@
+import type { Objection } from '#story/reasons.ts';
 import { US_PER_MS } from '#base/time.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import type { Statement, StatementOf, StoryFact } from '#story/facts/types.ts';
@@ -76,7 +77,7 @@ const DESCRIBERS: Describers = {
       ...subjects,
       candidate: sender,
     });
-    return addObjection(statement, objection, { sender, count: subjects.count }, context, getReasonTemplate(context));
+    return addRefusalReason(statement, objection, sender, context);
   },
   tooFewVotes: ({ votes, needed }, { elections, subjects }) =>
     fillTemplate(elections.tooFew, { candidate: subjects.who, votes, needed }),
@@ -149,13 +150,7 @@ const DESCRIBERS: Describers = {
       entries === null
         ? fillTemplate(context.logs.rejectsOther, { ...values, message: getMessageNoun(message, context.texts) })
         : fillTemplate(context.logs.rejectsEntries, { ...values, entries: nameEntries(entries, context) });
-    return addObjection(
-      statement,
-      objection,
-      { sender: values.leader, count: values.count },
-      context,
-      getReasonTemplate(context),
-    );
+    return addRefusalReason(statement, objection, values.leader, context);
   },
   mismatches: ({ leader }, { logs, subjects, name }) =>
     fillTemplate(logs.rejectsMany, { ...subjects, leader: name(leader) }),
@@ -277,8 +272,12 @@ export function describeFact(fact: StoryFact, context: StoryTextContext): string
   return describe(fact, { ...context.texts.story, ...withLogsOf(fact.steps, context), subjects });
 }
 
-function getReasonTemplate(context: Wording): string {
-  return hasUnknownReasons(context) ? context.becauseUnderRaft : context.because;
+function addRefusalReason(statement: string, objection: Objection | null, sender: string, context: Wording): string {
+  const { who, count } = context.subjects;
+  if (objection === null || !hasUnknownReasons(context)) return addObjection(statement, objection, { sender, count }, context);
+
+  const underRaft = addObjection(fillTemplate(context.sameUnderRaft, { who }), objection, { sender, count }, context);
+  return statement + context.texts.fullStop + context.texts.betweenSentences + underRaft;
 }
 
 function nameMessage(
@@ -370,7 +369,7 @@ function describeFinish(
 
   const [operation] = operations;
   const answer = { ...values, result: formatCommandResult(result, texts) };
-  if (operation?.kind !== 'get') return fillTemplate(clients.result, answer);
+  if (operation?.kind !== 'get') return fillTemplate(result.ok ? clients.result : clients.resultFails, answer);
   return fillTemplate(result.ok && result.value !== null ? clients.reads : clients.readsNothing, {
     ...answer,
     key: operation.key,
