@@ -140,7 +140,7 @@ function* followCommand(timeline: Timeline, tracker: CommandTracker, lastStep: n
   return facts;
 }
 
-function* observeSteps(timeline: Timeline, tracker: CommandTracker, first: number, last: number): Work<void> {
+function* observeSteps(timeline: Timeline, tracker: CommandTracker, first: number, last: number): Work {
   for (let number = first; number <= last; number++) {
     if (number === first || number % SLICE_STEPS === 1) {
       yield;

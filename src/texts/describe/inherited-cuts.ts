@@ -1,6 +1,6 @@
 import { listServerHosts } from '#engine/cluster/hosts.ts';
-import type { Timeline } from '#timeline/timeline.ts';
 import { findPartition, isCut } from '#story/network.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { TextContext } from '../types.ts';
 import { formatHostList, formatPartitionGroups } from './events/event-context.ts';
 
@@ -8,7 +8,12 @@ import { formatHostList, formatPartitionGroups } from './events/event-context.ts
  * Names the cuts that a what-if has taken over from its original and that are still in place. Nobody has just seen them
  * being made, and yet they shape the outcome. Null if there are none.
  */
-export function describeInheritedCuts(timeline: Timeline, forkStep: number, step: number, context: TextContext): string | null {
+export function describeInheritedCuts(
+  timeline: Timeline,
+  forkStep: number,
+  step: number,
+  context: TextContext,
+): string | null {
   const { texts, name } = context;
   // A new partition replaces all earlier cuts.
   const isReplaced = timeline.appliedActions.some(

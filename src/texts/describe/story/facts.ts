@@ -1,7 +1,7 @@
-import type { Objection } from '#story/reasons.ts';
 import { US_PER_MS } from '#base/time.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import type { Statement, StatementOf, StoryFact } from '#story/facts/types.ts';
+import type { Objection } from '#story/reasons.ts';
 import { fillTemplate } from '../../template.ts';
 import { describeManualEdit } from '../edits.ts';
 import { nameCommand } from '../entry-name.ts';
@@ -274,7 +274,8 @@ export function describeFact(fact: StoryFact, context: StoryTextContext): string
 
 function addRefusalReason(statement: string, objection: Objection | null, sender: string, context: Wording): string {
   const { who, count } = context.subjects;
-  if (objection === null || !hasUnknownReasons(context)) return addObjection(statement, objection, { sender, count }, context);
+  if (objection === null || !hasUnknownReasons(context))
+    return addObjection(statement, objection, { sender, count }, context);
 
   const underRaft = addObjection(fillTemplate(context.sameUnderRaft, { who }), objection, { sender, count }, context);
   return statement + context.texts.fullStop + context.texts.betweenSentences + underRaft;

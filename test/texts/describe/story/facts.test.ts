@@ -120,7 +120,12 @@ const EXAMPLES: Examples = {
   roundConfirmed: [{ leader: 1, round: 2, followers: [2, 3] }],
   servesRead: [{ method: 'forwarded' }, { method: 'readIndex' }, { method: 'lease' }, { method: 'local' }],
   answers: [{ client }],
-  finishes: [{ operations, outcome: 'ok', result: null, isRead: false }, { outcome: 'failed' }, { outcome: 'unknown' }, { result: { ok: false, error: 'compareFailed' } }],
+  finishes: [
+    { operations, outcome: 'ok', result: null, isRead: false },
+    { outcome: 'failed' },
+    { outcome: 'unknown' },
+    { result: { ok: false, error: 'compareFailed' } },
+  ],
   losesInCrash: [{ entries }],
   acceptsHeartbeat: [{ leader }],
   forgetsVote: [{ term: 2 }],
