@@ -92,5 +92,5 @@ it('does not call a lost snapshot delayed', async () => {
 
 it('names the new entries if they are fewer than those that they replace', async () => {
   const output = await tellScript('A: 1 2', 'B: 1 1 1 1', 'C: 1', 'A wins', 'A replicates to B');
-  expect(output).toContain('on B with its own entry 2.');
+  expect(output).toContain('A replaces entries 2–4 from term 1 with entry 2 from term 2 on B.');
 });

@@ -79,7 +79,7 @@ describe('nothing overlaps', () => {
   });
 });
 
-it('is a list of its sentences, which name entries by index where the cells have no commands', () => {
+it('is a list of its sentences, which name commands even where the cells have no room for them', () => {
   const input = playForStory(SAMPLE_RUNS['two-leaders'].scenario, 100);
   expect(listSentences(buildStoryFigure(input)).at(-1)).toMatchSnapshot();
   expect(listSentences(buildStoryFigure({ ...input, room: 390 })).at(-1)).toMatchSnapshot();
