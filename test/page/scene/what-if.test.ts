@@ -94,6 +94,19 @@ it('names the scene’s cuts in an outcome that they have shaped', async () => {
   expect(readWhatIf().at(-1)?.below).toContain(en.branches.stillCut(['S1 → S2, S3 and S4']));
 });
 
+it('does not call the user’s own partition a cut from before', async () => {
+  await presentScene('two-leaders', 4);
+  performActions({
+    do: 'partition',
+    groups: [
+      [1, 3],
+      [2, 4, 5],
+    ],
+  });
+
+  expect(readWhatIf().at(-1)?.below).not.toMatch(patternOf(en.branches.stillCut(['{cuts}'])));
+});
+
 it('keeps a violated rule out of the line that names the bug', async () => {
   await presentScene('old-term-trap', 7);
   applySettings((scenario) => ({ ...scenario, broken: ['commitOldTerm'] }), 'bug');

@@ -22,8 +22,8 @@ function countDistinct(entries: readonly IndexedEntry[]): number {
 
 /** Reads the names of entries in a sentence, and returns those that fit two entries at a step of a replay. */
 export function findAmbiguousNames(sentence: string, step: Step): string[] {
-  // A reason such as "it has no entry 3" is about a position, and "another x=1" announces that the command is no name.
-  const statement = sentence.replace(/(: |\. Under standard Raft).*/, '').replace(/another \S+ as/, '');
+  // These name no entry: a reason such as "it has no entry 3", the command in "another x=1", and a request, "C1’s x=1".
+  const statement = sentence.replace(/(: |\. Under standard Raft).*/, '').replace(/another \S+ as|C\d’s \S+/, '');
   const inSight = listEntriesInSight(step);
   const ambiguous: string[] = [];
 

@@ -84,7 +84,7 @@ function findNameProblems(fact: StoryFact, context: StoryTextContext, replay: Hi
 
 const seen = new Set<string>();
 
-const SEEDS = sampleSeeds([1], 200);
+const SEEDS = sampleSeeds([55], 200);
 /** A sample of this size has every case. */
 const COVERING_SAMPLE = 100;
 

@@ -89,9 +89,20 @@ export function nameIndexes(span: EntrySpan, context: StoryTextContext): string 
   return formatEntryIndexes(chooseName(span, context), context.texts);
 }
 
-/** Whether a refusal's reason is only Raft's. Edited code or a custom rule may refuse without comparing those values. */
-export function hasUnknownReasons({ timeline: { spec } }: StoryTextContext): boolean {
-  return !hasKnownHandlers(spec) || spec.rules !== undefined;
+/** The custom rule that takes the place of Raft's comparison, for each objection that one can replace. */
+const REPLACING_RULES: { readonly [Kind in Objection['kind']]?: 'vote' | 'accept' } = {
+  voted: 'vote',
+  votedForItself: 'vote',
+  olderLog: 'vote',
+  shorterLog: 'vote',
+  missingEntry: 'accept',
+  otherEntry: 'accept',
+};
+
+/** Whether an objection is only Raft's. Edited code or a custom rule may refuse without comparing those values. */
+export function isOnlyRaftsReason({ kind }: Objection, { timeline: { spec } }: StoryTextContext): boolean {
+  const rule = REPLACING_RULES[kind];
+  return !hasKnownHandlers(spec) || (rule !== undefined && spec.rules?.[rule] !== undefined);
 }
 
 export function nameConfiguration({ voters, learners, old }: Configuration, context: StoryTextContext): string {

@@ -13,7 +13,7 @@ import {
   addObjection,
   chooseName,
   countEntries,
-  hasUnknownReasons,
+  isOnlyRaftsReason,
   nameAsSubject,
   nameConfiguration,
   nameEntries,
@@ -274,7 +274,7 @@ export function describeFact(fact: StoryFact, context: StoryTextContext): string
 
 function addRefusalReason(statement: string, objection: Objection | null, sender: string, context: Wording): string {
   const { who, count } = context.subjects;
-  if (objection === null || !hasUnknownReasons(context))
+  if (objection === null || !isOnlyRaftsReason(objection, context))
     return addObjection(statement, objection, { sender, count }, context);
 
   const underRaft = addObjection(fillTemplate(context.sameUnderRaft, { who }), objection, { sender, count }, context);

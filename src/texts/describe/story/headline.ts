@@ -11,7 +11,7 @@ import { describeEvent } from '../events/events.ts';
 import { toTemplateValues } from '../template-values.ts';
 import {
   countEntries,
-  hasUnknownReasons,
+  isOnlyRaftsReason,
   nameAsSubject,
   nameEntries,
   nameHosts,
@@ -242,6 +242,6 @@ function withObjection(
   const { name, texts } = context;
   const template = texts.story.headlines.objections[objection.kind];
   const reason = fillTemplateUnchecked(template, { ...toTemplateValues(objection, name), ...names });
-  if (!hasUnknownReasons(context)) return { main, reason };
+  if (!isOnlyRaftsReason(objection, context)) return { main, reason };
   return { main, reason: fillTemplate(texts.story.headlines.reasonUnderRaft, { reason }) };
 }
