@@ -31,7 +31,13 @@ test('a 4:3 projector shows the whole of a bug that the lecturer switches on', a
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.goto('./#/scene/old-term-trap?stop=7&mode=stage');
   await waitUntilIdle(page);
-  await runPaletteCommand(page, en.workbench.breakRule(en.brokenRules.commitOldTerm));
+
+  const { settings } = en.dialogs;
+  await runPaletteCommand(page, en.menus.settings);
+  const isBug = { hasText: en.brokenRules.commitOldTerm };
+  await page.locator('details', isBug).last().locator('summary').click();
+  await page.locator('.broken-rule', isBug).getByRole('checkbox').check();
+  await page.getByRole('button', { name: settings.apply }).click();
 
   const line = page.locator('.headline-above');
   await expect(line).toContainText(en.brokenRules.commitOldTerm.slice(1));
