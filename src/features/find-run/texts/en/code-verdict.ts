@@ -36,7 +36,7 @@ export const codeVerdict = {
   slowerIn: (count: number) =>
     fillTemplate('Your code is slower than the original code in {count} {count:test|tests}.', { count }),
   suggestSwitches: (names: string, settings: string) =>
-    `Your code seems to implement ${names}, but was compared with a Raft that does not. Judge it in a run with ${settings}, which adds tests for those lines.`,
+    `Your code seems to implement ${names}. For a fair test, use a run with ${settings}.`,
   crashes: (line: number, problem: string) => `Line ${line} can fail. ${problem}`,
   stalls: {
     noElection: () => 'No candidate asks all the others for their votes.',

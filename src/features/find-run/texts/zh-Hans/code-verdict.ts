@@ -32,7 +32,7 @@ export const codeVerdict: typeof english = {
     others === 0 ? `您的第 ${line} 行从未执行。` : `您的第 ${line} 行和另外 ${others} 行从未执行。`,
   slowerIn: (count) => `您的代码在 ${count} 项测试中比原始代码慢。`,
   suggestSwitches: (names, settings) =>
-    `您的代码似乎实现了 ${names}，但用来比较的 Raft 没有。请在设置了 ${settings} 的运行中判定，那里有针对这些代码的测试。`,
+    `您的代码似乎实现了 ${names}。为了公平地测试，请使用设置了 ${settings} 的运行。`,
   crashes: (line, problem) => `第 ${line} 行可能出错。${problem}`,
   stalls: {
     noElection: () => '没有候选人向其他所有服务器请求投票。',
