@@ -18,12 +18,12 @@ const MIN_ELECTION_US = 25_000;
 /** The shares of the window before the election and after the moment. */
 const MARGINS = { before: 0.3, after: 0.08 };
 
-/** Returns the election for the newest term at a step, or null if there has been none. */
+/** Returns the election for the newest term at a step, or null. The first term is left out, so that a run opens at 0. */
 export function findLatestElection(changes: readonly LaneChange[], step: number): Election | null {
   const past = changes.filter((change) => change.step <= step);
   const term = past.findLast(({ role }) => role === 'candidate')?.term;
   const first = past.find((change) => change.role === 'candidate' && change.term === term);
-  if (first === undefined) return null;
+  if (first === undefined || first.term === 1) return null;
 
   const win = past.find((change) => change.role === 'leader' && change.term === term);
   return { step: first.step, fromUs: first.atUs, wonAtUs: win?.atUs ?? null };

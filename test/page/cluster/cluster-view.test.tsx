@@ -153,7 +153,10 @@ it('shows beside a client its pending request, and then the response', async () 
   openDefaultRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'get x' }] });
   render(<ClusterView />);
   seekToMs(205);
-  expect(await screen.findByText(en.cluster.waitsFor('x?'))).toBeInTheDocument();
+  // The status may be wrapped.
+  expect(await screen.findByRole('img', { name: en.cluster.waitsFor('x?') })).toHaveTextContent(
+    en.cluster.waitsFor('x?'),
+  );
   seekToMs(400);
   expect(document.querySelector('.client-words')).toHaveTextContent(`get x: ${en.notes.outcomes.empty}`);
 });

@@ -149,7 +149,7 @@ it('draws no second arrow for the replies to the subject’s messages', () => {
 
 it('labels a server that a script has paused', () => {
   open('servers: A B C', 'A wins', 'A pauses');
-  expect(read('.frozen-word')).toEqual([en.common.paused]);
+  expect(read('.subject-outcome, .frozen-word')).toEqual([en.reasonLabels.faults.Paused]);
 });
 
 it('shows the command that has been overwritten', () => {
