@@ -136,6 +136,7 @@ export default defineConfig(({ mode }) => ({
           mode !== 'quick' && [firstFramePlugin(() => [react(), scenes()]), staticPagesPlugin(ADDRESS)],
         ]),
   ],
+  worker: { plugins: () => [scenes()] }, // grading plays the stored scripts
   build: {
     target: BUILD_TARGET,
     chunkSizeWarningLimit: 1100, // the first chunk has React, the engine, the picture and the English texts

@@ -22,7 +22,7 @@ const allowedImporters = {
   diff: ['languages/code'],
   valibot: ['languages/code', 'scenario', 'timeline', 'plugins/class'],
   'jsonc-parser': ['scenario'],
-  fflate: ['plugins/diagnose'],
+  fflate: ['features/grading', 'plugins/diagnose'],
   minisearch: ['page/search'],
   stemmer: ['page/search'],
   uqr: ['page'],

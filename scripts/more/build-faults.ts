@@ -4,7 +4,8 @@
  */
 
 import { getSolution, listSolutionLines } from '#features/build-raft/model/solution.ts';
-import { getStepSubject, LAST_STEP } from '#features/build-raft/model/steps.ts';
+import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
+import { getStepSubject } from '#features/build-raft/model/steps.ts';
 import { judgeCode } from '#features/find-run/model/code/judge.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
 import { provideInterpreter } from '#languages/ports.ts';

@@ -6,6 +6,7 @@ import { experimentCliCommand } from '../../plugins/experiment/src/command.ts';
 import { buildTaskLoader } from './build-raft/command.ts';
 import { pictureCliCommand } from './export/command.ts';
 import { searchCliCommand } from './find-run/command-line/search.ts';
+import { checkClassSubcommand } from './grading/command.ts';
 import { practiseTaskLoader } from './practise/command.ts';
 import { whySubcommand } from './why-not/command.ts';
 
@@ -17,6 +18,7 @@ export const FEATURE_CLI_COMMANDS: readonly Subcommand[] = [
   searchCliCommand,
   logsCliCommand,
   classCliCommand,
+  checkClassSubcommand,
 ];
 
 /** Opens links to tasks. */

@@ -8,6 +8,7 @@ import { debuggerFeature } from './debugger/feature.tsx';
 import { editorFeature } from './editor/feature.tsx';
 import { exportFeature } from './export/feature.tsx';
 import { findRunFeature } from './find-run/feature.tsx';
+import { gradingFeature } from './grading/feature.tsx';
 import { learnFeature } from './learn/feature.tsx';
 import { lectureFeature } from './lecture/feature.tsx';
 import { practiseFeature } from './practise/feature.tsx';
@@ -20,6 +21,7 @@ export const FEATURES: readonly Feature[] = [
   articleFeature,
   practiseFeature,
   buildRaftFeature,
+  gradingFeature,
   diagnoseFeature,
   experimentFeature,
   findRunFeature,

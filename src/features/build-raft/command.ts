@@ -6,7 +6,8 @@ import type { ProgressIo } from '#package/cli/io.ts';
 import type { TaskAttempt, TaskGrade, TaskLoader } from '#package/cli/link-argument.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { scoreProgram } from './model/score.ts';
-import { BUILD_STEPS, LAST_STEP, parseStepNumber } from './model/steps.ts';
+import { LAST_STEP, parseStepNumber } from './model/step-numbers.ts';
+import { BUILD_STEPS, findLinkedStep } from './model/steps.ts';
 import { messages } from './texts/en/index.ts';
 import { labels } from './texts/en/labels.ts';
 
@@ -14,7 +15,7 @@ const EMPTY_CLUSTER: Scenario = { raftlight: 1, servers: 3 };
 
 /** Opens a link to Build Raft for the command line, where `raftlight check` runs the tests of its steps again. */
 export const buildTaskLoader: TaskLoader = (link) => {
-  const written = link.kind === 'written' && link.request?.kind === 'build' ? link.request.step : link.view.build;
+  const written = findLinkedStep(link);
   if (written === undefined) return undefined;
 
   const step = written === '' ? LAST_STEP : parseStepNumber(written);
@@ -29,11 +30,10 @@ function gradeSteps(
   linkStep: number,
   io: ProgressIo,
 ): Result<TaskGrade, readonly string[]> {
-  const maxScore = typeof dueStep === 'number' ? dueStep : LAST_STEP;
-  const requiredStep = dueStep === null ? linkStep : maxScore;
+  const maxScore = dueStep ?? LAST_STEP;
+  const requiredStep = dueStep ?? linkStep;
   if (maxScore > LAST_STEP) return fail([`--step: ${messages.build.noStep(String(maxScore), LAST_STEP)}`]);
-  if (code === undefined)
-    return fail(['This link has no code. Use the link from Hand in, or add --code FILE to a single link.']);
+  if (code === undefined) return fail(['This link has no code. Use the link from Hand in, or add --code FILE.']);
 
   const showStep = (step: number): void => io.progress?.(messages.build.stepList(step, maxScore));
   const { passedStep: score, judgement } = runToCompletion(withProgress(scoreProgram(code, maxScore), showStep));
@@ -55,7 +55,6 @@ function gradeSteps(
   if (failed !== undefined) text.push(`Step ${failed.step} fails: ${failed.title}`, ...flaw.map((line) => `  ${line}`));
   text.push(...warnings.map((warning) => `Warning, ${warning}`));
 
-  const failure = failed === undefined ? null : `Step ${failed.step} fails. ${flaw.join(' ')}`;
   const report = { step: requiredStep, solved, steps, text };
-  return ok({ task: labels.title, solved, score, maxScore, failure, warnings, text, report });
+  return ok({ solved, text, report });
 }

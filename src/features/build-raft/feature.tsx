@@ -11,7 +11,8 @@ import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
-import { usePassedStep } from './state/progress.ts';
+import { LAST_STEP } from './model/step-numbers.ts';
+import { useDueStep, usePassedStep } from './state/progress.ts';
 import { getBuildLabels } from './texts/labels.ts';
 
 declare module '#page/store/types.ts' {
@@ -57,12 +58,12 @@ export const buildRaftFeature: Feature = {
   },
   openWork: { programs: openProgram },
   openLink: async (view, request) => {
-    if (request?.kind === 'build') return (await session.load()).openStepLink(request.step);
+    if (request?.kind === 'build') return (await session.load()).openStepLink(request);
     return view.build === undefined ? null : (await session.load()).openHandedInLink(view.build);
   },
   getLinkHash: (view) => {
     const exercise = getCodeExercise(appStore.getState());
-    return exercise === undefined ? null : buildScenarioLinkHash({ ...view, build: String(exercise.step) });
+    return exercise === undefined ? null : buildScenarioLinkHash({ build: String(exercise.step), ...view });
   },
 };
 
@@ -79,12 +80,13 @@ function StackedCardSlot() {
 function Invitation() {
   const { title, about, start, resume, progress } = useFeatureTexts(getBuildLabels);
   const passedStep = usePassedStep();
+  const dueStep = useDueStep();
 
   return (
     <section className="pane course-invitation" aria-label={title}>
       <h2>{title}</h2>
       <p>{about}</p>
-      <span>{progress(passedStep)}</span>
+      <span>{progress(passedStep, passedStep > dueStep ? LAST_STEP : dueStep)}</span>
       <Button variant="secondary" onClick={openLab}>
         {passedStep === 0 ? start : resume}
       </Button>

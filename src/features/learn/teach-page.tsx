@@ -6,6 +6,7 @@ import { RouteCard } from '#page/shell/route-card.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
+import { GRADING_PART } from '#page/store/view/route.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { Library } from './library.tsx';
@@ -17,6 +18,7 @@ import { startWritingExercise } from './write-exercise.ts';
 /** What a lecturer needs: the lectures, their own playlist, the class, and material for a course. */
 export default function TeachPage({ part }: FeatureSlotProps['teach']) {
   const { teach } = useFeatureTexts(getLearnTexts);
+  if (part === GRADING_PART) return null;
   if (part !== '') return <Library route="teach" part={part} />;
 
   return (

@@ -10,16 +10,12 @@ import { MIN_FAULTY_TIMEOUTS, runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { getLastActionUs } from '#engine/simulation/plan.ts';
 import { formatScenario } from '#scenario/format.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
-import { decodeFileText } from '#scenario/json/json-text.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
-import { type ClassOptions, checkClass, gradeInWorker } from './check-class.ts';
-import { parseClassList } from './class-list.ts';
 import { type CodeFailure, formatCodeFailure, listCodeFailures } from './code-failures.ts';
 import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
-import { isLink, type LinkArgument, TASK_LINK_PARTS, type TaskLoader } from './link-argument.ts';
-import { describeReadError } from './source.ts';
+import { isLink, type LinkArgument, TASK_LINK_PARTS } from './link-argument.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from './subcommand.ts';
 import { formatViolation } from './violations.ts';
 
@@ -31,6 +27,16 @@ interface CheckArguments {
   readonly json: boolean;
 }
 
+export const CHECK_OPTIONS = {
+  seeds: { type: 'string' },
+  'no-faults': { type: 'boolean' },
+  out: { type: 'string' },
+  code: { type: 'string' },
+  step: { type: 'string' },
+  json: { type: 'boolean' },
+  strict: { type: 'boolean' },
+} as const;
+
 export const checkSubcommand: Subcommand = {
   name: 'check',
   help: `raftlight check FILE --seeds 1..100    plays a scenario once for each seed, with random faults
@@ -40,27 +46,13 @@ export const checkSubcommand: Subcommand = {
     --json           prints one JSON object instead of text
     With a link to a task and without --seeds, it says whether the link solves the task.
     That includes Build Raft: a student's link, or '#/build' with --code.
-    FILE can also be a text or CSV file with a name and such a link on each line. Each gets a row.
-    --step N         tests Build Raft up to this step, and no further; for a file, the default is all steps`,
-  runInWorker: gradeInWorker,
+    --step N         tests Build Raft up to this step, and no further`,
   parse: (argv, note) => {
-    const { values, positionals } = parseArguments(
-      argv,
-      {
-        seeds: { type: 'string' },
-        'no-faults': { type: 'boolean' },
-        out: { type: 'string' },
-        code: { type: 'string' },
-        step: { type: 'string' },
-        json: { type: 'boolean' },
-        strict: { type: 'boolean' },
-      },
-      note,
-    );
+    const { values, positionals } = parseArguments(argv, CHECK_OPTIONS, note);
 
     const file = getFileArgument(positionals);
     const { 'no-faults': noFaults = false, out = null, json = false, strict = false, code: codeFile } = values;
-    const dueStep = parseStep(values.step);
+    const dueStep = parseDueStep(values.step);
     if (values.seeds !== undefined) {
       if (dueStep !== null) note('--step is not used with --seeds');
 
@@ -69,26 +61,20 @@ export const checkSubcommand: Subcommand = {
     }
 
     if (noFaults || out !== null) note('--no-faults and --out are not used without --seeds');
-    if (isLink(file)) {
-      const execute = (io: CliIo, scenario: Scenario, link: LinkArgument | null): ExitCode =>
-        checkTask(scenario, link, { codeFile, dueStep, json }, io);
-      return { file, strict, codeFile, linkParts: TASK_LINK_PARTS, execute };
-    }
+    if (!isLink(file)) throw new UsageError(MISSING_SEEDS);
 
-    if (codeFile !== undefined || NAMES_SCENARIO.test(file)) throw new UsageError(MISSING_SEEDS);
-    return { file: null, execute: (io, taskLoaders) => checkFile(file, { dueStep, strict, json }, io, taskLoaders) };
+    const execute = (io: CliIo, scenario: Scenario, link: LinkArgument | null): ExitCode =>
+      checkTask(scenario, link, { codeFile, dueStep, json }, io);
+    return { file, strict, codeFile, linkParts: TASK_LINK_PARTS, execute };
   },
 };
 
-/** A scenario's own texts may contain links, too. */
-const NAMES_SCENARIO = /^(?:scene|bug):|\.(?:json|raft)$/i;
-
 const EXPECTED_SEEDS = '--seeds: expected A..B with A <= B <= 4294967295, such as 1..100';
 
-const MISSING_SEEDS = `${EXPECTED_SEEDS}, found nothing; it is optional only for a link to a task, or a file of such links`;
+export const MISSING_SEEDS = `${EXPECTED_SEEDS}, found nothing; it is optional only for a link to a task, or for submissions to grade`;
 
 /** The lab that the links belong to knows which steps there are. */
-function parseStep(text: string | undefined): number | null {
+export function parseDueStep(text: string | undefined): number | null {
   if (text === undefined) return null;
   if (/^[1-9]\d{0,2}$/.test(text)) return Number(text);
   throw new UsageError(`--step: expected the number of a step, such as 6, found "${text}"`);
@@ -116,7 +102,7 @@ function checkTask(scenario: Scenario, link: LinkArgument | null, options: TaskO
   if (dueStep !== null && link.task.takesCode !== true)
     printDiagnostics(['--step is not used, because this task has no steps'], io, 'note');
 
-  const grade = link.task.grade({ scenario, moment: link.moment, dueStep }, io);
+  const grade = link.task.grade({ scenario, dueStep }, io);
   if (!grade.ok) {
     printDiagnostics(grade.error, io);
     return ExitCode.badInput;
@@ -126,34 +112,6 @@ function checkTask(scenario: Scenario, link: LinkArgument | null, options: TaskO
   io.out(`${json ? JSON.stringify(report, null, 2) : joinLines(text)}\n`);
   return solved ? ExitCode.ok : ExitCode.unsolved;
 }
-
-async function checkFile(
-  file: string,
-  options: ClassOptions,
-  io: CliIo,
-  taskLoaders: readonly TaskLoader[],
-): Promise<ExitCode> {
-  const refuse = (...lines: readonly string[]): ExitCode => {
-    printDiagnostics(lines, io);
-    return ExitCode.badInput;
-  };
-
-  let text: string;
-  try {
-    text = decodeFileText(io.read(file)).text;
-  } catch (error) {
-    return refuse(`${file}: ${describeReadError(error)}`, MISSING_SEEDS);
-  }
-
-  if (text.startsWith(ZIP_SIGNATURE)) return refuse(`${file}: this is a workbook or an archive; save the links as CSV`);
-  if (text.trimStart().startsWith('{')) return refuse(MISSING_SEEDS);
-
-  const list = parseClassList(text);
-  if (list.rows.every(({ link }) => link === null)) return refuse(`${file}: this file contains no link`, MISSING_SEEDS);
-  return checkClass(file, list, options, io, taskLoaders);
-}
-
-const ZIP_SIGNATURE = 'PK\x03\x04';
 
 /** The result of one seed: faults followed by healing. `faults` are the actions added to the scenario's own. */
 interface SeedOutcome {

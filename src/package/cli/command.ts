@@ -52,9 +52,10 @@ function buildVerbHelpText({ help }: Subcommand): string {
   return /FILE(?!\.{3})/.test(help.split('\n', 1).join('')) ? `${help}\n\n${FILE_HELP}` : help;
 }
 
-/** Returns the built-in subcommands followed by those of the features. */
+/** Returns the built-in subcommands followed by those of the features. A feature's replaces a built-in one of the same name. */
 export function listSubcommands(featureSubcommands: readonly Subcommand[]): readonly Subcommand[] {
-  return [runSubcommand, checkSubcommand, storySubcommand, ...featureSubcommands];
+  const all = [runSubcommand, checkSubcommand, storySubcommand, ...featureSubcommands];
+  return [...new Map(all.map((subcommand) => [subcommand.name, subcommand])).values()];
 }
 
 /**
@@ -88,7 +89,7 @@ export async function runCommandLine(
   printDiagnostics(notes, io, 'note');
 
   const invocation = read.value;
-  if (invocation.file === null) return invocation.execute(io, taskLoaders);
+  if (invocation.file === null) return invocation.execute(io);
 
   const { file, strict, codeFile, linkParts = [], onInvalidScript, execute } = invocation;
   const builtIn = Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios)));

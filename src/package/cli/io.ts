@@ -17,8 +17,10 @@ export interface CliIo {
   err(text: string): void;
   /** Replaces the progress line. Calls are throttled, and any output clears the line. Absent without a terminal. */
   readonly progress?: (text: string) => void;
-  /** Reads a whole file. Throws an error with a `code` if it is missing or larger than `MAX_FILE_BYTES`. */
-  read(path: string): Uint8Array;
+  /** Reads a whole file. Throws an error with a `code` if it is missing or larger than `maxBytes`, by default `MAX_FILE_BYTES`. */
+  read(path: string, maxBytes?: number): Uint8Array;
+  /** Returns the size of a file, or the sorted names in a folder. Throws like `read`. */
+  inspect(path: string): { readonly size: number; readonly names: readonly string[] | null };
   /** Streams a file, or standard input for `-`, in chunks. Gzip data is decompressed. */
   readChunks(path: string): AsyncIterable<Uint8Array>;
   /** Opens a file for writing. */
@@ -86,7 +88,7 @@ export function printDiagnostics(lines: readonly string[], io: CliIo, label?: 'w
 }
 
 /** Writes the output of `-o`, where `-` means standard output. On failure, prints an error and returns false. */
-export function writeOutputFile(text: string, path: string, io: CliIo): boolean {
+export function writeOutputFile(text: string, path: string, io: CliIo, option = '-o'): boolean {
   if (path === '-') {
     io.out(text);
     return true;
@@ -97,7 +99,7 @@ export function writeOutputFile(text: string, path: string, io: CliIo): boolean 
     sink.close();
     return true;
   } catch {
-    printDiagnostics([`-o: the file ${path} cannot be written; expected a path in a folder that exists`], io);
+    printDiagnostics([`${option}: the file ${path} cannot be written; expected a path in a folder that exists`], io);
     return false;
   }
 }

@@ -76,21 +76,12 @@ interface LinkedTask {
 
 export interface TaskAttempt {
   readonly scenario: Scenario;
-  /** The run is played at least this far. */
-  readonly moment: RunLimit | null;
   /** For a task that has steps: the last one that is tested. With null, all are tested, and the link's own is due. */
-  readonly dueStep: number | 'all' | null;
+  readonly dueStep: number | null;
 }
 
 export interface TaskGrade {
-  readonly task: string;
   readonly solved: boolean;
-  /** A task without steps counts as one step. */
-  readonly score: number;
-  readonly maxScore: number;
-  /** The first failure, in one line. */
-  readonly failure: string | null;
-  readonly warnings: readonly string[];
   /** What `check` prints for a single link, and its JSON. */
   readonly text: readonly string[];
   readonly report: object;

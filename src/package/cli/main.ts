@@ -1,4 +1,15 @@
-import { closeSync, createReadStream, existsSync, openSync, readSync, statSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  createReadStream,
+  existsSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  statSync,
+  writeSync,
+} from 'node:fs';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
@@ -34,10 +45,13 @@ function openFile(path: string): OutputSink {
 }
 
 /** Pipes and devices report no size, so the limit is also enforced while reading. */
-function readSmallFile(path: string): Uint8Array {
+function readSmallFile(path: string, maxBytes = MAX_FILE_BYTES): Uint8Array {
   const tooLarge = Object.assign(new Error(path), { code: 'EFBIG' });
-  if (statSync(path).size > MAX_FILE_BYTES) throw tooLarge;
-  const buffer = Buffer.allocUnsafe(MAX_FILE_BYTES + 1);
+  const stats = statSync(path);
+  if (stats.size > maxBytes) throw tooLarge;
+  if (stats.isFile()) return readFileSync(path);
+
+  const buffer = Buffer.allocUnsafe(Math.min(maxBytes, MAX_FILE_BYTES) + 1);
   const file = openSync(path, 'r');
   try {
     for (let length = 0; length < buffer.length; ) {
@@ -49,6 +63,12 @@ function readSmallFile(path: string): Uint8Array {
   } finally {
     closeSync(file);
   }
+}
+
+/** A link that leads nowhere counts as an empty file, so that reading it fails rather than listing its folder. */
+function inspectPath(path: string): ReturnType<CliIo['inspect']> {
+  const stats = statSync(path, { throwIfNoEntry: false }) ?? lstatSync(path);
+  return stats.isDirectory() ? { size: 0, names: readdirSync(path).sort() } : { size: stats.size, names: null };
 }
 
 /** Large enough to make per-chunk overhead negligible, and small relative to memory. */
@@ -101,6 +121,7 @@ const terminal = createTerminal(process.stdout, process.stderr, () => performanc
 const io: CliIo = {
   ...terminal,
   read: readSmallFile,
+  inspect: inspectPath,
   readChunks: readPartsWithProgress,
   open: openFile,
   spawnWorker,
@@ -124,5 +145,5 @@ if (parentPort === null) {
 } else {
   const { verb, task } = workerData as { readonly verb: string; readonly task: unknown };
   const subcommand = listSubcommands(FEATURE_CLI_COMMANDS).find(({ name }) => name === verb);
-  subcommand?.runInWorker?.(task, (update) => parentPort?.postMessage(update), FEATURE_TASK_LOADERS);
+  subcommand?.runInWorker?.(task, (update) => parentPort?.postMessage(update));
 }

@@ -2,7 +2,7 @@ import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { msToUs, parseDurationMs } from '#base/time.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { CliIo, ExitCode } from './io.ts';
-import type { LinkArgument, LinkPart, TaskLoader } from './link-argument.ts';
+import type { LinkArgument, LinkPart } from './link-argument.ts';
 
 /** A subcommand of the command line, such as `run` in `raftlight run FILE`. */
 export interface Subcommand {
@@ -12,7 +12,7 @@ export interface Subcommand {
   /** Parses the arguments after the subcommand's name. Throws a `UsageError` or a parseArgs error on invalid input. */
   readonly parse: (argv: string[], note: Note) => CliInvocation;
   /** Runs in a worker thread that the subcommand has started with `spawnWorker`. */
-  readonly runInWorker?: (task: unknown, report: (update: unknown) => void, taskLoaders: readonly TaskLoader[]) => void;
+  readonly runInWorker?: (task: unknown, report: (update: unknown) => void) => void;
   /** Built-in scenarios that this subcommand provides for FILE, by kind, as in `network:threeRegions`. */
   readonly scenarios?: { readonly [kind: string]: { readonly [name: string]: Scenario } };
 }
@@ -27,7 +27,7 @@ export type Note = (message: string) => void;
 export type CliInvocation =
   | {
       readonly file: null;
-      readonly execute: (io: CliIo, taskLoaders: readonly TaskLoader[]) => ExitCode | Promise<ExitCode>;
+      readonly execute: (io: CliIo) => ExitCode | Promise<ExitCode>;
     }
   | {
       /** The scenario to load first. With `strict`, warnings about it are errors. */

@@ -16,13 +16,14 @@ import { appStore } from '../store/store.ts';
 import { useScenarioTitle, useTexts } from '../store/texts.ts';
 import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../store/view/page-url.ts';
+import type { DialogParams } from '../store/view/view-types.ts';
 import { OpenFileButton } from './open-file-button.tsx';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 import { downloadScenario } from './save-file.ts';
 import { buildShareUrl, type ShareUrl } from './share.ts';
 
 /** Dialog for sharing what is on the screen. A page has a link and a QR code, and a run also an iframe and a file. */
-export default function ShareDialog() {
+export default function ShareDialog({ request }: { readonly request: DialogParams['share'] }) {
   const { dialogs, embed } = useTexts();
   const labels = dialogs.share;
   const isPage = useRoute() !== null;
@@ -30,7 +31,10 @@ export default function ShareDialog() {
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
   const reportProblem = useCallback((problem: string) => setProblems([problem]), []);
-  const shareUrl = useShareUrl(inLanguage ? { language: appStore.getState().language } : {}, reportProblem);
+  const shareUrl = useShareUrl(
+    inLanguage ? { ...request, language: appStore.getState().language } : request,
+    reportProblem,
+  );
   const { title, copied, tooLong } = isPage ? labels.page : labels;
 
   return (
@@ -123,12 +127,20 @@ function getBestAddress(link: string): string {
 type ProblemHandler = (problem: string) => void;
 
 /** Returns the URL of the screen with the given view options, or null while it is being built. */
-function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: ProblemHandler): ShareUrl | null {
+function useShareUrl(
+  { mode, theme, language, build: labStep }: LinkViewOptions,
+  onProblem: ProblemHandler,
+): ShareUrl | null {
   const { failed } = useTexts().dialogs.share;
   const [shareUrl, setShareUrl] = useState<ShareUrl | null>(null);
   useEffect(() => {
     let isOpen = true;
-    const view = { ...(mode && { mode }), ...(theme && { theme }), ...(language && { language }) };
+    const view = {
+      ...(mode && { mode }),
+      ...(theme && { theme }),
+      ...(language && { language }),
+      ...(labStep && { build: labStep }),
+    };
     const build = (): void =>
       void buildShareUrl(getPageBaseUrl().url, view).then(
         (made) => isOpen && setShareUrl(made),
@@ -144,7 +156,7 @@ function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: Prob
       isOpen = false;
       unsubscribe();
     };
-  }, [mode, theme, language, failed, onProblem]);
+  }, [mode, theme, language, labStep, failed, onProblem]);
   return shareUrl;
 }
 

@@ -131,6 +131,8 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   beforeCourse: object;
   /** On the Teach page, an item in the menu of homework. */
   homework: object;
+  /** In a dialog that sets homework, for a button that leads to grading it. */
+  grading: object;
   /** A pane beside the whole picture, also in a presentation. */
   side: object;
   /** Among the kinds of exercise on the Practise page. */

@@ -46,8 +46,8 @@ export type LinkMoment = { readonly atMs: number } | { readonly event: number } 
 /** A request that the link passes on to a feature, since only the feature knows its tasks or search goals. */
 export type LinkFeatureRequest =
   | { readonly kind: 'task'; readonly name: string; readonly acts: string; readonly moment: LinkMoment | null }
-  /** `step` is as written, and empty if the link names none. */
-  | { readonly kind: 'build'; readonly step: string }
+  /** The steps are as written. `step` is empty if the link names none. */
+  | { readonly kind: 'build'; readonly step: string; readonly dueStep?: string | undefined }
   /** `hasCluster` is true if the link specifies more about the cluster than its broken rules. */
   | { readonly kind: 'search'; readonly find: string; readonly hasCluster: boolean };
 
@@ -93,7 +93,7 @@ const PARAMS_BY_KIND = {
   search: ['find', ...CLUSTER_PARAMS, ...MOMENT_PARAMS, ...VIEW_PARAMS],
   scene: ['name', 'variant', 'stop', ...MOMENT_PARAMS, ...VIEW_PARAMS],
   script: ['v', ...MOMENT_PARAMS, ...VIEW_PARAMS],
-  build: ['language', 'theme'],
+  build: ['due', 'language', 'theme'],
   task: ['name', 'do', 'list', ...MOMENT_PARAMS, ...VIEW_PARAMS],
 };
 type Kind = keyof typeof PARAMS_BY_KIND;
@@ -252,7 +252,8 @@ function getName(path: string, params: LinkParams): string {
 function buildLink(kind: Exclude<Kind, 'scene' | 'script'>, path: string, params: LinkParams): HandwrittenLink {
   const moment = parseMoment(params);
   const link = { kind: 'written', moment, view: parseView(params), slips: params.slips } as const;
-  if (kind === 'build') return { ...link, opens: null, request: { kind, step: getName(path, params) } };
+  if (kind === 'build')
+    return { ...link, opens: null, request: { kind, step: getName(path, params), dueStep: params.text('due') } };
 
   const list = params.oneOf(
     'list',

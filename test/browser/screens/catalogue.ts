@@ -432,6 +432,16 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: 'dialog .share-link',
     sizes: ['smallPhone', 'laptop'],
   },
+  grading: {
+    open: async (page) => {
+      await page.goto('./#/teach/grading');
+      const list = 'Name,Link\nAda Lovelace,#/task/new-leader?do=time-out-S3@20ms\nBo,#/task/new-leader\nCy,';
+      const file = { name: 'class.csv', mimeType: 'text/csv', buffer: Buffer.from(list) };
+      await page.locator('.grading-drop input').first().setInputFiles(file);
+    },
+    shows: '.grading-summary',
+    sizes: ['smallPhone', 'laptop'],
+  },
   'build-raft': { open: visit('#/build/5'), shows: '.build-task li:first-child', sizes: COMMON },
 
   // Presenting and embedding

@@ -1,4 +1,4 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { getSolution } from '#features/build-raft/model/solution.ts';
@@ -128,11 +128,37 @@ it('says that a link has older code than a text with an error', async () => {
 it('gives a lecturer a link without their code', async () => {
   await type(getSolution(1));
   render(<HomeworkDialog />);
-  expect(screen.getByLabelText<HTMLInputElement>(build.homework.link).value).toMatch(/#\/build$/);
+  expect(screen.getByLabelText<HTMLInputElement>(build.homework.link).value).toMatch(/#\/build\?due=10$/);
+
+  fireEvent.change(screen.getByLabelText(build.homework.dueStep), { target: { value: '5' } });
+  expect(screen.getByLabelText<HTMLInputElement>(build.homework.link).value).toMatch(/#\/build\?due=5$/);
 });
 
 it('shows its progress on Learn', () => {
   saveProgress({ passedStep: 3 });
   render(<FeatureSlot at="beforeCourse" />);
-  expect(screen.getByText(labels.progress(3))).toBeVisible();
+  expect(screen.getByText(labels.progress(3, 10))).toBeVisible();
+});
+
+it('counts up to the step that is due, and then offers to hand in', async () => {
+  await tab.visit('#/build?due=2');
+  await tab.reload();
+  await showLab();
+  expect(screen.getByRole('button', { name: build.stepList(1, 2) })).toBeVisible();
+
+  await type(getSolution(2));
+  await perform(() => openOwnWork(2));
+  expect(screen.getByText(build.allDueStepsPass)).toBeVisible();
+  expect(screen.queryByText(build.next)).toBeNull();
+
+  await perform(() => openOwnWork(3));
+  expect(screen.getByRole('button', { name: build.stepList(3, 10) })).toBeVisible();
+});
+
+it('says that a due step does not exist, and keeps the earlier one', async () => {
+  await tab.visit('#/build?due=2');
+  await tab.visit('#/build?due=11');
+
+  expect(app().notice?.text).toBe(build.noStep('11', 10));
+  expect(buildProgress.get().dueStep).toBe(2);
 });

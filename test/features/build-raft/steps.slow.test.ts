@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { getSolution } from '#features/build-raft/model/solution.ts';
+import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
 import {
   BUILD_STEPS,
   findTeachingStep,
   getBuildStep,
   getStepSubject,
   getStepSuite,
-  LAST_STEP,
 } from '#features/build-raft/model/steps.ts';
 import { describeFlaw } from '#features/find-run/command-line/judge-code.ts';
 import { isFlawless, judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';

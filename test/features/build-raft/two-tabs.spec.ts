@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
 import { getSolution } from '#features/build-raft/model/solution.ts';
-import { LAST_STEP } from '#features/build-raft/model/steps.ts';
+import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
 import { messages } from '#features/build-raft/texts/en/index.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';

@@ -8,6 +8,7 @@ class MemoryIo implements CliIo {
   output = '';
   errors = '';
   readonly files = new Map<string, string>();
+  readonly binaryFiles = new Map<string, Uint8Array>();
 
   private readonly terminal = createTerminal(
     { write: (text) => (this.output += text) },
@@ -20,10 +21,22 @@ class MemoryIo implements CliIo {
   progress?: (text: string) => void;
 
   read(path: string): Uint8Array {
+    const bytes = this.binaryFiles.get(path);
+    if (bytes !== undefined) return bytes;
+
     const text = this.files.get(path);
     if (text === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
     return new TextEncoder().encode(text);
   }
+
+  inspect(path: string) {
+    const inside = [...this.files.keys(), ...this.binaryFiles.keys()].filter((other) => other.startsWith(`${path}/`));
+    const names = inside.map((other) => other.slice(path.length + 1).replace(/\/.*/, ''));
+    return names.length > 0
+      ? { size: 0, names: [...new Set(names)].sort() }
+      : { size: this.read(path).length, names: null };
+  }
+
   async *readChunks(path: string): AsyncIterable<Uint8Array> {
     yield await Promise.resolve(this.read(path));
   }
@@ -47,6 +60,10 @@ export async function runCliInMemory(
   const io = new MemoryIo();
   if (isTerminal) io.progress = (text) => void io.progressLines.push(text);
   for (const [path, value] of Object.entries(files)) {
+    if (ArrayBuffer.isView(value)) {
+      io.binaryFiles.set(path, value as Uint8Array);
+      continue;
+    }
     io.files.set(
       path,
       typeof value === 'string' ? value : JSON.stringify({ raftlight: 1, servers: 3, ...(value as object) }),

@@ -12,7 +12,14 @@ export async function runLogsCommand(files: Readonly<Record<string, string | Uin
   const never = (): never => expect.unreachable();
   const exit = await runCommandLine(
     ['logs', ...Object.keys(files), ...flags],
-    { out, err: out, read: never, open: never, readChunks: (path) => streamInChunks(files[path] ?? never()) },
+    {
+      out,
+      err: out,
+      read: never,
+      inspect: never,
+      open: never,
+      readChunks: (path) => streamInChunks(files[path] ?? never()),
+    },
     FEATURE_CLI_COMMANDS,
   );
   return { exit, output };

@@ -1,6 +1,7 @@
 import { type Work, withProgress } from '#base/work.ts';
 import { isFlawless, type Judgement, judgeCode } from '#features/find-run/model/code/judge.ts';
-import { getStepSubject, LAST_STEP, runStepTests } from './steps.ts';
+import { LAST_STEP } from './step-numbers.ts';
+import { getStepSubject, runStepTests } from './steps.ts';
 
 export interface Score {
   readonly passedStep: number;

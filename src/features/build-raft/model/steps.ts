@@ -4,7 +4,9 @@ import { type Judging, tryStoredRuns } from '#features/find-run/model/code/judge
 import type { CodeSubject, PlannedTest, TestSuite } from '#features/find-run/model/code/subject.ts';
 import type { CodeTestName } from '#features/find-run/model/code/tests.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
+import type { PageLink } from '#scenario/links/link.ts';
 import { DEVIATION_KINDS, type DeviationKind } from '#story/deviation-kinds.ts';
+import { LAST_STEP } from './step-numbers.ts';
 
 /** The part of a test that is played once a step passes. It ends at a fixed time, or shortly after the test's goal. */
 export type SuccessClip = { readonly test: CodeTestName; readonly fromMs: number } & (
@@ -189,20 +191,18 @@ export const BUILD_STEPS = [
     success: { test: 'manyCommands', fromMs: 0, afterGoalMs: 15 },
     teaches: ['countsOldAnswer'],
   },
-] as const satisfies readonly BuildStep[];
+] as const satisfies readonly BuildStep[] & { readonly length: typeof LAST_STEP };
 
 export type BuildStepName = (typeof BUILD_STEPS)[number]['name'];
-
-/** Steps are numbered from 1. */
-export const LAST_STEP = BUILD_STEPS.length;
 
 export function getBuildStep(step: number): (typeof BUILD_STEPS)[number] {
   return at(BUILD_STEPS, step - 1);
 }
 
-export function parseStepNumber(text: string): number | undefined {
-  const step = /^\d+$/.test(text) ? Number(text) : 0;
-  return step >= 1 && step <= LAST_STEP ? step : undefined;
+/** Returns the step that a link to the lab names, as it is written. It is empty for all steps, and undefined for another link. */
+export function findLinkedStep(link: Exclude<PageLink, { readonly kind: 'home' }>): string | undefined {
+  if (link.kind !== 'written' || link.request?.kind !== 'build') return link.view.build;
+  return link.request.step || (link.request.dueStep ?? '');
 }
 
 /** Returns the step that deals with a mistake. Snapshots have no step, and count only in the last one. */

@@ -7,7 +7,8 @@ import { watchStore } from '#page/store/page-store.ts';
 import { appStore } from '#page/store/store.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { LAST_STEP, runStepTests } from '../model/steps.ts';
+import { LAST_STEP } from '../model/step-numbers.ts';
+import { runStepTests } from '../model/steps.ts';
 import { buildProgress, hasProgramChanged, markAsEdited, saveProgress } from './progress.ts';
 import { playIfNewlyPassed } from './success.ts';
 

@@ -5,6 +5,7 @@ import { persistedValue } from '#page/store/persisted.ts';
 import { savedPrograms } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { onPageStart, pageState } from '#scheduler/page-lifetime.ts';
+import { LAST_STEP, parseStepNumber } from '../model/step-numbers.ts';
 import { getBuildLabels } from '../texts/labels.ts';
 
 /** How far the user has come. The code is a program in "Your work". */
@@ -13,6 +14,8 @@ interface BuildProgress {
   readonly step: number;
   /** The highest step that the user has passed and the code still passes, or 0. */
   readonly passedStep: number;
+  /** The last step that is due, from the latest link that a lecturer has given out. */
+  readonly dueStep?: number;
   /** The steps in which the user has changed the code. */
   readonly editedSteps?: readonly number[];
   /** Older releases kept the editor's text here, and the last one that ran. */
@@ -43,6 +46,12 @@ export function markAsEdited(step: number): void {
 
 export function usePassedStep(): number {
   return useSyncExternalStore(buildProgress.subscribe, () => buildProgress.get().passedStep);
+}
+
+/** Returns the last step that is due, which without an assignment is the last of the lab. */
+export function useDueStep(): number {
+  const stored = useSyncExternalStore(buildProgress.subscribe, () => buildProgress.get().dueStep);
+  return parseStepNumber(String(stored)) ?? LAST_STEP;
 }
 
 export function getProgramTitle(step: number): string {

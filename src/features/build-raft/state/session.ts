@@ -28,9 +28,11 @@ import { applyLinkView, endFirstVisit, leavePlaylist } from '#page/store/view/pa
 import { closeRoute } from '#page/store/view/route.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
+import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { getSolution } from '../model/solution.ts';
-import { getBuildStep, getStepSuite, LAST_STEP, parseStepNumber, runStepTests } from '../model/steps.ts';
+import { LAST_STEP, parseStepNumber } from '../model/step-numbers.ts';
+import { getBuildStep, getStepSuite, runStepTests } from '../model/steps.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { getBuildLabels } from '../texts/labels.ts';
 import { buildProgress, getProgramTitle, markAsEdited, saveProgress } from './progress.ts';
@@ -50,13 +52,16 @@ function listTexts(isReceived: boolean): (string | undefined)[] {
 }
 
 /** Opens a step on the run in which the code fails it, with the editor at the cause, or else on its success. */
-export async function openStep(step: number, isReceived: boolean): Promise<void> {
+export async function openStep(step: number, isReceived: boolean, receivedCode?: string): Promise<void> {
   const navigation = beginNavigation();
   await withLoadError('rest', interpreterPort.load());
 
   const code =
-    listTexts(isReceived).find((text) => text !== undefined && compileProgram(text, {}).ok) ?? getSolution(0);
-  const programId = isReceived ? (findDraft()?.programId ?? createProgramId()) : EXERCISE_PROGRAM_ID;
+    receivedCode ??
+    listTexts(isReceived).find((text) => text !== undefined && compileProgram(text, {}).ok) ??
+    getSolution(0);
+  const receivedId = receivedCode === undefined ? findDraft()?.programId : undefined;
+  const programId = isReceived ? (receivedId ?? createProgramId()) : EXERCISE_PROGRAM_ID;
   const untouchedCode = isReceived || hasWorkedOn(step) ? undefined : code;
   const exercise = { ...createExercise(step, isReceived), untouchedCode };
   // The fixed tests are enough to choose a run. The verdict then tries the rest.
@@ -129,6 +134,11 @@ export function openOwnWork(step = getLastOpenedStep()): Promise<void> {
   return openStep(step, false);
 }
 
+/** Opens somebody else's valid program in a step, and leaves the user's own work alone. */
+export function openReceivedProgram(code: string, step: number): Promise<void> {
+  return openStep(step, true, code);
+}
+
 /** Makes a text the user's own work. What it replaces is kept as an earlier version. */
 export async function replaceLabProgram(text: string, step = getLastOpenedStep()): Promise<void> {
   const before = findProgram(EXERCISE_PROGRAM_ID)?.text ?? getSolution(0);
@@ -164,11 +174,16 @@ function describeUnknownStep(written: string): string {
   return getBuildTexts(appStore.getState().language).build.noStep(written, LAST_STEP);
 }
 
-/** Opens `#/build` or `#/build/7`. Returns a message if there is no such step. */
-export async function openStepLink(written: string): Promise<string | null> {
-  const step = parseStepNumber(written);
-  await openOwnWork(step);
-  return step === undefined && written !== '' ? describeUnknownStep(written) : null;
+/** Opens `#/build`, `#/build/7` or `#/build?due=5`. Returns a message if there is no such step. */
+export async function openStepLink(request: Extract<LinkFeatureRequest, { kind: 'build' }>): Promise<string | null> {
+  const dueStep = parseStepNumber(request.dueStep ?? '');
+  if (dueStep !== undefined) saveProgress({ dueStep });
+  await openOwnWork(parseStepNumber(request.step));
+
+  const unknown = [request.step, request.dueStep ?? ''].find(
+    (each) => each !== '' && parseStepNumber(each) === undefined,
+  );
+  return unknown === undefined ? null : describeUnknownStep(unknown);
 }
 
 /** Puts the run that a link has opened into its step. It is the user's own work only if the code is the same. */

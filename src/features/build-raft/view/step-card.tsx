@@ -13,7 +13,9 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute } from '#page/store/view/route.ts';
-import { getBuildStep, LAST_STEP } from '../model/steps.ts';
+import { LAST_STEP } from '../model/step-numbers.ts';
+import { getBuildStep } from '../model/steps.ts';
+import { buildProgress, useDueStep } from '../state/progress.ts';
 import { openOwnWork, openStep, replaceLabProgram, runOwnRaft } from '../state/session.ts';
 import { playSuccess } from '../state/success.ts';
 import { getBuildTexts } from '../texts/index.ts';
@@ -112,12 +114,28 @@ function Task({ exercise, isFolded, onWatch }: NextStepProps & { readonly isFold
               </a>
             )}
             <SolutionMenu step={exercise.step} />
-            <Button onClick={() => openDialog({ kind: 'share' })}>{build.handIn}</Button>
+            <HandInButton />
           </div>
         )}
         <NextStep exercise={exercise} onWatch={onWatch} />
       </footer>
     </>
+  );
+}
+
+/** The link names the step that is due, or without an assignment the open one. */
+function HandInButton({ variant }: { readonly variant?: 'primary' }) {
+  const { build } = useFeatureTexts(getBuildTexts);
+
+  const handIn = (): void => {
+    const { dueStep } = buildProgress.get();
+    openDialog(dueStep === undefined ? { kind: 'share' } : { kind: 'share', build: String(dueStep) });
+  };
+
+  return (
+    <Button {...(variant && { variant })} onClick={handIn}>
+      {build.handIn}
+    </Button>
   );
 }
 
@@ -141,6 +159,7 @@ function NextStep({ exercise: { step, untouchedCode }, onWatch }: NextStepProps)
   const verdict = useCodeVerdict();
   const code = useAppState(({ scenario }) => scenario.code ?? '');
   const draft = useDraft();
+  const dueStep = useDueStep();
   const isPictureHidden = useAppState((state) => !isPaneInView(state, 'cluster'));
   const isTyping = draft?.isOpen === true && draft.text !== draft.running;
   if (verdict === null || !isFlawless(verdict) || isTyping) return null;
@@ -153,17 +172,23 @@ function NextStep({ exercise: { step, untouchedCode }, onWatch }: NextStepProps)
 
   const isLast = step === LAST_STEP;
   const isAhead = code === untouchedCode && !isLast;
+  const isAllDone = step === dueStep && !isLast;
+  const success = isAhead ? build.isAhead : build.steps[getBuildStep(step).name].success;
   return (
     <p className="build-next">
-      <span>{isAhead ? build.isAhead : build.steps[getBuildStep(step).name].success}</span>
+      <span>{isAllDone ? build.allDueStepsPass : success}</span>
       {isPictureHidden && (
         <Button variant="secondary" onClick={watch}>
           {build.watch}
         </Button>
       )}
-      <Button variant="primary" onClick={() => (isLast ? runOwnRaft(code) : void openOwnWork(step + 1))}>
-        {isLast ? build.run : build.next}
-      </Button>
+      {isAllDone ? (
+        <HandInButton variant="primary" />
+      ) : (
+        <Button variant="primary" onClick={() => (isLast ? runOwnRaft(code) : void openOwnWork(step + 1))}>
+          {isLast ? build.run : build.next}
+        </Button>
+      )}
     </p>
   );
 }

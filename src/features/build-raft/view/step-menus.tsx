@@ -3,7 +3,9 @@ import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { getSolution, listChangedFunctions } from '../model/solution.ts';
-import { BUILD_STEPS, LAST_STEP } from '../model/steps.ts';
+import { LAST_STEP } from '../model/step-numbers.ts';
+import { BUILD_STEPS } from '../model/steps.ts';
+import { useDueStep } from '../state/progress.ts';
 import { openStep, replaceLabProgram } from '../state/session.ts';
 import { getBuildTexts } from '../texts/index.ts';
 
@@ -15,9 +17,12 @@ interface StepMenuProps {
 /** The progress bar, which opens the list of steps. */
 export function StepMenu({ exercise: { step, isReceived }, passedStep }: StepMenuProps) {
   const { build } = useFeatureTexts(getBuildTexts);
-  const label = build.stepList(step, LAST_STEP);
+  const ownDueStep = useDueStep();
+  const dueStep = isReceived ? LAST_STEP : ownDueStep;
+  const stepCount = step > dueStep ? LAST_STEP : dueStep;
+  const label = build.stepList(step, stepCount);
 
-  const bar = BUILD_STEPS.map(({ name }, index) => (
+  const bar = BUILD_STEPS.slice(0, stepCount).map(({ name }, index) => (
     <i key={name} data-current={index + 1 === step || undefined} data-passed={index < passedStep || undefined} />
   ));
 
@@ -34,6 +39,7 @@ export function StepMenu({ exercise: { step, isReceived }, passedStep }: StepMen
           onClick={() => void openStep(index + 1, isReceived)}
         >
           {build.heading(index + 1, build.steps[name].title)} {index < passedStep && <small>{build.passed}</small>}
+          {index >= passedStep && index >= dueStep && <small>{build.notDue}</small>}
         </Button>
       ))}
       {!isReceived && (

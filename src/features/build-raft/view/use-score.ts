@@ -5,7 +5,7 @@ import { useAppState } from '#page/store/hooks.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { scoreProgram } from '../model/score.ts';
-import { LAST_STEP } from '../model/steps.ts';
+import { LAST_STEP } from '../model/step-numbers.ts';
 import { usePassedStep } from '../state/progress.ts';
 
 /** Returns how many steps the code passes, or null while received code is being tested. */

@@ -1,3 +1,4 @@
+import { type CsvSeparator, formatCsv } from '#base/csv.ts';
 import { formatChoiceLabel } from '#scenario/choice-labels.ts';
 import type { Premise, QuizItem, QuizServerOption } from './quiz-item.ts';
 
@@ -124,11 +125,8 @@ function formatCategory(title: string): string {
   return name === '' ? 'Raftlight' : `Raftlight/${name}`;
 }
 
-/** Without a BOM, Excel reads UTF-8 in the system's encoding. */
-const BYTE_ORDER_MARK = '\uFEFF';
-
 /** Exports questions as CSV (RFC 4180): one row per question, with enough columns for the one with the most choices. */
-export function quizToCsv(head: readonly string[], items: readonly QuizItem[], separator: ',' | ';' = ','): string {
+export function quizToCsv(head: readonly string[], items: readonly QuizItem[], separator: CsvSeparator = ','): string {
   const maxChoices = Math.max(0, ...items.map(({ choices }) => choices.length));
   const labels = items.every(({ choiceLabels }) => choiceLabels === 'numbers') ? 'numbers' : 'letters';
   const columns = Array.from({ length: maxChoices }, (_, index) => formatChoiceLabel(labels, index));
@@ -141,10 +139,11 @@ export function quizToCsv(head: readonly string[], items: readonly QuizItem[], s
     link,
   ]);
   const [first = '', second = '', ...rest] = head;
-  const lines = [[first, second, ...columns, ...rest], ...rows].map(
-    (row) => `${row.map(escapeCell).join(separator)}\r\n`,
+  const lines = [[first, second, ...columns, ...rest], ...rows];
+  return formatCsv(
+    lines.map((row) => row.map(keepAsText)),
+    separator,
   );
-  return BYTE_ORDER_MARK + lines.join('');
 }
 
 function premiseToLines(premise: Premise): readonly string[] {
@@ -160,14 +159,7 @@ function premiseToLines(premise: Premise): readonly string[] {
   }
 }
 
-/**
- * Matches what a spreadsheet would treat as a formula (including the full-width signs of Japanese and Chinese systems)
- * or a date.
- */
-const NOT_READ_AS_TEXT = /^\s*[=+\-@＝＋－＠]|^\d+(?:[-/:]\d+)+$/;
-
-/** A leading apostrophe makes a spreadsheet treat the value as text. */
-function escapeCell(value: string): string {
-  const safe = NOT_READ_AS_TEXT.test(value) ? `'${value}` : value;
-  return /[",;\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+/** A spreadsheet would read an answer such as 2/3 as a date, unless it begins with an apostrophe. */
+function keepAsText(value: string): string {
+  return /^\d+(?:[-/:]\d+)+$/.test(value) ? `'${value}` : value;
 }

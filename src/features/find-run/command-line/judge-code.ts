@@ -1,6 +1,5 @@
 import { joinLines } from '#base/escape-controls.ts';
 import { omit } from '#base/omit.ts';
-import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
@@ -26,6 +25,7 @@ import {
   type Judging,
   judgeCode,
 } from '../model/code/judge.ts';
+import { locateDeviation } from '../model/code/locate-deviation.ts';
 import { findMissingName } from '../model/code/missing-name.ts';
 import type { ObservedDeviation } from '../model/code/observations.ts';
 import { MAX_JUDGING_STEPS } from '../model/code/step-allowance.ts';
@@ -171,18 +171,6 @@ function formatSuggestion(subject: CodeSubject): string[] {
   const switches = DETECTED_SWITCHES.filter((name) => subject.raft[name] || suggested.includes(name));
   const link = `#/run?${switches.map((name) => `${name}=on`).join('&')}`;
   return [advice, `  raftlight search "${link}" --code FILE`];
-}
-
-interface LocatedDeviation extends Pick<ObservedDeviation, 'kind' | 'step' | 'server'> {
-  /** Null if the code has no handler for the event. */
-  readonly line: number | null;
-}
-
-function locateDeviation(deviation: ObservedDeviation): LocatedDeviation {
-  const { kind, step, server, scenario } = deviation;
-  const timeline = Timeline.of(scenarioToSpec(scenario));
-  timeline.extendTo({ steps: step });
-  return { kind, step, server, line: findDeviationLine(timeline, deviation)?.origin?.firstRow ?? null };
 }
 
 function formatDeviation(deviation: ObservedDeviation): string {

@@ -1,4 +1,5 @@
 import { US_PER_SECOND } from '#base/time.ts';
+import type { Work } from '#base/work.ts';
 import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '#engine/cluster/types.ts';
 import { parseCondition, type Query } from '#scenario/conditions/compile.ts';
 import { addShorthandActions, type LinkParamWarning } from '#scenario/links/handwritten-link.ts';
@@ -206,6 +207,39 @@ const WAITING_LIMIT_US = 10 * US_PER_SECOND;
 export function getWaitingLimitUs(timeline: Timeline, actions: readonly ClusterPlacedAction[]): number {
   const times = actions.map((placed) => getActionTimeUs(timeline, placed)).filter(Number.isFinite);
   return Math.max(0, ...times) + WAITING_LIMIT_US;
+}
+
+/** An attempt that has been handed in. */
+export interface WholeAttempt {
+  readonly task: PractiseTask;
+  /** The task's own cluster, with the moves. */
+  readonly scenario: Scenario;
+  /** The run is played at least this far. The fingerprint is the state hash that the link's author saw after `steps`. */
+  readonly moment: { readonly atUs: number; readonly steps: number; readonly fingerprint?: string };
+}
+
+const STEPS_PER_SLICE = 256;
+
+/** Plays an attempt until waiting cannot help any more, and judges it. Yields the run so far. */
+export function* judgeWholeAttempt({
+  task,
+  scenario,
+  moment,
+}: WholeAttempt): Work<{ verdict: TaskVerdict; timeline: Timeline }, Timeline> {
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  const { actions } = timeline.spec;
+
+  // The time of a move that follows an event is known only once that event has been played.
+  const steps = actions.reduce(
+    (last, { place }) => Math.max(last, 'afterStep' in place ? place.afterStep : 0),
+    moment.steps,
+  );
+  while (timeline.extendTo({ steps, maxSteps: STEPS_PER_SLICE }) > 0) yield timeline;
+
+  const atUs = Math.max(getWaitingLimitUs(timeline, actions), moment.atUs);
+  while (timeline.extendTo({ atUs, maxSteps: STEPS_PER_SLICE }) > 0) yield timeline;
+
+  return { verdict: judgeTaskAttempt(task, timeline, timeline.steps), timeline };
 }
 
 /** Returns whether the actions up to a step reach the goal if the user only waits. Leaves the timeline unchanged. */

@@ -46,7 +46,8 @@ export interface DialogParams {
   edit: { readonly server: Address };
   partition: object;
   settings: object;
-  share: object;
+  /** `build` is the step of Build Raft that the link names, in place of the open one. */
+  share: { readonly build?: string };
   present: object;
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };

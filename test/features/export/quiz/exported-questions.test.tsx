@@ -1,5 +1,5 @@
 import { render, screen, within } from '@testing-library/react';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
 import { PrintedAnswer, PrintedQuestion } from '#features/export/quiz/printed-question.tsx';
 import { quizToCsv, quizToGift } from '#features/export/quiz/quiz-files.ts';
@@ -20,7 +20,7 @@ import { getTexts, type Language } from '#texts/index.ts';
 import { app, openSceneAt } from '../../../page/page.tsx';
 import { importGift } from './moodle.ts';
 
-beforeAll(async () => {
+beforeEach(async () => {
   await loadScriptRuntime();
 });
 

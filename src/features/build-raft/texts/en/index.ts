@@ -154,6 +154,8 @@ export const messages = {
     heading: (step: number, title: string) => `${step}. ${title}`,
     stepList: (step: number, count: number) => `Step ${step} of ${count}`,
     passed: 'Passed',
+    notDue: 'Not due',
+    allDueStepsPass: 'Your code passes all steps that are due.',
     task: 'Task',
     hint: 'Hint',
     nextHint: 'Another hint',
@@ -184,10 +186,8 @@ export const messages = {
       link: 'Link for students',
       copied: 'The link for students is copied.',
       aboutHandingIn:
-        'At any step, a student clicks Hand in and sends you a link. Open it to see the code and its score.',
-      aboutGrading:
-        'To grade a class, save a text or CSV file with one name and link on each line. The command below, from the Raftlight package, prints each score and first failure.',
-      dueStep: 'Last step that is due',
+        'A student clicks Hand in, and sends you a link or a file. You can then grade the whole class at once.',
+      dueStep: 'Last step of Build Raft that is due',
       isNoExam: 'Each step shows its solution on request, so a link does not prove who wrote the code.',
       tryLab: 'Try the lab',
     },

@@ -9,17 +9,27 @@ import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
+import { parseScenario } from '#scenario/parse.ts';
 import { chooseAuthorship, getShownText, openFileText, restoreAll } from './edit-actions.ts';
 
 const MAX_FILE_BYTES = LIMITS.lines * LIMITS.lineLength;
+
+/** Returns a file's text, or the code in it if it is a scenario, as Hand in saves one. */
+function findProgramText(text: string): string | undefined {
+  if (!text.trimStart().startsWith('{')) return text;
+
+  const parsed = parseScenario(text);
+  return parsed.ok ? parsed.value.code : undefined;
+}
 
 async function openProgramFile(file: File | undefined): Promise<void> {
   if (file === undefined) return;
 
   const bytes = file.size > MAX_FILE_BYTES ? null : await file.arrayBuffer().catch(() => null);
   const text = bytes && decodeFileText(new Uint8Array(bytes)).text;
-  if (text !== null && !text.includes('\0')) {
-    openFileText(text.replace(/\r\n?/g, '\n'));
+  const program = text === null || text.includes('\0') ? undefined : findProgramText(text);
+  if (program !== undefined) {
+    openFileText(program.replace(/\r\n?/g, '\n'));
     return;
   }
 
@@ -51,7 +61,7 @@ export function ProgramTools() {
         type="file"
         hidden
         aria-label={dialogs.share.open}
-        accept=".py,.txt"
+        accept=".py,.txt,.json"
         onChange={({ target }) => {
           void openProgramFile(target.files?.[0]);
           // Otherwise, choosing the same file again would fire no event.

@@ -403,7 +403,7 @@ export const listing = {
     showAsOwn: 'Show as my own program',
     showAsEdit: 'Compare with the original',
     badFile: (name: string, lines: number) =>
-      `${name} could not be opened. Choose a text file of up to ${lines} lines.`,
+      `${name} could not be opened. Choose a text file of up to ${lines} lines, or a scenario that has code.`,
     linkIsOlder: (line: number) =>
       `Line ${line} of your code has an error, so this link has the last version that could run. Correct the line to share your latest code.`,
     draftIsKept: 'Your unfinished program is kept in Your work.',

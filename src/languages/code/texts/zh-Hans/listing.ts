@@ -379,7 +379,7 @@ const listing: typeof english = {
     file: '文件',
     showAsOwn: '显示为我自己的程序',
     showAsEdit: '与原来的代码比较',
-    badFile: (name, lines) => `无法打开 ${name}。请选择不超过 ${lines} 行的文本文件。`,
+    badFile: (name, lines) => `无法打开 ${name}。请选择不超过 ${lines} 行的文本文件，或带有代码的剧本。`,
     linkIsOlder: (line) =>
       `您的代码第 ${line} 行有错误，所以这个链接包含的是上一个能运行的版本。改正这一行，才能分享最新的代码。`,
     draftIsKept: '未完成的程序已保存在“您的作品”中。',

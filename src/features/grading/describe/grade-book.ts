@@ -1,0 +1,61 @@
+import { type CsvSeparator, formatCsv } from '#base/csv.ts';
+import type { OpenedSubmission } from '../model/attempts.ts';
+import type { GradingTexts } from '../texts/index.ts';
+import type { GradeRow } from './rows.ts';
+
+/** A cell of the input. The key tells columns with the same heading apart. */
+interface InputCell {
+  readonly key: string;
+  readonly heading: string;
+  readonly value: string;
+}
+
+/**
+ * Writes the grades as CSV: the columns of the input, followed by the results. A list keeps its separator if that is a
+ * comma or a semicolon, so that the same spreadsheet opens both.
+ */
+export function formatGradeBook(rows: readonly GradeRow[], usualSeparator: CsvSeparator, texts: GradingTexts): string {
+  const { columns } = texts.grading;
+  const inputs = rows.map(({ submission }) => listInputCells(submission, texts));
+  const headings = new Map(inputs.flat().map(({ key, heading }) => [key, heading]));
+
+  const header = [
+    ...headings.values(),
+    columns.task,
+    columns.score,
+    columns.maxScore,
+    columns.failure,
+    columns.warnings,
+  ];
+  const body = rows.map(({ task, score, maxScore, failure, warnings }, index) => {
+    const values = new Map(inputs[index]?.map(({ key, value }) => [key, value]));
+    const kept = [...headings.keys()].map((key) => values.get(key) ?? '');
+    const remarks = warnings.join(texts.betweenSentences);
+    return [...kept, task ?? '', String(score ?? ''), String(maxScore ?? ''), failure ?? '', remarks];
+  });
+
+  const listSeparator = rows[0]?.submission.row?.separator;
+  const separator = listSeparator === ',' || listSeparator === ';' ? listSeparator : usualSeparator;
+  return formatCsv([header, ...body], separator);
+}
+
+function listInputCells({ row, name, file }: OpenedSubmission, { grading }: GradingTexts): InputCell[] {
+  const { columns } = grading;
+  const written: [heading: string, value: string][] = [];
+
+  // Without a table's header, no column of the input is known to be the name.
+  const header = row?.separator === null ? null : (row?.header ?? null);
+  if (header === null) written.push([columns.name, name]);
+  if (row === null) written.push([columns.file, file]);
+
+  const cells = row?.cells ?? [];
+  for (let column = 0; column < Math.max(cells.length, header?.length ?? 0); column++)
+    written.push([header?.[column] ?? columns.numbered(column + 1), cells[column] ?? '']);
+
+  const counts = new Map<string, number>();
+  return written.map(([heading, value]) => {
+    const count = (counts.get(heading) ?? 0) + 1;
+    counts.set(heading, count);
+    return { key: `${count} ${heading}`, heading, value };
+  });
+}

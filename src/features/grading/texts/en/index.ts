@@ -1,0 +1,72 @@
+import { fillTemplate } from '#texts/template.ts';
+import { GRADING_LIMITS } from '../../model/limits.ts';
+
+export const messages = {
+  grading: {
+    about: 'Your browser tests each submission. Nothing is uploaded or stored.',
+    drop: 'Drop the export of your learning platform here, or the students’ own files.',
+    accepted: 'That can be a text or CSV list of names and links, programs, scenario files, a folder or a ZIP.',
+    chooseFiles: 'Choose files',
+    chooseFolder: 'Choose a folder',
+    reading: 'Reading the submissions…',
+    progress: (done: number, count: number) => `Graded ${done} of ${count} submissions.`,
+    cancelled: (done: number, count: number) => `You cancelled after ${done} of ${count} submissions.`,
+    resume: 'Continue',
+    summary: (solved: number, count: number) => `${solved} of ${count} solved`,
+    download: 'Save as CSV',
+    columns: {
+      name: 'Name',
+      file: 'File',
+      numbered: (number: number) => `Column ${number}`,
+      task: 'Task',
+      score: 'Score',
+      maxScore: 'Out of',
+      failure: 'First failure',
+      warnings: 'Remarks',
+    },
+    unnamed: (line: number) => `Line ${line}`,
+    score: (score: number, maxScore: number) => `${score} of ${maxScore}`,
+    notGraded: 'Not graded',
+    open: 'Open',
+    openWork: (name: string) => `Open the work of ${name}`,
+    showing: (name: string) => `This is the work of ${name}.`,
+    back: 'Back to the grades',
+
+    noFiles: 'There are no files here. Choose the submissions, or the folder that has them.',
+    noLinks: (file: string) => `${file} contains no Raftlight link. Each student’s line needs the link from Hand in.`,
+    tooManyRows: (limit: number) => `There are more than ${limit} files or rows. Grade the class in parts.`,
+    tooManyBytes: (megabytes: number) => `These files are larger than ${megabytes} MB. Grade the class in parts.`,
+    unpacksTooLarge: (megabytes: number) =>
+      `These archives unpack to more than ${megabytes} MB. Grade the class in parts.`,
+    fileProblems: {
+      unreadable: (file: string) => `${file} cannot be read. It may be damaged, or have a password.`,
+      tooLarge: (file: string) => `${file} is larger than ${GRADING_LIMITS.fileBytes / 1e6} MB, and was not read.`,
+      officeDocument: (file: string) => `${file} is a workbook or a document. Save the links as CSV or as plain text.`,
+      unknownKind: (file: string) => `${file} has no Raftlight link, program or scenario.`,
+    },
+    skippedLines: (file: string, count: number, lines: string) =>
+      fillTemplate('{file}: skipped as a header or comment: {count:line|lines} {lines}', { file, count, lines }),
+    skippedFiles: (count: number, files: string) =>
+      fillTemplate('Skipped {count} hidden or system {count:file|files}: {files}', { count, files }),
+    guessedEncoding: (file: string, encoding: string) =>
+      `${file} is not UTF-8, and was read as ${encoding}. If its letters look wrong, save it as UTF-8.`,
+
+    noLink: 'This line has no Raftlight link.',
+    noTask: 'This link is not to a task. Ask for the link from Hand in, or from Share in the task.',
+    linkWithoutCode: 'This link has no code. Ask for the link from Hand in.',
+    fileWithoutCode: (file: string) => `${file} is a scenario without code. Ask for the link or the file from Hand in.`,
+    badProgram: (line: number, problem: string) => `The program cannot run. Line ${line}: ${problem}`,
+    internalError: (message: string) => `Raftlight failed on this submission: ${message}`,
+    stepFails: (step: number) => `Step ${step} fails.`,
+    noVerdict: (step: number, reason: string) => `Step ${step} has no verdict. ${reason}`,
+    atLine: (line: number, sentence: string) => `Line ${line}: ${sentence}`,
+    goalNotReached: 'The goal is not reached.',
+    tooManyMoves: (used: number, allowed: number) => `It uses ${used} moves, and the task allows ${allowed}.`,
+    forbiddenMove: 'The task does not allow one of the moves.',
+
+    bestCounts: (count: number) => `The submission has ${count} attempts at this task. The best one counts.`,
+    alsoHandedIn: (problem: string) => `Another part of the submission was not graded: ${problem}`,
+    repeatedName: (count: number) => `This name has ${count} submissions for this task. Each has its own row.`,
+    notTheLab: (task: string) => `This is the task “${task}”, not Build Raft.`,
+  },
+};

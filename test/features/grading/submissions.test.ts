@@ -1,0 +1,161 @@
+import { strToU8, zipSync } from 'fflate';
+import { describe, expect, it, vi } from 'vitest';
+import { runToCompletionAsync } from '#base/work.ts';
+import type { InputFile } from '#features/grading/model/files.ts';
+import { GRADING_LIMITS } from '#features/grading/model/limits.ts';
+import { readSubmissions } from '#features/grading/model/submissions.ts';
+
+const LINK = 'https://example.org/#/task/new-leader?do=time-out-S3@20ms';
+const PROGRAM = 'on start():\n  pass\n';
+
+type Contents = Record<string, string | Uint8Array>;
+
+const toBytes = (content: string | Uint8Array) => (typeof content === 'string' ? strToU8(content) : content);
+const zip = (contents: Contents) =>
+  zipSync(Object.fromEntries(Object.entries(contents).map(([name, content]) => [name, toBytes(content)])));
+
+function toFiles(contents: Contents): InputFile[] {
+  return Object.entries(contents).map(([path, content]) => {
+    const bytes = toBytes(content);
+    return { path, size: bytes.length, isNested: path.includes('/'), read: () => bytes };
+  });
+}
+
+const read = (files: readonly InputFile[]) => runToCompletionAsync(readSubmissions(files));
+
+async function listKinds(contents: Contents): Promise<string[]> {
+  const result = await read(toFiles(contents));
+  if (!result.ok) return [result.error.kind];
+  return result.value.submissions.map(({ name, items }) => `${name}: ${items.map(({ kind }) => kind).join(' ')}`);
+}
+
+const inFolder = (contents: Contents): Contents =>
+  Object.fromEntries(Object.entries(contents).map(([name, content]) => [`class/${name}`, content]));
+
+describe.each([
+  ['a folder', inFolder],
+  ['a ZIP', (contents: Contents) => ({ 'class.zip': zip(contents) })],
+])('%s', (_, pack) => {
+  it('has a submission for each file, whatever it is', async () => {
+    const contents = {
+      'ada.py': PROGRAM,
+      'bo.raftlight.json': '{}',
+      'cy.txt': `Hello,\nstep 2: ${LINK}\nstep 3: ${LINK}&at=1s\nCy`,
+      'dee.pdf': '%PDF-1.7',
+      'eve.docx': zip({ '[Content_Types].xml': '' }),
+      'fay.txt': PROGRAM,
+    };
+    expect(await listKinds(pack(contents))).toEqual([
+      'ada: program',
+      'bo: scenario',
+      'cy: link link',
+      'dee: unknownKind',
+      'eve: officeDocument',
+      'fay: program',
+    ]);
+  });
+
+  it('is read by the names of Canvas', async () => {
+    const contents = {
+      'lovelaceada_17_link.html': `<html><meta content="0; url=${LINK}" /><a href="${LINK}">Open</a></html>`,
+      'lihua_LATE_18_905_raft.py': PROGRAM,
+      'lihua_LATE_18_906_report.pdf': '%PDF-1.7',
+      'lihua_19_907_work.zip': zip({ 'src/raft.py': PROGRAM }),
+    };
+    expect(await listKinds(pack(contents))).toEqual([
+      'lovelaceada: link',
+      'lihua: program unknownKind',
+      'lihua: program',
+    ]);
+  });
+
+  it('is read by the names of Moodle', async () => {
+    const contents = {
+      'Ada Lovelace_17_assignsubmission_file/raft.py': PROGRAM,
+      'Ada Lovelace_17_assignsubmission_onlinetext/onlinetext.html': `<p>${LINK}</p>`,
+      '李华_18_assignsubmission_file_raft.py': PROGRAM,
+    };
+    expect(await listKinds(pack(contents))).toEqual(['Ada Lovelace: program link', '李华: program']);
+  });
+
+  it.each([
+    [
+      ['ada/raft.py', 'bo/raft.py'],
+      ['ada', 'bo'],
+    ],
+    [
+      ['monday/ada.py', 'monday/bo.py', 'friday/cy.py'],
+      ['monday/ada', 'monday/bo', 'friday/cy'],
+    ],
+    [
+      ['lab_3_1001_raft.py', 'lab_3_1002_raft.py'],
+      ['lab_3_1001_raft', 'lab_3_1002_raft'],
+    ],
+  ])('keeps the students of %j apart', async (paths, names) => {
+    const contents = Object.fromEntries(paths.map((path) => [path, PROGRAM]));
+    expect(await listKinds(pack(contents))).toEqual(names.map((name) => `${name}: program`));
+  });
+
+  it('skips only system files, and lists them', async () => {
+    const result = await read(toFiles(pack({ 'ada.py': PROGRAM, '.DS_Store': '', '__MACOSX/._ada.py': '' })));
+    expect(result).toMatchObject({
+      value: { submissions: [{ name: 'ada' }], skipped: [{ line: null }, { line: null }] },
+    });
+  });
+});
+
+it('reads several lists and files together', async () => {
+  const contents = { 'a.csv': `Ada,${LINK}\nBo,`, 'b.txt': `Cy ${LINK}\nDee ${LINK}`, 'eve.txt': `Hello\n${LINK}` };
+  expect(await listKinds(contents)).toEqual(['Ada: link', 'Bo: ', 'Cy: link', 'Dee: link', 'eve: link']);
+});
+
+it('loses only the damaged file of an archive', async () => {
+  const archive = zip({ 'ada.py': PROGRAM, 'bo.py': PROGRAM.repeat(20), 'cy.py': PROGRAM });
+  const start = Buffer.from(archive).indexOf('bo.py') + 'bo.py'.length;
+  archive.fill(0xff, start, start + 4);
+
+  expect(await listKinds({ 'class.zip': archive })).toEqual(['ada: program', 'bo: unreadable', 'cy: program']);
+});
+
+it('shortens a huge name', async () => {
+  const [row = ''] = await listKinds({ 'class.csv': `${'名'.repeat(5000)},${LINK}` });
+  expect(row).toBe(`${'名'.repeat(59)}…: link`);
+});
+
+it('reads Windows-1252, and says so', async () => {
+  const bytes = Uint8Array.from([0x8a, 0x92, ...strToU8(`;${LINK}`)]);
+  expect(await read(toFiles({ 'class.csv': bytes }))).toMatchObject({
+    value: { submissions: [{ name: 'Š’' }], guessedEncodings: [{ encoding: 'Windows-1252' }] },
+  });
+});
+
+describe('the limits', () => {
+  const createFile = (path: string, size: number) => ({
+    path,
+    size,
+    isNested: true,
+    read: vi.fn(() => strToU8(PROGRAM)),
+  });
+
+  it.each([
+    ['tooManyBytes', [createFile('a.zip', GRADING_LIMITS.totalBytes + 1)]],
+    ['tooLarge', [createFile('a.csv', GRADING_LIMITS.fileBytes + 1)]],
+    ['tooManyRows', Array<InputFile>(GRADING_LIMITS.rows + 1).fill(createFile('a.py', 1))],
+  ])('refuse with %s before a file is read', async (kind, files) => {
+    expect(await read(files)).toMatchObject({ error: { kind } });
+    expect(files[0]?.read).not.toHaveBeenCalled();
+  });
+
+  it('refuse a list with too many rows', async () => {
+    const text = `Ada,${LINK}\n${'Bo,\n'.repeat(GRADING_LIMITS.rows)}`;
+    expect(await listKinds({ 'class.csv': text })).toEqual(['tooManyRows']);
+  });
+
+  it('refuse an archive by the sizes in its directory', async () => {
+    const archive = Buffer.from(zipSync({ 'ada.py': strToU8(PROGRAM) }, { level: 0 }));
+    const UNCOMPRESSED_SIZE_OFFSET = 24;
+    archive.writeUInt32LE(GRADING_LIMITS.totalBytes + 1, archive.indexOf('PK\x01\x02') + UNCOMPRESSED_SIZE_OFFSET);
+
+    expect(await listKinds({ 'class.zip': archive })).toEqual(['unpacksTooLarge']);
+  });
+});
