@@ -17,6 +17,7 @@ import { contentSecurityPolicy } from './scripts/vite/policy.ts';
 import { preloadPlugin } from './scripts/vite/preload.ts';
 import { singleFilePlugin } from './scripts/vite/single-file.ts';
 import { staticPagesPlugin } from './scripts/vite/static-pages.ts';
+import { withoutScenes } from './scripts/vite/without-scenes.ts';
 import { listLanguages } from './src/texts/languages.ts';
 
 const TRANSLATIONS = listLanguages().filter((language) => language !== 'en');
@@ -136,7 +137,7 @@ export default defineConfig(({ mode }) => ({
           mode !== 'quick' && [firstFramePlugin(() => [react(), scenes()]), staticPagesPlugin(ADDRESS)],
         ]),
   ],
-  worker: { plugins: () => [scenes()] }, // grading plays the stored scripts
+  worker: { plugins: withoutScenes },
   build: {
     target: BUILD_TARGET,
     chunkSizeWarningLimit: 1100, // the first chunk has React, the engine, the picture and the English texts

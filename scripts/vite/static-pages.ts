@@ -7,6 +7,7 @@ import { bundleForNode } from '../lib/bundle.mjs';
 import { scenes } from '../lib/scenes.mjs';
 import { BUILD_TARGET } from './browsers.ts';
 import { toBaseUrl } from './hosting.ts';
+import { withoutScenes } from './without-scenes.ts';
 import { LICENSES_FILE, licensesPlugin } from './licenses.ts';
 import { staticPagePolicy } from './policy.ts';
 import { createRasterizer } from './rasterize.ts';
@@ -91,12 +92,6 @@ export function renderSitemap(base: string, paths: readonly string[]): string {
   ].join('\n');
 }
 
-/** The link module imports the list of scenes. The article opens none, so they need not be bundled a second time. */
-const WITHOUT_SCENES: Plugin = {
-  name: 'without-scenes',
-  load: (id) => (id === '\0virtual:scenes' ? 'export const SCENES = [];' : undefined),
-};
-
 function emitPages(base: string | null): Plugin {
   return {
     name: 'emit-pages',
@@ -145,8 +140,7 @@ export function staticPagesPlugin(address: string | undefined): Plugin {
           logLevel: 'warn',
           publicDir: false,
           plugins: [
-            WITHOUT_SCENES,
-            scenes(),
+            withoutScenes(),
             licensesPlugin(`article/${LICENSES_FILE}`),
             emitPages(address === undefined ? null : toBaseUrl(address)),
           ],
