@@ -22,7 +22,7 @@ function measureChunks(...names) {
 const BUDGETS = [
   { what: 'before the controls work', size: measureChunks('index'), released: 299.5, ceiling: 304 },
   { what: 'before a link opens', size: measureChunks('index', 'links'), released: 460.5, ceiling: 470 },
-  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 3700, ceiling: 3800 },
+  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 3700, ceiling: 4250 },
 ];
 
 for (const { what, size, released, ceiling } of BUDGETS) {

@@ -4,14 +4,13 @@ import { pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
 import { escapeHtml } from '#base/escape-html.ts';
 import { bundleForNode } from '../lib/bundle.mjs';
-import { scenes } from '../lib/scenes.mjs';
 import { BUILD_TARGET } from './browsers.ts';
 import { toBaseUrl } from './hosting.ts';
-import { withoutScenes } from './without-scenes.ts';
 import { LICENSES_FILE, licensesPlugin } from './licenses.ts';
 import { staticPagePolicy } from './policy.ts';
 import { createRasterizer } from './rasterize.ts';
 import { buildThemeScript } from './theme-script.ts';
+import { withoutScenes } from './without-scenes.ts';
 
 const ARTICLE_FOLDER = 'src/features/article';
 
