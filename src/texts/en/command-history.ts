@@ -17,7 +17,7 @@ export const commandHistory = {
     erased: '{command} is not committed, and no log has it any more.',
     unappended: 'No server has appended {command}.',
     answered: '{client} has the answer to {command}.',
-    unanswered: '{client} has no answer to {command}.',
+    unanswered: '{client} has no result for {command}.',
   },
   /** The committed entry that rules a command out. */
   rivals: {

@@ -116,7 +116,7 @@ export const departures = {
   values,
   behaviours,
   /** Follows what edited code has done, in a step that standard Raft would end alike. */
-  underRaft: '{sentence} Standard Raft would too, for this reason: {why}',
+  underRaft: '{sentence} What standard Raft checks here: {why}',
   endangered: 'The safety rule “{title}” may not hold in this run, because a rule is broken: {labels}.',
   endangeredSomehow: 'The safety rule “{title}” does not hold in this run.',
 } as const;

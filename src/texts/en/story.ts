@@ -380,6 +380,7 @@ export const story = {
     asksForPreVotes: '{who} asks for pre-votes.',
     preVoteReason: 'It is checking whether it could win an election.',
     refuses: '{who} refuses to vote for {candidate}.',
+    refusesPreVote: '{who} refuses {candidate} a pre-vote.',
     ignores: '{who} ignores {candidate}’s vote request.',
     split: 'Split vote in term {term}.',
     splitReason: 'No candidate can reach a majority.',

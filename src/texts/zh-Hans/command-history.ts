@@ -16,7 +16,7 @@ export const commandHistory = {
     erased: '{command} 没有提交，也已不在任何日志中。',
     unappended: '没有服务器追加过 {command}。',
     answered: '{client} 已得到 {command} 的应答。',
-    unanswered: '{client} 没有得到 {command} 的应答。',
+    unanswered: '{client} 没有得到 {command} 的结果。',
   },
   rivals: {
     unnamed: '另一个条目',

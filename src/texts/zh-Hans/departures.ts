@@ -96,7 +96,7 @@ export const departures = {
   uncertain,
   values,
   behaviours,
-  underRaft: '{sentence}标准 Raft 也会这样做，理由是：{why}',
+  underRaft: '{sentence}标准 Raft 在这里的判断是：{why}',
   endangered: '安全规则“{title}”在这次运行中不一定成立，因为有规则被破坏：{labels}。',
   endangeredSomehow: '安全规则“{title}”在这次运行中不成立。',
 } as const;

@@ -348,6 +348,7 @@ export const story = {
     asksForPreVotes: '{who} 请求预投票。',
     preVoteReason: '它先确认自己能否当选。',
     refuses: '{who} 拒绝投票给 {candidate}。',
+    refusesPreVote: '{who} 拒绝给 {candidate} 预投票。',
     ignores: '{who} 不理会 {candidate} 的投票请求。',
     split: '任期 {term} 的选票被瓜分。',
     splitReason: '没有候选人能得到多数票。',

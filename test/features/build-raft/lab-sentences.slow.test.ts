@@ -33,7 +33,7 @@ const COMPARISON =
   /\bchecks?\b|\bbecause\b|, so\b|\d [<>=≠] \d|out of date|up to date|older term|\bmatch(es)?\b|\bdiffers?\b|has no entry|already voted|voted for itself|too late|majority/;
 
 /** What follows this label is about standard Raft. */
-const LABELLED = /[Ss]tandard Raft[^.:]* would too.*/;
+const LABELLED = /([Ss]tandard Raft[^.:]* would too|What standard Raft checks here).*/;
 /** These tell of an assignment to matchIndex and of a run-time error, which the code has really made. */
 const NO_COMPARISON = /records that \S+ log matches|crashes at line.*/g;
 

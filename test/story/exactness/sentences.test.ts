@@ -8,6 +8,7 @@ import { computeStoryLayout } from '#picture/story/layout.ts';
 import { drawLaneLogs, listShownLogs } from '#picture/story/logs.ts';
 import { Log } from '#raft/log.ts';
 import { traceCommand } from '#story/commands/history.ts';
+import { listHeadlines } from '#story/headlines.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
 import { listStoryRows } from '#story/rows.ts';
 import { buildStory } from '#story/story.ts';
@@ -15,6 +16,7 @@ import { formatEntryName } from '#texts/describe/entry-name.ts';
 import { describePair, describeTallyHeading } from '#texts/describe/majorities.ts';
 import { describeCommandOutcome, describeCommandRow } from '#texts/describe/story/command-history.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
+import { describeHeadline } from '#texts/describe/story/headline.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
@@ -239,7 +241,7 @@ describe('the obstacle of a command', () => {
   it('is no disk for a read, which nobody writes', () => {
     const raft = { reads: 'readIndex', noOpOnElection: true };
     expect(tellOutcome({ raft, actions: [hang('S2'), hang('S3'), submit(100, 'get x')] }, en, 115_000)).toBe(
-      'C1 has no answer to “get x”.',
+      'C1 has no result for “get x”.',
     );
   });
 
@@ -262,6 +264,16 @@ describe('the obstacle of a command', () => {
     const more = { raft: { reads: 'readIndex', noOpOnElection: false }, actions: [submit(100, 'get x')] };
     expect(tellOutcome(more)).toContain('S1 may not answer until it has committed an entry from its own term.');
   });
+});
+
+it('calls a refused pre-vote by its name in the headline', () => {
+  const actions = [{ at: 150, do: 'fireTimer', server: 'S2', timer: 'election' }];
+  const timeline = runTimeline({ ...THREE, raft: { preVote: true }, actions }, { atUs: 165_000 });
+  const refusal = listHeadlines(timeline, 1, timeline.steps).find(({ fact }) => fact.kind === 'refuses');
+
+  expect(refusal && describeHeadline(refusal.fact, { timeline, name, texts: en }).main).toMatch(
+    /refuses S2 a pre-vote/,
+  );
 });
 
 describe('candidates whose messages are all lost', () => {

@@ -186,8 +186,9 @@ export function explainEvent(
   if (decision === undefined) return { ...text, ruling: null };
 
   const context = { self: server, who: server === null ? '' : name(server), name, texts };
-  const why = formatExplanation(fact, decision, context, doubts);
-  if (doubts?.hasEditedCode !== true) return { ...text, ruling: { rule: decision.rule, why } };
+  const isBorrowed = doubts?.hasEditedCode === true;
+  const why = formatExplanation(fact, decision, context, isBorrowed ? null : doubts);
+  if (!isBorrowed) return { ...text, ruling: { rule: decision.rule, why } };
 
   // The decision is Raft's own for the same state, so it says nothing about the code's reason.
   const labelled = fillTemplate(texts.departures.underRaft, { sentence: text.sentence, why });

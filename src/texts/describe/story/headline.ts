@@ -1,5 +1,6 @@
 import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
 import { hasKnownHandlers, hasUnchangedRules } from '#engine/cluster/run-traits.ts';
+import { getVoteRequest } from '#story/facts/elections.ts';
 import { listNotes } from '#story/facts/notes.ts';
 import { listStepFacts, listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
@@ -102,7 +103,9 @@ function shortenElectionFact(fact: StoryFact, context: StoryTextContext): Headli
       };
     case 'refuses': {
       const candidate = context.name(fact.candidate);
-      const main = fillTemplate(fact.isIgnored ? headlines.ignores : headlines.refuses, { ...subjects, candidate });
+      const isPreVote = getVoteRequest(fact.steps[0])?.type === 'PreVoteRequest';
+      const refusal = isPreVote ? headlines.refusesPreVote : headlines.refuses;
+      const main = fillTemplate(fact.isIgnored ? headlines.ignores : refusal, { ...subjects, candidate });
       return withObjection(main, fact.objection, { ...subjects, sender: candidate }, context);
     }
     case 'splitVote':
