@@ -478,7 +478,13 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   'closing-logs': {
     open: visit('#/scene/last-trap?stop=9'),
     shows: '.stop-figure svg',
-    sizes: ['smallPhone', 'smallLaptop', 'tallLaptop'],
+    sizes: ['phone', 'smallLaptop', 'tallLaptop'],
+  },
+  // The last of the three frames is partly in sight, and scrolls.
+  'closing-logs-that-scroll': {
+    open: visit('#/scene/last-trap?stop=9'),
+    shows: '.stop-figure .frame-caption',
+    sizes: ['smallPhone'],
   },
   'closing-rings': {
     open: visit('#/scene/one-vote-per-term?stop=10&m=embed'),
