@@ -99,7 +99,7 @@ export const DEVIATION_KINDS = {
 export type DeviationKind = keyof typeof DEVIATION_KINDS;
 
 /** Allowed, and harmless in itself: never the cause of a finding, but worth a warning to a student. */
-export const WARNING_KINDS: readonly DeviationKind[] = ['commitIndexFalls'];
+export const WARNING_KINDS: readonly DeviationKind[] = ['commitIndexFalls', 'neverRedirects'];
 
 type ValueName =
   | 'peer'

@@ -75,6 +75,18 @@ it.each([
     says: 'lastLogIndex 1 and lastLogTerm 3, but its log ends at index 3 with term 1',
     at: 'RequestVote(',
   },
+  {
+    step: 1,
+    edit: ['  votedFor = me\n', ''],
+    says: 'an election without voting for itself.',
+    at: 'on electionTimeout',
+  },
+  {
+    step: 1,
+    edit: [/ {2}currentTerm (\+= 1|= currentTerm \+ 1)\n/, ''],
+    says: 'an election without incrementing its term.',
+    at: 'on electionTimeout',
+  },
   { step: 1, edit: ['(currentTerm, me', '(currentTerm - 1, me'], says: 'votes with term 0', at: 'RequestVote(' },
   { step: 2, edit: ['  votedFor = candidateId\n', ''], says: 'not remember its vote', at: 'reply(currentTerm, true)' },
   { step: 2, edit: ['votes = [me]', 'votes.append(me)'], says: 'Votes from an earlier election', at: 'role = leader' },
@@ -91,6 +103,18 @@ it.each([
     at: 'on AppendEntriesReply',
   },
   {
+    step: 4,
+    edit: [/( {2}persist\(\)\n)( {2}resetElectionTimer\(\)\n {2}reply\(currentTerm, true\)\n)/, '$2$1'],
+    says: 'S2 grants S1 a vote that is not on its disk',
+    at: 'reply(currentTerm, true)',
+  },
+  {
+    step: 5,
+    edit: ['  persist()\n  lastNew', '  lastNew'],
+    says: 'acknowledges entries that are not on its disk',
+    at: 'reply(currentTerm, true, lastNew)',
+  },
+  {
     step: 5,
     edit: [
       /(if role == leader:\n) {4}broadcast\(\)/,
@@ -102,7 +126,7 @@ it.each([
     at: '0, 0, [], 0',
   },
   {
-    step: 7,
+    step: 6,
     edit: ['min(leaderCommit, lastNew)', 'min(leaderCommit, log.lastIndex)'],
     says: 'further than the request allows',
     at: 'commitIndex =',
@@ -132,6 +156,12 @@ it('passes a commit index that falls, with a warning', () => {
   expect(isFlawless(judgement)).toBe(true);
   expect(judgement.observations.warnings).toMatchObject([{ kind: 'commitIndexFalls' }]);
   expect(judge(7, getSolution(7)).observations.warnings).toEqual([]);
+});
+
+it('passes a follower that ignores a client, with a warning', () => {
+  const judgement = judge(5, change(5, 'return redirect(sender, currentLeader)', 'return'));
+  expect(isFlawless(judgement)).toBe(true);
+  expect(judgement.observations.warnings).toMatchObject([{ kind: 'neverRedirects', server: 2 }]);
 });
 
 it.each(atLevel('release') ? [2, LAST_STEP] : [2])(

@@ -95,6 +95,7 @@ export const BUILD_STEPS = [
     article: 'why-a-majority',
     goal: 'steadyLeader',
     tests: ['voteAfterRestart', 'restarts', 'oldLeaderAfterRestart', 'slowDisk', 'savedLogs'],
+    earlyTests: [{ name: 'voteInKnownTerm', goal: 'steadyLeader' }],
     success: { test: 'voteAfterRestart', fromMs: 10, untilMs: 115 },
     teaches: [
       'voteUnsaved',
@@ -134,6 +135,7 @@ export const BUILD_STEPS = [
     article: 'when-is-it-done',
     goal: 'allDone',
     tests: ['oneCommand', 'manyCommands', 'commandAtFollower', 'leaderCrash', 'smallBatches', 'restarts'],
+    earlyTests: [{ name: 'longerFollowerLog', goal: 'allDone' }],
     success: { test: 'oneCommand', fromMs: 120, afterGoalMs: 15 },
     teaches: [
       'neverCommits',
@@ -217,12 +219,11 @@ export function getStepSuite(step: number): TestSuite {
   const kinds = Object.keys(DEVIATION_KINDS) as DeviationKind[];
   const isComplete = step === LAST_STEP;
 
-  const tests = steps.flatMap(({ tests: names, goal, earlyTests = [] }) => [
-    ...names.map((name) => ({ name, goal })),
-    ...(isComplete ? [] : earlyTests),
-  ]);
+  // The early tests come last, since one of them may also show a fault for which a later step has a plainer test.
+  const tests = steps.flatMap(({ tests: names, goal }) => names.map((name) => ({ name, goal })));
+  const earlyTests = isComplete ? [] : steps.flatMap((earlier) => earlier.earlyTests ?? []);
   return {
-    tests,
+    tests: [...tests, ...earlyTests],
     excused: kinds.filter((kind) => findTeachingStep(kind) > step),
     isComplete,
   };

@@ -9,10 +9,12 @@ export function describeDeviation(
   name: HostNamer,
   texts: typeof messages,
 ): string {
-  const { did, sentence, withSection } = texts.deviations;
+  const { did, sentence, startsWithoutOwnVote, withSection } = texts.deviations;
   const [, section] = DEVIATION_KINDS[kind];
   const { peer = server, votedFor = server } = values;
 
-  const does = fillTemplateUnchecked(did[kind], { ...values, peer: name(peer), votedFor: name(votedFor) });
+  // `startsBadly` is a released value in JSON and stands for two faults. Only the second one has a new term.
+  const template = kind === 'startsBadly' && values.newTerm !== undefined ? startsWithoutOwnVote : did[kind];
+  const does = fillTemplateUnchecked(template, { ...values, peer: name(peer), votedFor: name(votedFor) });
   return fillTemplate(withSection, { sentence: fillTemplate(sentence, { who: name(server), does }), section });
 }

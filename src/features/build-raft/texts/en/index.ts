@@ -31,7 +31,7 @@ const steps: Record<BuildStepName, StepTexts> = {
     items: [
       'In both vote handlers, first adopt a newer `term`: set `currentTerm`, become a `follower`, and set `votedFor` to `none`.',
       'In `RequestVote`, `reply(currentTerm, false)` if the term is older or you have voted for another server. Otherwise set `votedFor`, reset your timer, and reply `true`.',
-      'Start each election with `votes = [me]`, so that old votes do not count.',
+      'Start each election with `votes = [me]`, which drops the votes that you collected earlier.',
       'In `RequestVoteReply`, a candidate adds each `sender` that says yes to `votes`, and becomes `leader` once `isMajority(votes)`.',
     ],
     hints: [

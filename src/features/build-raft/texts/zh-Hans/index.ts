@@ -20,7 +20,7 @@ const steps: typeof english.build.steps = {
     items: [
       '在两个投票处理函数中，先采用更新的 `term`：设置 `currentTerm`，成为 `follower`，把 `votedFor` 设为 `none`。',
       '在 `RequestVote` 中，如果任期较旧，或已投票给别的服务器，就 `reply(currentTerm, false)`。否则设置 `votedFor`，重置定时器，并回复 `true`。',
-      '每次选举从 `votes = [me]` 开始，旧的选票才不会被计入。',
+      '每次选举从 `votes = [me]` 开始，清掉之前收集到的选票。',
       '在 `RequestVoteReply` 中，候选人把每个同意的 `sender` 加入 `votes`，一旦 `isMajority(votes)` 就成为 `leader`。',
     ],
     hints: [

@@ -38,5 +38,5 @@ export function stallToHarm(stall: Stall): Harm {
   const { symptom } = stall;
   const stage = SYMPTOM_STAGES[symptom];
   const lacksLeader = stage === 'election' && symptom !== 'changingLeaders';
-  return { stage, servers: 'servers' in stall ? stall.servers : [], lacksLeader };
+  return { stage, servers: 'servers' in stall ? stall.servers : [], lacksLeader, lacksWrite: symptom === 'notStored' };
 }

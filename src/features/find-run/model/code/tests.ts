@@ -350,6 +350,20 @@ const EXERCISE_TESTS = {
     ],
   },
 
+  /** S2 is asked for its vote in a term that it has already saved, so no other write holds its reply back. */
+  voteInKnownTerm: {
+    disks: { writeMs: 5 },
+    network: { links: [{ from: 'S1', to: 'S2', scriptMs: [80] }] },
+    actions: [heal(150)],
+  },
+
+  /** S3's old entries reach further than the one that a request brings, and so does `leaderCommit`. */
+  longerFollowerLog: {
+    logs: [[], [], [1, 1]],
+    raft: { maxEntriesPerAppend: 1 },
+    actions: [crash(5, 'S3'), ...burst(100, ['x', 'y'], 'S1'), restart(400, 'S3'), crash(500, 'S3')],
+  },
+
   /** S3 rejects three requests before S1 hears of the first, although S1 need back up by only one entry. */
   repeatedRejection: {
     logs: [[1], [1], []],

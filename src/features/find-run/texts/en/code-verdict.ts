@@ -110,6 +110,8 @@ export const codeVerdict = {
     candidateWithLog: 'Candidate with a log',
     secondElection: 'Votes from an earlier election',
     onlyOldLeaderTimesOut: 'Old leader must time out',
+    voteInKnownTerm: 'Vote in a known term',
+    longerFollowerLog: 'Follower with a longer log',
     repeatedRejection: 'Several rejections at once',
     shortRequest: 'Request that ends before a conflict',
     singleServer: 'Single server',

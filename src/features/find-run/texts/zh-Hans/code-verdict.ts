@@ -99,6 +99,8 @@ export const codeVerdict: typeof english = {
     candidateWithLog: '带有日志的候选人',
     secondElection: '上一次选举的选票',
     onlyOldLeaderTimesOut: '旧领导者必须超时',
+    voteInKnownTerm: '在已知任期中投票',
+    longerFollowerLog: '日志更长的跟随者',
     repeatedRejection: '同时到达的多次拒绝',
     shortRequest: '在冲突之前结束的请求',
     singleServer: '单台服务器',

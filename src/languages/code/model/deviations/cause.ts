@@ -19,6 +19,8 @@ export interface Harm {
   readonly excused?: readonly DeviationKind[];
   /** Of a stall: whether it consists in having no leader, as opposed to losing one or having one that does not work. */
   readonly lacksLeader?: boolean;
+  /** Of a stall: whether it consists in an entry that is missing from a disk. */
+  readonly lacksWrite?: boolean;
 }
 
 /** These do harm only if their server crashes afterwards. */
@@ -140,6 +142,7 @@ function canCause({ kind, server, step }: Deviation, harm: Harm, { crashes }: De
 
   const [stage] = DEVIATION_KINDS[kind];
   if (STAGES.indexOf(stage) > STAGES.indexOf(harm.stage)) return false;
+  if (kind === 'entriesUnsaved' && harm.lacksWrite === true) return true;
   return !NEED_CRASH.includes(kind) || crashes.some((crash) => crash.server === server && crash.step > step);
 }
 

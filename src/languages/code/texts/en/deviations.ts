@@ -15,7 +15,7 @@ export const did = {
   keepsTimer: 'does not reset its election timer when it hears from the leader',
   keepsTimerOnVote: 'does not reset its election timer when it grants {peer}’s RequestVote',
   resetsTimerOnRefusal: 'resets its election timer although it refuses {peer}’s RequestVote',
-  startsBadly: 'starts an election without incrementing its term, or without voting for itself',
+  startsBadly: 'starts an election without incrementing its term',
   staysFollower: 'starts term {newTerm} but does not become a candidate',
   neverAsks: 'becomes a candidate in term {newTerm} but does not ask for votes',
   asksInOtherTerm: 'starts an election for term {newTerm}, but requests votes with term {messageTerm}',
@@ -92,5 +92,10 @@ export const did = {
 } as const satisfies Record<DeviationKind, string>;
 
 export const messages = {
-  deviations: { did, sentence: '{who} {does}.', withSection: '{sentence} (Paper, §{section})' },
+  deviations: {
+    did,
+    startsWithoutOwnVote: 'starts an election without voting for itself',
+    sentence: '{who} {does}.',
+    withSection: '{sentence} (Paper, §{section})',
+  },
 } as const;

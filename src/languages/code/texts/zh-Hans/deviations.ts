@@ -15,7 +15,7 @@ export const did = {
   keepsTimer: '收到领导者的消息后没有重置选举定时器',
   keepsTimerOnVote: '同意 {peer} 的 RequestVote 后没有重置选举定时器',
   resetsTimerOnRefusal: '拒绝了 {peer} 的 RequestVote，却重置了选举定时器',
-  startsBadly: '发起选举时没有增加任期，或没有投票给自己',
+  startsBadly: '发起选举时没有增加任期',
   staysFollower: '进入了任期 {newTerm}，却没有成为候选人',
   neverAsks: '成为任期 {newTerm} 的候选人，却不请求投票',
   asksInOtherTerm: '发起任期 {newTerm} 的选举，投票请求中的任期却是 {messageTerm}',
@@ -91,7 +91,12 @@ export const did = {
 } as const;
 
 const own = {
-  deviations: { did, sentence: '{who} {does}。', withSection: '{sentence}(论文 §{section})' },
+  deviations: {
+    did,
+    startsWithoutOwnVote: '发起选举时没有投票给自己',
+    sentence: '{who} {does}。',
+    withSection: '{sentence}(论文 §{section})',
+  },
 } as const;
 
 export const messages = own satisfies Translated<typeof english, typeof own>;

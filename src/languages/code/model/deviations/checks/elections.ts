@@ -29,7 +29,8 @@ function checkElectionStart(step: ServerStep, _: RunHistory, report: Report): vo
 
   if (startsElection(step)) {
     const values = { newTerm: is.currentTerm };
-    if (is.currentTerm <= was.currentTerm || is.votedFor !== id) report.forbid('startsBadly');
+    if (is.currentTerm <= was.currentTerm) report.forbid('startsBadly');
+    else if (is.votedFor !== id) report.forbid('startsBadly', values);
     if (was.role === 'leader') report.note('leaderTimesOut');
     if (is.role === 'follower' || is.role === 'pre-candidate') report.note('staysFollower', values);
     if (is.role === 'candidate' && is.configuration.voters.length > 1) report.owe('neverAsks', values);
