@@ -11,7 +11,7 @@ import { cancelGrading, gradeFiles, gradingStore } from '../state/grading-store.
 import { getGradingTexts } from '../texts/index.ts';
 import { getGradingLabels } from '../texts/labels.ts';
 import { Grades } from './grades.tsx';
-import { listDroppedFiles, toInputFile } from './input-files.ts';
+import { listChosenFiles, listDroppedFiles } from './input-files.ts';
 
 /** Takes the submissions of a class, and shows their grades. */
 export default function GradingPage() {
@@ -73,7 +73,7 @@ function ChooseButton({ label, isFolder }: { readonly label: string; readonly is
   };
 
   const onChange = ({ target }: ChangeEvent<HTMLInputElement>): void => {
-    const files = [...(target.files ?? [])].map((file) => toInputFile(file));
+    const files = listChosenFiles(target.files ?? []);
     // Otherwise, choosing the same file again would fire no event.
     target.value = '';
     void gradeFiles(Promise.resolve(files));

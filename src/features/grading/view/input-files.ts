@@ -3,7 +3,7 @@ import { GRADING_LIMITS } from '../model/limits.ts';
 
 /** Lists the files that the user has chosen or dropped, without reading any. */
 
-export function toInputFile(file: File, path = file.webkitRelativePath || file.name): InputFile {
+function toInputFile(file: File, path = file.webkitRelativePath || file.name): InputFile {
   return {
     path,
     size: file.size,
@@ -12,10 +12,15 @@ export function toInputFile(file: File, path = file.webkitRelativePath || file.n
   };
 }
 
+/** A browser lists the files of a folder in no particular order. */
+export function listChosenFiles(files: Iterable<File>): InputFile[] {
+  return [...files].map((file) => toInputFile(file)).sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
 /** Call this during the drop event, after which the browser empties the transfer. */
 export async function listDroppedFiles({ items, files }: DataTransfer): Promise<InputFile[]> {
   const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
-  if (!entries.some(({ isDirectory }) => isDirectory)) return [...files].map((file) => toInputFile(file));
+  if (!entries.some(({ isDirectory }) => isDirectory)) return listChosenFiles(files);
 
   const listed: InputFile[] = [];
   for (const entry of entries) await addEntry(entry, listed);
