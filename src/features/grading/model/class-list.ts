@@ -3,7 +3,7 @@ import { cleanLinks, maskLinks, PLACEHOLDER } from './links-in-text.ts';
 
 /** Reads the links that a class has handed in, from a text file or from CSV with any usual separator. */
 
-export interface ClassRow {
+interface ClassRow {
   /** The line on which the row begins. */
   readonly line: number;
   /** The whole row without its links. It may be empty. */

@@ -32,13 +32,13 @@ export interface Submission {
   readonly items: readonly HandedIn[];
 }
 
-export interface ListRow extends Pick<ClassList, 'header' | 'separator'> {
+interface ListRow extends Pick<ClassList, 'header' | 'separator'> {
   readonly line: number;
   readonly label: string;
   readonly cells: readonly string[];
 }
 
-export interface SkippedInput {
+interface SkippedInput {
   readonly file: string;
   /** A line is skipped as a header or a comment. Null for a hidden or system file. */
   readonly line: number | null;

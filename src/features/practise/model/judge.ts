@@ -204,7 +204,7 @@ export function judgeTaskAttempt(task: PractiseTask, timeline: Timeline, step: n
 const WAITING_LIMIT_US = 10 * US_PER_SECOND;
 
 /** Returns the time until which waiting may reach the goal. An action whose event has not been played does not count. */
-export function getWaitingLimitUs(timeline: Timeline, actions: readonly ClusterPlacedAction[]): number {
+function getWaitingLimitUs(timeline: Timeline, actions: readonly ClusterPlacedAction[]): number {
   const times = actions.map((placed) => getActionTimeUs(timeline, placed)).filter(Number.isFinite);
   return Math.max(0, ...times) + WAITING_LIMIT_US;
 }
