@@ -20,8 +20,7 @@ import {
   listNames,
 } from '../../test/browser/motion/jumps.ts';
 import { startChromium } from '../lib/chromium.mjs';
-
-const SHEET_WIDTH = 1800;
+import { type CaptionedPicture, savePictureSheet } from '../lib/picture-sheet.ts';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -38,8 +37,7 @@ const { values: options, positionals } = parseArgs({
 
 interface Film {
   readonly frames: Frame[];
-  /** The HTML of each picture on the sheet. */
-  readonly figures: string[];
+  readonly figures: CaptionedPicture[];
   readonly aspectRatio: number;
 }
 
@@ -56,15 +54,14 @@ async function film(browser: Browser, url: string): Promise<Film> {
   const parts = Math.max(1, pictures);
   const framesPerPart = Math.round((1000 * Number(options.seconds)) / FRAME_MS / parts);
   const frames: Frame[] = [];
-  const figures: string[] = [];
+  const figures: CaptionedPicture[] = [];
 
   for (const key of options.keys.split(',')) {
     await page.keyboard.press(key);
     for (let part = 0; part < parts; part++) {
       frames.push(...(await filmFrames(page, framesPerPart)));
       if (pictures === 0) continue;
-      const png = (await page.screenshot({ clip })).toString('base64');
-      figures.push(`<div>${key}, frame ${frames.length}<img width="100%" src="data:image/png;base64,${png}"></div>`);
+      figures.push({ caption: `${key}, frame ${frames.length}`, png: await page.screenshot({ clip }) });
     }
   }
   return { frames, figures, aspectRatio: clip.width / clip.height };
@@ -72,11 +69,7 @@ async function film(browser: Browser, url: string): Promise<Film> {
 
 async function saveSheet(browser: Browser, { figures, aspectRatio }: Film): Promise<void> {
   const columns = Math.ceil(Math.sqrt(figures.length / aspectRatio));
-  const style = `display: grid; grid-template-columns: repeat(${columns}, 1fr); gap: 6px; font: 14px sans-serif`;
-
-  const page = await browser.newPage({ viewport: { width: SHEET_WIDTH, height: 100 } });
-  await page.setContent(`<body style="${style}">${figures.join('')}</body>`);
-  await page.screenshot({ path: options.out, fullPage: true });
+  await savePictureSheet(browser, figures, columns, options.out);
   console.log(`The frames are in ${options.out}`);
 }
 
