@@ -16,7 +16,8 @@ export async function savePictureSheet(
 ): Promise<void> {
   const style = `display: grid; grid-template-columns: repeat(${columns}, 1fr); gap: 6px; font: 14px sans-serif`;
   const cells = pictures.map(
-    ({ caption, png }) => `<div>${caption}<img width="100%" src="data:image/png;base64,${png.toString('base64')}"></div>`,
+    ({ caption, png }) =>
+      `<div>${caption}<img width="100%" src="data:image/png;base64,${png.toString('base64')}"></div>`,
   );
 
   const page = await browser.newPage({ viewport: { width: SHEET_WIDTH, height: 100 } });

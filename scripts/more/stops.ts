@@ -9,9 +9,14 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Browser, Page } from '@playwright/test';
 import { preview } from 'vite';
+import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
+import { splitLines } from '#languages/script/model/source-lines.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { getStops } from '#scenario/types.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { startChromium } from '../lib/chromium.mjs';
 import { type CaptionedPicture, savePictureSheet } from '../lib/picture-sheet.ts';
 
@@ -28,6 +33,33 @@ const { values: options, positionals: names } = parseArgs({
 });
 const [width = 0, height = 0] = options.size.split('x').map(Number);
 const chosenStops = options.stops?.split(',').map(Number);
+
+interface Pause {
+  readonly stopNumber: number;
+  readonly isAnswer: boolean;
+}
+
+/** Lists the stops and answers in the order in which a viewer gets to them. An answer can come after later stops. */
+function listPauses(scenario: Scenario): Pause[] {
+  if (scenario.script !== undefined) {
+    const stops = splitLines(scenario.script.text).narration.filter(({ kind }) => kind === 'say');
+    return stops.flatMap(({ text }, index) => {
+      const stop = { stopNumber: index + 1, isAnswer: false };
+      return text.endsWith('?') ? [stop, { ...stop, isAnswer: true }] : stop;
+    });
+  }
+
+  const stops = getStops(scenario);
+  const positions = simulateToLastStop(Timeline.of(scenarioToSpec(scenario)), stops);
+  const pauses: (Pause & { readonly atUs: number; readonly step: number })[] = [];
+  for (const [index, { asked, decided }] of positions.entries()) {
+    const stopNumber = index + 1;
+    if (asked !== undefined) pauses.push({ stopNumber, isAnswer: false, atUs: asked.atUs, step: asked.step });
+    if (decided === undefined || stops[index]?.question === undefined) continue;
+    pauses.push({ stopNumber, isAnswer: true, atUs: decided.atUs, step: decided.step });
+  }
+  return pauses.sort(compareCursors);
+}
 
 async function waitUntilDrawn(page: Page): Promise<void> {
   // A render can start more work, so the page has to be idle twice.
@@ -57,18 +89,11 @@ async function photographStops(page: Page, siteUrl: string, name: string): Promi
   await waitUntilDrawn(page);
 
   const pictures: CaptionedPicture[] = [];
-  const stopCount = scene.value.script?.lines?.length ?? getStops(scene.value).length;
-  for (let stop = 1; stop <= stopCount; stop++) {
-    const photograph = async (caption: string): Promise<void> => {
-      if (chosenStops?.includes(stop) ?? true) pictures.push({ caption, png: await page.screenshot() });
-    };
-
-    await photograph(`${name}, stop ${stop}`);
-    if ((await page.locator('html[data-asking]').count()) > 0) {
-      await pressNext(page);
-      await photograph(`${name}, stop ${stop}, answer`);
-    }
-    if (stop < stopCount) await pressNext(page);
+  for (const [position, { stopNumber, isAnswer }] of listPauses(scene.value).entries()) {
+    if (position > 0) await pressNext(page);
+    if (chosenStops !== undefined && !chosenStops.includes(stopNumber)) continue;
+    const caption = `${name}, stop ${stopNumber}${isAnswer ? ', answer' : ''}`;
+    pictures.push({ caption, png: await page.screenshot() });
   }
   return pictures;
 }
