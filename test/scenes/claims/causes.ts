@@ -65,7 +65,8 @@ function listStagedEvents({ scenario, timeline }: SceneRun): StagedEvent[] {
   for (const { stopIndex: actionIndex, atUs } of positions) {
     const action = actions[actionIndex];
     const kind = action && CAUSE_KIND_BY_ACTION[action.do];
-    if (kind === undefined) continue;
+    // A heartbeat is routine, whenever it is sent.
+    if (kind === undefined || (action?.do === 'fireTimer' && action.timer !== 'election')) continue;
     const scenarioWithout = { ...scenario, actions: actions.toSpliced(actionIndex, 1) };
     events.push({ kind, atUs, source: JSON.stringify(action), scenarioWithout });
   }

@@ -134,7 +134,7 @@ function formatMessage({ message, held, doomed }: ClusterEnvelope): string {
 
 /** The events that are listed by their type and their simple fields. */
 const LISTED_TYPES =
-  /^(?:Link|Partitioned|NetworkHealed|Crashed|Restarted|Paused|Resumed|Disk|Edited|Switches|Timer(?:F|Unf)rozen|LogTruncated|Snapshot(?:Taken|Installed|Ignored)|Stale|Transfer|ChangeAnswered|Read(?:Served|Refused)|CandidateIgnored|VoteWithheld|Duplicate|Session(?:Opened|Expired)|Command|CopyFound)/;
+  /^(?:Link|Partitioned|NetworkHealed|Crashed|Restarted|Paused|Resumed|Disk|Edited|Switches|Timer(?:F|Unf)rozen|LogTruncated|Snapshot(?:Taken|Installed|Ignored)|StaleRequest|Transfer|ChangeAnswered|Read(?:Served|Refused)|CandidateIgnored|VoteWithheld|Duplicate|Session(?:Opened|Expired)|Command|CopyFound)/;
 
 function formatEvent(event: RunEvent): string | null {
   const { step: _, i: __, atUs: ___, causes: ____, server: _____, decision: ______, type, ...fields } = event;

@@ -216,11 +216,10 @@ class ServerView extends HostView {
     return raft.role === 'leader' ? (raft.matchIndex[follower.address] ?? null) : null;
   }
 
-  remembers(variable: string): string | number | null {
+  get vars() {
     const { state } = this.host;
-    assert(state.kind === 'process' && variable in state.values, `${this.toString()} has no variable ${variable}`);
-    const { run, step } = this.cursor;
-    return evaluateProtocolQuery(run.timeline, step, 'remembers', `${this.toString()}.${variable}`);
+    assert(state.kind === 'process', `${this.toString()} does not run a small protocol`);
+    return rejectUnknownFields({ ...state.values });
   }
 }
 
@@ -252,7 +251,7 @@ class ClientView extends HostView {
 }
 
 /** A misspelt field must not read as undefined, with which a negated claim would hold. */
-function rejectUnknownFields<T extends HostView>(view: T): T {
+function rejectUnknownFields<T extends object>(view: T): T {
   return new Proxy(view, {
     get(target, field, receiver) {
       assert(typeof field === 'symbol' || field in target, `unknown field ${String(field)}`);
@@ -261,9 +260,10 @@ function rejectUnknownFields<T extends HostView>(view: T): T {
   });
 }
 
-/** A function in a pattern tests its field, and an object is matched field by field. */
+/** A function or regular expression in a pattern tests its field, and an object is matched field by field. */
 function matches(value: unknown, pattern: unknown): boolean {
   if (typeof pattern === 'function') return Boolean(pattern(value));
+  if (pattern instanceof RegExp) return pattern.test(String(value));
   if (pattern instanceof HostView) return value === pattern.toString();
   if (typeof pattern !== 'object' || pattern === null) return (value ?? null) === pattern;
   if (typeof value !== 'object' || value === null) return false;
@@ -271,7 +271,13 @@ function matches(value: unknown, pattern: unknown): boolean {
 }
 
 /** In a message pattern, `entries` is their number. Null stands for any sender or receiver. */
-function matchesMessage(message: Pattern, from: HostView | null, to: HostView | null, type?: string, fields?: Pattern) {
+function matchesMessage(
+  message: Pattern,
+  from: HostView | null,
+  to: HostView | null,
+  type?: string | RegExp,
+  fields?: Pattern,
+) {
   const entries = (message['entries'] as readonly unknown[] | undefined)?.length ?? 0;
   const pattern = { ...(from && { from }), ...(to && { to }), ...(type && { type }), ...fields };
   return matches({ ...message, entries }, pattern);
@@ -317,7 +323,7 @@ function createEventNames(cursor: Cursor, previousStep: number) {
   const listPast = (type: string, pattern?: Pattern): RunEvent[] =>
     listEvents(type, pattern).filter(({ step }) => step <= cursor.step);
   const countMessages =
-    (eventType: string) => (from: HostView | null, to: HostView | null, type?: string, fields?: Pattern) =>
+    (eventType: string) => (from: HostView | null, to: HostView | null, type?: string | RegExp, fields?: Pattern) =>
       listPast(eventType).filter((event) => matchesMessage(event['message'] as Pattern, from, to, type, fields)).length;
 
   return {
@@ -330,7 +336,7 @@ function createEventNames(cursor: Cursor, previousStep: number) {
     sent: countMessages('MessageSent'),
     received: countMessages('MessageReceived'),
     lost: countMessages('MessageLost'),
-    inFlight: (from: HostView | null, to: HostView | null, type?: string, fields?: Pattern) =>
+    inFlight: (from: HostView | null, to: HostView | null, type?: string | RegExp, fields?: Pattern) =>
       messagesInFlight(cursor.world).filter((envelope) => {
         const route = { from: formatAddress(envelope.from), to: formatAddress(envelope.to), held: envelope.held };
         return matchesMessage({ ...encodeMessage(envelope.message), ...route }, from, to, type, fields);
