@@ -88,7 +88,7 @@ test('a handed-in link gives the same result in the terminal and on a phone, and
   const file = test.info().outputPath('class.csv');
   writeFileSync(file, `Ada,${link}\nBo,${link.slice(0, 200)}\nCy,${link}\n`);
   const graded = spawnSync(process.execPath, ['lib/raftlight.js', 'check', file, '--step', '6'], { encoding: 'utf8' });
-  expect([graded.status, graded.stdout]).toEqual([6, expect.stringContaining('2 of 3 solved')]);
+  expect([graded.status, graded.stdout]).toEqual([6, expect.stringContaining('2 of 3 submissions pass')]);
 
   const reader = await browser.newPage({ viewport: { width: 360, height: 740 } });
   await reader.goto(link.replace(/#.*/, '#/build'));

@@ -142,6 +142,7 @@ it('shows its progress on Learn', () => {
 
 it('counts up to the step that is due, and then offers to hand in', async () => {
   await tab.visit('#/build?due=2');
+  expect(await screen.findByText(build.due(2))).toBeVisible();
   await tab.reload();
   await showLab();
   expect(screen.getByRole('button', { name: build.stepList(1, 2) })).toBeVisible();
@@ -157,6 +158,7 @@ it('counts up to the step that is due, and then offers to hand in', async () => 
 
 it('says that a due step does not exist, and keeps the earlier one', async () => {
   await tab.visit('#/build?due=2');
+  expect(await screen.findByText(build.due(2))).toBeVisible();
   await tab.visit('#/build?due=11');
 
   expect(app().notice?.text).toBe(build.noStep('11', 10));

@@ -48,10 +48,15 @@ export function usePassedStep(): number {
   return useSyncExternalStore(buildProgress.subscribe, () => buildProgress.get().passedStep);
 }
 
+/** Returns the last step that a lecturer's link has made due, if there was such a link. */
+export function useAssignedStep(): number | undefined {
+  const stored = useSyncExternalStore(buildProgress.subscribe, () => buildProgress.get().dueStep);
+  return parseStepNumber(String(stored));
+}
+
 /** Returns the last step that is due, which without an assignment is the last of the lab. */
 export function useDueStep(): number {
-  const stored = useSyncExternalStore(buildProgress.subscribe, () => buildProgress.get().dueStep);
-  return parseStepNumber(String(stored)) ?? LAST_STEP;
+  return useAssignedStep() ?? LAST_STEP;
 }
 
 export function getProgramTitle(step: number): string {

@@ -15,7 +15,7 @@ import { openDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { LAST_STEP } from '../model/step-numbers.ts';
 import { getBuildStep } from '../model/steps.ts';
-import { buildProgress, useDueStep } from '../state/progress.ts';
+import { buildProgress, useAssignedStep, useDueStep } from '../state/progress.ts';
 import { openOwnWork, openStep, replaceLabProgram, runOwnRaft } from '../state/session.ts';
 import { playSuccess } from '../state/success.ts';
 import { getBuildTexts } from '../texts/index.ts';
@@ -72,6 +72,7 @@ function Task({ exercise, isFolded, onWatch }: NextStepProps & { readonly isFold
   const { name, article } = getBuildStep(exercise.step);
   const { intro, items, hints } = build.steps[name];
   const [hintCount, setHintCount] = useState(0);
+  const dueStep = useAssignedStep();
   const site = getSiteUrl();
 
   return (
@@ -83,6 +84,7 @@ function Task({ exercise, isFolded, onWatch }: NextStepProps & { readonly isFold
         hidden={isFolded}
         aria-live="polite"
       >
+        {dueStep !== undefined && <b>{build.due(dueStep)}</b>}
         {intro !== undefined && (
           <p>
             <TextWithCode text={intro} />

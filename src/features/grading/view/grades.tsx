@@ -103,7 +103,7 @@ const Row = memo(function Row({ row }: { readonly row: GradeRow }) {
       <td>
         {failure}
         {warnings.map((warning) => (
-          <small key={warning}>{warning}</small>
+          <small key={warning}>{grading.remark(warning)}</small>
         ))}
       </td>
       <td>

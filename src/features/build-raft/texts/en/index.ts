@@ -154,6 +154,7 @@ export const messages = {
     heading: (step: number, title: string) => `${step}. ${title}`,
     stepList: (step: number, count: number) => `Step ${step} of ${count}`,
     passed: 'Passed',
+    due: (step: number) => (step === 1 ? 'Homework: step 1 is due.' : `Homework: steps 1 to ${step} are due.`),
     notDue: 'Not due',
     allDueStepsPass: 'Your code passes all steps that are due.',
     task: 'Task',

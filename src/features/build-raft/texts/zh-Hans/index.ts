@@ -139,6 +139,7 @@ export const messages: typeof english = {
     heading: (step, title) => `${step}、${title}`,
     stepList: (step, count) => `第 ${step} 步，共 ${count} 步`,
     passed: '已通过',
+    due: (step) => `作业：完成到第 ${step} 步。`,
     notDue: '不要求',
     allDueStepsPass: '您的代码通过了所有要求完成的步骤。',
     task: '任务',

@@ -12,7 +12,8 @@ export const messages = {
     progress: (done: number, count: number) => `Graded ${done} of ${count} submissions.`,
     cancelled: (done: number, count: number) => `You cancelled after ${done} of ${count} submissions.`,
     resume: 'Continue',
-    summary: (solved: number, count: number) => `${solved} of ${count} solved`,
+    summary: (solved: number, count: number) => `${solved} of ${count} submissions pass`,
+    remark: (text: string) => `Only a remark: ${text}`,
     download: 'Save as CSV',
     columns: {
       name: 'Name',

@@ -12,7 +12,8 @@ export const messages: typeof english = {
     progress: (done, count) => `已批改 ${done} 份，共 ${count} 份。`,
     cancelled: (done, count) => `您在批改 ${done} 份后取消了，共 ${count} 份。`,
     resume: '继续',
-    summary: (solved, count) => `${solved} 份完成，共 ${count} 份`,
+    summary: (solved, count) => `${solved} 份通过，共 ${count} 份`,
+    remark: (text) => `仅作提醒：${text}`,
     download: '保存为 CSV',
     columns: {
       name: '姓名',
