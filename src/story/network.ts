@@ -26,7 +26,9 @@ export function canExchange(network: Pick<World, 'hosts' | 'links'>, server: Add
 }
 
 export function isCut({ hosts, links }: Pick<World, 'hosts' | 'links'>, from: Address, to: Address): boolean {
-  return links[(from - 1) * hosts.length + to - 1]?.cut === true;
+  // A client's address is not its position.
+  const indexOf = (host: Address): number => hosts.findIndex(({ address }) => address === host);
+  return links[indexOf(from) * hosts.length + indexOf(to)]?.cut === true;
 }
 
 /** Returns whether the link between two servers is cut in either direction. */

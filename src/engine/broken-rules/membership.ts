@@ -52,7 +52,7 @@ export const BROKEN_MEMBERSHIP_RULES = {
     counts: (configuration, self) => ({ configuration, others: [self] }),
   },
 
-  /** Several voters change at once, without a joint configuration. */
+  /** The voters change in one step, without a joint configuration. */
   directSwitch: {
     breaks: 'jointConsensus',
     falls: ['oneChangeAtATime', 'majoritiesOverlap', 'electionSafety'],

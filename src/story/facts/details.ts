@@ -8,12 +8,20 @@ import {
   isWrongStep,
   type StoryStep,
 } from '../story-step.ts';
+import { getDeliveryKind } from './messages.ts';
 import type { Statement } from './types.ts';
 
 /** Reads the routine changes of a step that goes against Raft or violates an invariant. */
 export function readDetails(step: StoryStep): Statement[] {
   if (!isWrongStep(step)) return [];
-  const readers = [readHeartbeat, readStateChanges, readAcknowledgement, readMatchIndex, readEarlyAnswer];
+  const readers = [
+    readHeartbeat,
+    readUnheededRefusal,
+    readStateChanges,
+    readAcknowledgement,
+    readMatchIndex,
+    readEarlyAnswer,
+  ];
   return readers.flatMap((read) => read(step));
 }
 
@@ -23,6 +31,20 @@ function readHeartbeat(step: StoryStep): Statement[] {
   // The arrival of a late one is told anyway.
   const isNews = step.transit?.isLate === false && getRequestOutcome(step) === 'accepted';
   return isNews ? [{ kind: 'acceptsHeartbeat', leader: envelope.from }] : [];
+}
+
+/** A refused pre-vote whose newer term is not adopted changes nothing, so no other statement tells of it. */
+function readUnheededRefusal(step: StoryStep): Statement[] {
+  const envelope = getReceived(step);
+  const server = getServerStates(step)?.is;
+  if (envelope?.message.type !== 'PreVoteResponse' || server === undefined) return [];
+
+  const { from, message } = envelope;
+  const isUnheeded = !message.voteGranted && message.term > server.currentTerm;
+  // An unusual arrival is told anyway.
+  return isUnheeded && getDeliveryKind(step) === 'punctual'
+    ? [{ kind: 'receives', from, message, manner: 'punctual' }]
+    : [];
 }
 
 function readStateChanges(step: StoryStep): Statement[] {
@@ -53,6 +75,9 @@ function readMatchIndex(step: StoryStep): Statement[] {
   if (was?.role !== 'leader' || is?.role !== 'leader' || follower === undefined) return [];
 
   const index = is.matchIndex[follower] ?? 0;
+  // A leader starts a new member at 0, whatever that server has just acknowledged.
+  if (index === 0 && is.configurationIndex !== was.configurationIndex) return [];
+
   // The copies are not in doubt where only the commit is wrong.
   const isWrongCommit = step.facts.some((fact) => fact.type === 'CommitDecided' && isAgainstRaft(fact.decision));
   const isInDoubt =

@@ -103,10 +103,20 @@ function readCauses(step: StoryStep, timeline: Timeline, rules: RuleSources | un
 
   const decisions = readDecisions(step, timeline);
   const deviation = rules === undefined ? null : findCustomDeviation(timeline, step.step, rules);
-  if (deviation === null) return decisions.length > 0 ? decisions : readRules(step, timeline);
+  if (deviation === null) {
+    return decisions.length > 0 ? [...readCountedLearners(step, timeline), ...decisions] : readRules(step, timeline);
+  }
 
   const instead: Remark[] = decisions.length > 0 ? decisions : [{ kind: 'raftAnswer', deviation }];
   return [{ kind: 'customAnswer', deviation }, ...instead];
+}
+
+/** A count covers only voters, so it does not show that a learner has made up the majority. */
+function readCountedLearners(step: StoryStep, timeline: Timeline): Remark[] {
+  const rule = 'countLearners';
+  const isCause =
+    timeline.spec.broken.includes(rule) && findBrokenRulesAffectingStep(timeline, step.step).includes(rule);
+  return isCause ? [{ kind: 'brokenRule', rule }] : [];
 }
 
 function readCodeCauses({ deviation, difference }: StoryStep, { spec }: Timeline): Remark[] {

@@ -1,6 +1,6 @@
 import { at } from '#base/assert.ts';
 import { findRaftState, listServerHosts } from '#engine/cluster/hosts.ts';
-import { ELECTION_TIMER, type Fact, isClientOrder, isEditOrder, type World } from '#engine/cluster/types.ts';
+import { ELECTION_TIMER, type Fact, isClientOrder, isEditOrder } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Order } from '#raft/command.ts';
 import type { Role, Server } from '#raft/server.ts';
@@ -9,6 +9,7 @@ import { isScaffoldingStep } from '#timeline/source-map.ts';
 import { StepMark } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { StoryFact } from '../facts/types.ts';
+import { isCut } from '../network.ts';
 import { getEmphasis, type Subject, type Topic } from './subject.ts';
 
 /** What has brought a moment's subject about, where no message shows it and the state has no trace of it. */
@@ -136,11 +137,6 @@ function readRestoredLinks(timeline: Timeline, actionStep: number, shownStep: nu
       .map((other) => [one, other] as const),
   );
   return links.length === 0 ? null : { kind: 'restored', links };
-}
-
-export function isCut({ hosts, links }: World, from: Address, to: Address): boolean {
-  const indexOf = (server: Address): number => hosts.findIndex(({ address }) => address === server);
-  return links[indexOf(from) * hosts.length + indexOf(to)]?.cut === true;
 }
 
 function readTimeout(timeline: Timeline, { step, host }: Subject): TimeoutReason | null {

@@ -76,7 +76,7 @@ const whys = {
   matchStays:
     'The reply says that the logs match up to index {acknowledgedIndex}. {who} already had confirmation up to index {matchIndex}.',
   followerLacksEntry:
-    'The follower has no matching entry at index {prevLogIndex}, so the logs start to differ further back. {who} tries an earlier index.',
+    'The follower has no matching entry at index {prevLogIndex}, so the logs start to differ there or further back. {who} tries an earlier index.',
   olderRequestRejected:
     'A rejection counts only if it is about the index just before nextIndex. {who}’s nextIndex is now {nextIndex}, and this rejection is about index {prevLogIndex}.',
   matchIsKnown: '{who} knows that the logs match up to index {matchIndex}, so this rejection is stale.',

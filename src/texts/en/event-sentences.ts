@@ -216,6 +216,6 @@ export const eventSentences = {
     '{who} replies NOT_LEADER: only the leader, {leader}, can change the configuration. Nothing was changed.',
   TIMEOUT: '{who} replies TIMEOUT: the new server did not catch up in time. Nothing was changed.',
   RETRY: '{who} replies RETRY: the configuration cannot be changed at the moment. Nothing was changed.',
-  REFUSED: '{who} replies REFUSED: this change cannot be made here.',
+  REFUSED: '{who} replies REFUSED: the change is redundant, invalid or ruled out by the settings.',
   UNKNOWN: '{who} replies UNKNOWN: it has been replaced as leader, and the new leader may still complete the change.',
 } as const;

@@ -154,7 +154,7 @@ export const eventTitles = {
 
   ConfigurationAdopted: '{who} uses the configuration at index {index}',
   ConfigurationRestored: '{who} reverts to the previous configuration',
-  CatchUpStarted: '{who} brings {servers} up to date',
+  CatchUpStarted: '{who} starts updating {servers}',
   CatchUpRoundEnded: '{who} ends catch-up round {round}',
   ChangeAnswered: '{who} replies {status}',
   RETRY: '{who} is not ready for a change, and refuses it',

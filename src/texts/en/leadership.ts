@@ -11,7 +11,7 @@ const causes = {
     'The {count:disk|disks} on {names} {count:has|have} stalled, and a server replies only after its write completes.',
   emptied: '{names} lost {count:its disk|their disks}, and cannot vote before catching up with a leader.',
   split: 'No server is getting replies from a majority.',
-  reaches: '{server} is getting replies only from {others}.',
+  reaches: '{server} can get replies only from {others}.',
   reachesNobody: '{server} is not getting replies from any server.',
   reachesOneWay: '{server} can reach {unheard}, but cannot hear back from {count:it|them}.',
   outdated:

@@ -37,10 +37,10 @@ export const narration = {
   /** The state of the cluster, below the story's current row. */
   situation: {
     idle: (leader: string, term: number) => `${leader} is the leader of term ${term} and sends heartbeats.`,
-    copies: (leader: string, what: string) => `The leader, ${leader}, copies ${what} to the others with AppendEntries.`,
+    copies: (leader: string, what: string) => `The leader, ${leader}, copies ${what} with AppendEntries.`,
     entries: (count: number) => `${count} entries`,
     timers: 'The grey arcs show how long each server waits for a leader.',
-    nobodyKnows: (entry: string) => `No running server knows yet that ${entry} is committed.`,
+    nobodyKnows: (entry: string) => `No running server knows that ${entry} is committed.`,
     cannotKnow: (leader: string, entry: string) =>
       `${leader} cannot know yet that ${entry} is committed: it needs an entry from its own term.`,
     needsOwnEntry: (leader: string, entry: string) =>

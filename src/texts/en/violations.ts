@@ -58,7 +58,8 @@ export const findings = {
   snapshotPastApplied: '{first} has applied only up to index {lastApplied}, which is less than its snapshot covers.',
   voteOfOlderTerm:
     '{first} is the leader of term {term} with a vote from an older term: {second} gave it in term {voteTerm}.',
-  voteNotOnDisk: '{first} is the leader of term {term} with a vote that is not on {second}’s disk.',
+  voteNotOnDisk:
+    '{first} is the leader of term {term} and counts {second}’s vote, but {second}’s disk has no such vote.',
   entryOfFutureTerm: '{first} is in term {currentTerm}, but its entry at index {index} is from term {term}.',
   logHasGap: '{first}’s log has no entry at index {index}.',
   nextIndexOutOfRange:

@@ -63,7 +63,7 @@ const whys = {
   matchGrows: '应答表明日志到索引 {acknowledgedIndex} 为止一致。{who} 此前只知道到索引 {matchIndex}。',
   matchStays: '应答表明日志到索引 {acknowledgedIndex} 为止一致。{who} 早已知道到索引 {matchIndex} 为止一致。',
   followerLacksEntry:
-    '跟随者在索引 {prevLogIndex} 处没有吻合的条目，所以日志在更早的地方就开始不同。{who} 改试更早的索引。',
+    '跟随者在索引 {prevLogIndex} 处没有吻合的条目，所以日志从这里或更早的地方开始不同。{who} 改试更早的索引。',
   olderRequestRejected:
     '只有针对 nextIndex 前一个索引的拒绝才算数。{who} 的 nextIndex 现在是 {nextIndex}，而这个拒绝针对索引 {prevLogIndex}。',
   matchIsKnown: '{who} 知道日志到索引 {matchIndex} 为止一致，所以这个拒绝是旧的。',

@@ -182,6 +182,6 @@ export const eventSentences = {
   notLeaderButKnown: '{who} 应答 NOT_LEADER：只有领导者 {leader} 能改配置。什么也没有改变。',
   TIMEOUT: '{who} 应答 TIMEOUT：新服务器没有及时追上。什么也没有改变。',
   RETRY: '{who} 应答 RETRY：此刻不能改配置。什么也没有改变。',
-  REFUSED: '{who} 应答 REFUSED：这个变更在这里做不到。',
+  REFUSED: '{who} 应答 REFUSED：这个变更多余、无效，或者设置不允许。',
   UNKNOWN: '{who} 应答 UNKNOWN：它作为领导者已被取代，新的领导者仍可能完成变更。',
 } as const;

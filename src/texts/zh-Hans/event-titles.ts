@@ -154,7 +154,7 @@ export const eventTitles = {
 
   ConfigurationAdopted: '{who} 采用索引 {index} 的配置',
   ConfigurationRestored: '{who} 回到之前的配置',
-  CatchUpStarted: '{who} 让 {servers} 追上',
+  CatchUpStarted: '{who} 开始让 {servers} 追赶',
   CatchUpRoundEnded: '{who} 结束第 {round} 轮追赶',
   ChangeAnswered: '{who} 应答 {status}',
   RETRY: '{who} 还不能开始变更，所以拒绝',

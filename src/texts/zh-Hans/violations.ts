@@ -53,7 +53,7 @@ export const findings = {
   appliedPastCommit: '{first} 已应用到索引 {lastApplied}，却只提交到索引 {index}。',
   snapshotPastApplied: '{first} 只应用到索引 {lastApplied}，少于它的快照所含的内容。',
   voteOfOlderTerm: '{first} 领导任期 {term}，所凭的一张选票却来自更早的任期：{second} 是在任期 {voteTerm} 投的票。',
-  voteNotOnDisk: '{first} 领导任期 {term}，所凭的一张选票却不在 {second} 的磁盘上。',
+  voteNotOnDisk: '{first} 领导任期 {term}，计入了 {second} 的选票，但 {second} 的磁盘上没有这张选票。',
   entryOfFutureTerm: '{first} 处于任期 {currentTerm}，而它在索引 {index} 处的条目属于任期 {term}。',
   logHasGap: '{first} 的日志在索引 {index} 处没有条目。',
   nextIndexOutOfRange:

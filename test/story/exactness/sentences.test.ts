@@ -1,13 +1,22 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { chooseEntryName } from '#analysis/logs/entry-name.ts';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { at } from '#base/assert.ts';
 import { runToCompletion } from '#base/work.ts';
+import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
+import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { explainEventInRun } from '#features/debugger/event/explain-event.ts';
+import { describeWhyNotAnswer } from '#features/why-not/describe/why-answer.ts';
+import { diagnoseWhyNotAt } from '#features/why-not/model/finding.ts';
+import { getWhyNotTexts } from '#features/why-not/texts/index.ts';
+import { describeSituation } from '#page/headline/situation.ts';
 import { computeStoryLayout } from '#picture/story/layout.ts';
 import { drawLaneLogs, listShownLogs } from '#picture/story/logs.ts';
 import { Log } from '#raft/log.ts';
+import { interpreterPort } from '#scenario/code.ts';
 import { traceCommand } from '#story/commands/history.ts';
+import { deviationNotesPort } from '#story/deviations.ts';
 import { listHeadlines } from '#story/headlines.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
 import { listStoryRows } from '#story/rows.ts';
@@ -17,12 +26,15 @@ import { describePair, describeTallyHeading } from '#texts/describe/majorities.t
 import { describeCommandOutcome, describeCommandRow } from '#texts/describe/story/command-history.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { describeHeadline } from '#texts/describe/story/headline.ts';
+import { describeStoryItem, toPlainText } from '#texts/describe/story/story.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
+import { loadTexts } from '#texts/index.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
 import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { listSmallEdits, withCode } from '../../languages/code/programs.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const name = formatAddress;
@@ -56,6 +68,11 @@ function tellEvents(timeline: Timeline, texts: Texts = en): string[] {
     const event = pickPrincipalEvent(timeline.eventsOf(offset + 1));
     return event === null ? '' : describeEventInRun(timeline, event, name, texts).sentence;
   });
+}
+
+function tellReasons(timeline: Timeline): string {
+  const events = Array.from({ length: timeline.steps }, (_, offset) => timeline.eventsOf(offset + 1)).flat();
+  return events.map((event) => explainEventInRun(timeline, event, name, en).ruling?.why).join('\n');
 }
 
 /** Builds a log from `term:value` for writes to x. */
@@ -290,4 +307,154 @@ describe('candidates whose messages are all lost', () => {
     expect(tellStory(timeline)).toContain('starts an election');
     expect(tellStory(timeline)).not.toContain('Split vote');
   });
+});
+
+describe('an answer to “Why not?”', () => {
+  beforeAll(() => loadTexts('en'));
+
+  function tellAnswer(more: object, atUs: number, question: Parameters<typeof diagnoseWhyNotAt>[2]): string {
+    const timeline = runTimeline({ ...THREE, ...more }, { atUs });
+    const finding = { ...diagnoseWhyNotAt(timeline, timeline.steps, question), outlook: null };
+    return describeWhyNotAnswer(finding, { name, texts: getWhyNotTexts('en') }).join(' ');
+  }
+
+  it('asks for no more copies of an entry that it calls committed', () => {
+    const answer = tellAnswer({ actions: [submit(100, 'set x 1')] }, 125_000, { kind: 'commit', index: 1, term: 1 });
+    expect(answer).toContain('S1 has to know of copies on 2 of 3 servers to mark the entry as committed');
+  });
+
+  it('does not say that a committed entry from an older term has yet to be committed', () => {
+    const actions = [
+      submit(100, 'set x 1'),
+      { at: 125, do: 'crash', server: 'S1' },
+      { at: 130, do: 'fireTimer', server: 'S2', timer: 'election' },
+      { at: 155, do: 'crash', server: 'S3' },
+      submit(160, 'set y 2', 'S2'),
+    ];
+    const answer = tellAnswer({ actions }, 200_000, { kind: 'commit', index: 1, term: 1 });
+    expect(answer).toContain('is committed and cannot be lost');
+    expect(answer).toContain('A leader marks an entry from an older term as committed only along with a current one');
+  });
+
+  it('names the timeout that comes before pre-votes', () => {
+    const answer = tellAnswer({ raft: { preVote: true } }, 150_000, { kind: 'stand', server: 2 });
+    expect(answer).toContain('S2 starts an election only after a timeout and with pre-votes from 2 of 3 servers');
+  });
+
+  it('does not advise unfreezing a server that is no voter', () => {
+    const more = { configuration: ['S1', 'S2'], actions: [{ at: 50, do: 'pause', server: 'S3' }] };
+    expect(tellAnswer(more, 100_000, { kind: 'stand', server: 3 })).toBe(
+      'S3 is not a candidate. S3 is not a voter, so it does not start an election.',
+    );
+  });
+
+  it('does not tell a one-way cut as a two-way one, and neither does a history', () => {
+    const actions = [...['S2', 'S3'].map((to) => ({ at: 90, do: 'cut', from: 'S1', to })), submit(100, 'set x 1')];
+    expect(tellAnswer({ actions }, 140_000, { kind: 'commit', index: 1, term: 1 })).toContain(
+      'S2 and S3 have no two-way connection to S1',
+    );
+    expect(tellHistory(runTimeline({ ...THREE, actions }, { atUs: 140_000 }), 0).outcome).toContain(
+      'S1 has no two-way connection to S2 and S3.',
+    );
+  });
+});
+
+it('does not claim that a leader copies an entry to a crashed server', () => {
+  const actions = [{ at: 90, do: 'crash', server: 'S3' }, submit(100, 'set x 1')];
+  const timeline = runTimeline({ ...THREE, actions }, { atUs: 115_000 });
+  expect(describeSituation({ timeline, step: timeline.steps }, { name, texts: en }).sentence).toBe(
+    'The leader, S1, copies x=1 with AppendEntries.',
+  );
+});
+
+it('tells a skipped entry once, although a restarted leader skips it again', () => {
+  const actions = [
+    submit(100, 'set x 1'),
+    { ...submit(200, 'set y 2'), client: 'C2' },
+    submit(300, 'set z 3'),
+    { at: 400, do: 'crash', server: 'S1' },
+    { at: 405, do: 'restart', server: 'S1' },
+    { at: 410, do: 'fireTimer', server: 'S1', timer: 'election' },
+  ];
+  const raft = { sessions: 'sessions', sessionLimit: 1, noOpOnElection: true };
+  const timeline = runTimeline({ ...THREE, clients: 2, raft, actions }, { atUs: 500_000 });
+  const { outcome, lines } = tellHistory(timeline, 2);
+
+  expect(lines.filter(({ text }) => text.includes('refuses to run index 6'))).toHaveLength(2);
+  expect(outcome.match(/did not run entry/g)).toHaveLength(1);
+  expect(tellHistory(timeline, 2, zhHans).outcome).toContain('S1 没有执行条目');
+});
+
+it('gives the reasons for which a change of members can be refused', () => {
+  const actions = [{ at: 100, do: 'addServer', server: 'S1', add: 'S2' }];
+  const timeline = runTimeline({ ...THREE, raft: { membership: 'single' }, actions }, { atUs: 110_000 });
+  expect(tellEvents(timeline)).toContain(
+    'S1 replies REFUSED: the change is redundant, invalid or ruled out by the settings.',
+  );
+});
+
+it('allows that two logs start to differ at the rejected index itself', () => {
+  const servers = ['1:1 2:2', '1:1', '1:1'].map((log, offset) => toServer(offset + 1, 2, log));
+  const timeline = runTimeline({ ...THREE, servers }, { atUs: 70_000 });
+  expect(tellReasons(timeline)).toContain('at index 2, so the logs start to differ there or further back.');
+});
+
+describe('the story of a random run', () => {
+  function runSeed(seed: number, ...broken: BrokenRuleName[]): Timeline {
+    const { spec, faultySteps } = runSwarm(seed, (universe) => ({ ...universe, broken }));
+    return runTimeline(spec, { steps: Math.min(600, faultySteps) });
+  }
+
+  function tellRows(timeline: Timeline): string {
+    const context = { timeline, name, texts: en };
+    const rows = listStoryRows(timeline, 1, timeline.steps);
+    return rows.map((row) => toPlainText(describeStoryItem(row, context), context)).join('\n');
+  }
+
+  it('tells neither several voters nor a match of 0 when one server joins directly', () => {
+    const story = tellRows(runSeed(70_098, 'directSwitch'));
+    expect(story).toContain('Not Raft at S5: The voters change in one step');
+    expect(story).not.toContain('matches up to index 0');
+  });
+
+  it('names the learners behind a commit with too few voters', () => {
+    expect(tellRows(runSeed(70_083, 'countLearners'))).toContain(
+      'Learners count toward a majority. Raft would not commit the new configuration with 1 of 2 copies.',
+    );
+  });
+
+  it('tells the refusal whose term is not adopted', () => {
+    expect(tellRows(runSeed(70_101, 'preVoteRefusalKeepsTerm'))).toMatch(
+      /S2 would vote for S1\. S1 receives .* from S3\. Not Raft at S1/,
+    );
+  });
+
+  it('does not suggest that a vote which was never given is being written', () => {
+    expect(tellRows(runSeed(70_119, 'preVotesCount'))).toContain('counts S2’s vote, but S2’s disk has no such vote.');
+  });
+
+  it('tells only the start of a catch-up', () => {
+    expect(tellRows(runSeed(70_027))).toContain('S1 starts updating S3.');
+  });
+
+  it('says in the outcome that a committed command was not run', () => {
+    const timeline = runSeed(70_045);
+    const nth = timeline.appliedActions.filter(({ action, step }) => action.do === 'tell' && step < 524).length;
+    expect(tellHistory(timeline, nth).outcome).toBe(
+      'y+8 is committed as entry 28. S1 did not run entry 28, and reported that the session had expired.',
+    );
+  });
+});
+
+it('gives Raft’s own check under edited code, and does not call it the reason', async () => {
+  await Promise.all([interpreterPort.load(), deviationNotesPort.load()]);
+  const edit = listSmallEdits().find(({ id }) => id.startsWith('command.'));
+  if (edit === undefined) throw new Error('the handler of commands has no edit');
+  const { spec } = runTimeline({ ...THREE, actions: [submit(100, 'set x 1')] }, { steps: 1 });
+  const timeline = runTimeline(withCode(spec, edit.text), { atUs: 400_000 });
+
+  const reasons = tellReasons(timeline);
+  expect(reasons).toContain('S1 counts its own vote. What standard Raft checks here: ');
+  expect(reasons).toMatch(/What standard Raft checks here: At index 1 /);
+  expect(reasons).not.toMatch(/assumes|for this reason/);
 });

@@ -20,7 +20,11 @@ export function describeObstacle(obstacle: Obstacle, finding: WhyNotFinding, con
   return fillTemplateUnchecked(rule, toTemplateValues(condition.claim, context.name));
 }
 
-function describeQuorum(missing: MissingQuorum, { question }: WhyNotFinding, context: WhyNotTextContext): string {
+function describeQuorum(
+  missing: MissingQuorum,
+  { question, isCommitted }: WhyNotFinding,
+  context: WhyNotTextContext,
+): string {
   const { tally, index = 0, absences } = missing;
   const { quorum } = context.texts.whyAnswers;
   const server = context.name(tally.server);
@@ -34,7 +38,9 @@ function describeQuorum(missing: MissingQuorum, { question }: WhyNotFinding, con
   );
 
   const isForLaterEntry = 'index' in question && index > question.index;
-  return fillTemplate(isForLaterEntry ? quorum.laterCopies : quorum[tally.of], {
+  // The copies of a committed entry exist, and the leader lacks only the replies.
+  const need = isCommitted && tally.of === 'copies' ? quorum.knownCopies : quorum[tally.of];
+  return fillTemplate(isForLaterEntry ? quorum.laterCopies : need, {
     server,
     index,
     share,

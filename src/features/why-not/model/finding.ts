@@ -73,6 +73,11 @@ function findHoldup(view: ClusterView, answer: WhyNotAnswer, entry: EntryCopies 
   if (question.kind === 'anyLeader') return findClusterHoldup(view, null);
   if (happened) return { obstacle: null };
 
+  // Unfreezing or restarting a server does not help if it may not stand anyway.
+  const eligibility = conditions.filter(({ claim }) => claim.key === 'mayStand' && claim.role === 'follower');
+  const ineligible = question.kind === 'stand' ? findObstacle(view, eligibility) : null;
+  if (ineligible !== null) return { obstacle: ineligible };
+
   const obstacle = (entry && findAuthorObstacle(view, entry)) ?? findObstacle(view, conditions);
   if (obstacle === null && question.kind === 'answer') return findClusterHoldup(view, question.client);
   return { obstacle };

@@ -1,3 +1,4 @@
+import { groupBy } from '#base/arrays.ts';
 import type { CommandFate } from '#story/commands/fate.ts';
 import type { CommandHistory, CommandRow } from '#story/commands/history.ts';
 import { fillTemplate } from '../../template.ts';
@@ -22,7 +23,18 @@ export function describeCommandOutcome(history: CommandHistory, context: StoryTe
     client: context.name(history.command.client),
   };
   const obstacles = history.obstacles.flatMap((obstacle) => describeObstacle(obstacle, history.fate, names, context));
-  return [describeFate(history.fate, names, context), ...obstacles];
+  return [describeFate(history.fate, names, context), ...describeSkippedEntries(facts, context), ...obstacles];
+}
+
+/** A committed command reads as a success, so the outcome has to say where the state machine did not run it. */
+function describeSkippedEntries(facts: CommandRow['facts'], { name, texts }: StoryTextContext): string[] {
+  const skips = facts.flatMap((fact) => {
+    const [server] = fact.hosts;
+    if (fact.kind !== 'event' || fact.event.type !== 'CommandExpired' || server === undefined) return [];
+    return { server: name(server), index: fact.event.index };
+  });
+  // A leader that replays its log skips the same entry again.
+  return groupBy(skips, ({ index }) => index).map(([first]) => fillTemplate(texts.commandHistory.fates.skipped, first));
 }
 
 export function describeCommandRow({ facts }: CommandRow, context: StoryTextContext): string {

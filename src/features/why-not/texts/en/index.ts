@@ -42,10 +42,11 @@ const whyNot = {
 /** What a server needs a majority for, and why the others do not count. */
 const quorum = {
   votes: '{server} needs votes from {share} to win, but {absences}.',
-  preVotes: '{server} needs pre-votes from {share} to start an election, but {absences}.',
+  preVotes: '{server} starts an election only after a timeout and with pre-votes from {share}, but {absences}.',
   copies: '{server} needs copies on {share} to commit an entry, but {absences}.',
+  knownCopies: '{server} has to know of copies on {share} to mark the entry as committed, but {absences}.',
   laterCopies:
-    'An entry from an older term is committed only along with a current one, so {server} needs index {index} on {share}, but {absences}.',
+    'A leader marks an entry from an older term as committed only along with a current one, so {server} needs index {index} on {share}, but {absences}.',
   confirmations: '{server} needs replies from {share} to answer a read, but {absences}.',
   share: '{needed} of {all} servers',
   jointShare: '{oldNeeded} of {oldAll} old and {needed} of {all} new servers',
@@ -56,7 +57,7 @@ const quorum = {
     crashed: '{names} {count:has|have} crashed',
     neverStarted: '{names} {count:was|were} never started',
     frozen: '{names} {count:is|are} frozen',
-    cutOff: '{names} cannot exchange messages with {server}',
+    cutOff: '{names} {count:has|have} no two-way connection to {server}',
     hanging: '{names} {count:has a stalled disk|have stalled disks}',
     emptied: '{names} lost {count:its disk|their disks} and may not vote yet',
     leads: '{names} {count:is|are} still acting as leader',

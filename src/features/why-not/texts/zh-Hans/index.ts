@@ -42,9 +42,11 @@ const whyNot: (typeof english)['whyNot'] = {
 
 const quorum = {
   votes: '{server} 需要{share}的选票才能当选，但{absences}。',
-  preVotes: '{server} 需要{share}的预投票才能参选，但{absences}。',
+  preVotes: '{server} 要先超时，再得到{share}的预投票才能参选，但{absences}。',
   copies: '{server} 需要{share}存有副本才能提交条目，但{absences}。',
-  laterCopies: '旧任期的条目只能随本任期的条目一起提交，所以 {server} 需要{share}存有索引 {index}，但{absences}。',
+  knownCopies: '{server} 要得知{share}存有副本，才能把该条目标为已提交，但{absences}。',
+  laterCopies:
+    '领导者只能把旧任期的条目随本任期的条目一起标为已提交，所以 {server} 需要{share}存有索引 {index}，但{absences}。',
   confirmations: '{server} 需要{share}的应答才能答复读请求，但{absences}。',
   share: '{all} 台服务器中 {needed} 台',
   jointShare: '旧配置 {oldAll} 台中 {oldNeeded} 台和新配置 {all} 台中 {needed} 台',
@@ -55,7 +57,7 @@ const quorum = {
     crashed: '{names} 已崩溃',
     neverStarted: '{names} 从未启动',
     frozen: '{names} 已暂停',
-    cutOff: '{names} 无法与 {server} 互通消息',
+    cutOff: '{names} 无法与 {server} 双向通信',
     hanging: '{names} 的磁盘卡住了',
     emptied: '{names} 丢失了磁盘，还不能投票',
     leads: '{names} 仍是领导者',

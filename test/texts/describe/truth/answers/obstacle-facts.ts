@@ -15,8 +15,8 @@ const { quorum, rules, help } = whyAnswers;
 const { absences } = quorum;
 
 const withShare = (share: string): string[] =>
-  [quorum.votes, quorum.preVotes, quorum.copies, quorum.laterCopies, quorum.confirmations].map((message) =>
-    nest(message, 'share', share),
+  [quorum.votes, quorum.preVotes, quorum.copies, quorum.knownCopies, quorum.laterCopies, quorum.confirmations].map(
+    (message) => nest(message, 'share', share),
   );
 
 const asFirstStep = (label: string): string => nest(help.firstStep, 'repair', toClause(label));
@@ -45,7 +45,7 @@ export function withoutViolationFinding(sentence: string): string {
 }
 
 /** Only the sentence around these absences names the leader that they are about. */
-function listLaggingFacts(message: typeof quorum.copies | typeof quorum.laterCopies): MessageFact<Moment>[] {
+function listLaggingFacts(message: (typeof quorum)['copies' | 'knownCopies' | 'laterCopies']): MessageFact<Moment>[] {
   const aboutAbsence = (
     absence: typeof absences.snapshot | typeof absences.behind,
     isTrue: (leader: Leader, other: Server) => boolean,
@@ -76,7 +76,10 @@ export const OBSTACLE_FACTS: readonly MessageFact<Moment>[] = [
     (at, { server: id = 0, oldNeeded, oldAll, needed, all }) =>
       isShare(at, id, 'old', oldNeeded, oldAll) && isShare(at, id, 'voters', needed, all),
   ),
-  fact([quorum.copies, quorum.confirmations, help.newEntry], (at, { server: id }) => at.leader(id) !== undefined),
+  fact(
+    [quorum.copies, quorum.knownCopies, quorum.confirmations, help.newEntry],
+    (at, { server: id }) => at.leader(id) !== undefined,
+  ),
 
   fact(quorum.laterCopies, (at, { server: id, index }) => at.leader(id)?.log.termAt(index) === at.termOf(id)),
 
@@ -93,7 +96,7 @@ export const OBSTACLE_FACTS: readonly MessageFact<Moment>[] = [
     (at, { voter, electionTimeoutUs }) =>
       hasRestarted(at, voter) && at.spec.electionTimeout.lowUs === electionTimeoutUs,
   ),
-  ...[quorum.copies, quorum.laterCopies].flatMap(listLaggingFacts),
+  ...[quorum.copies, quorum.knownCopies, quorum.laterCopies].flatMap(listLaggingFacts),
   factAboutEach([absences.snapshot, absences.behind], (at, id) => getServer(at, id) !== undefined),
   factAboutEach(absences.newerTerm, (at, other, { server }) => at.termOf(other) > at.termOf(server)),
   factAboutEach(absences.voted, (at, voter, { server }) => (getServer(at, voter)?.votedFor ?? server) !== server),
