@@ -226,7 +226,7 @@ class ServerView extends HostView {
 class ClientView extends HostView {
   private get member(): ClientMember {
     const { state } = this.host;
-    assert(state.kind === 'client');
+    assert(state.kind === 'client', 'only a client has a client’s address');
     return state;
   }
 
