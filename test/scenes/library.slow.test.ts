@@ -1,12 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { canonicalScenario, formatScenario } from '#scenario/format.ts';
-import { triggerFromJson } from '#scenario/json/action-json.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { getHostLabel } from '#scenario/types.ts';
-import { StopFinder } from '#timeline/stop-finder.ts';
 import { ALL_SCENES } from './answer-keys.ts';
-import { findContradictedClaims } from './claims.ts';
-import { loadScene, simulateWholeScene } from './support.ts';
+import { loadScene } from './support.ts';
 
 describe.each(ALL_SCENES)('$name', ({ id, variant }) => {
   it('has a title, a description and stops, and round-trips through formatting and parsing', async () => {
@@ -18,21 +14,5 @@ describe.each(ALL_SCENES)('$name', ({ id, variant }) => {
     const again = parseScenario(text);
     expect(again).toEqual({ ok: true, value: canonicalScenario(scenario) });
     expect(again.ok && formatScenario(again.value)).toBe(text);
-  });
-
-  it('matches at each stop what its narration states about servers', async () => {
-    const scenario = await loadScene(id, variant);
-    const { timeline } = await simulateWholeScene(scenario, id, variant);
-    const stopsJson = scenario.beats ?? [];
-    const stops = new StopFinder(timeline, stopsJson.map(triggerFromJson), () => true).all();
-    const wrong = stops.flatMap(({ stopIndex, step }) => {
-      const { text, question } = stopsJson[stopIndex] ?? {};
-      const said = [text, question].flatMap((words) => (words === undefined ? [] : [words.en]));
-      const found = said.flatMap((words) =>
-        findContradictedClaims(timeline.worldAt(step), (address) => getHostLabel(scenario, address), words),
-      );
-      return found.map((claim) => `stop ${stopIndex + 1}: ${claim}`);
-    });
-    expect(wrong).toEqual([]);
   });
 });

@@ -13,7 +13,9 @@ const MAX_LISTED_MESSAGES = 8;
 
 export function formatSettings({ scenario }: SceneRun): string[] {
   const { raft, broken, lesson, network, disks, timers, clocks } = scenario;
-  return [formatValue({ raft, broken, lesson, network, disks, timers, clocks })];
+  const settings = formatValue({ raft, broken, lesson, network, disks, timers, clocks });
+  // Scripted timeouts repeat one value up to sixty times.
+  return [settings.replace(/\b(\d+)(?:,\1\b){3,}/g, '$1,…')];
 }
 
 export function formatState(run: SceneRun, step: number): string[] {
