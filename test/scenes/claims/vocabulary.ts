@@ -7,7 +7,7 @@ import { formatCommandLabel, formatOperation } from '#engine/cluster/command-tex
 import { encodeMessage } from '#engine/cluster/encode.ts';
 import { getFactFields } from '#engine/cluster/fact-fields.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
-import type { ClientMember, ClusterHost, FactType, ServerMember, World } from '#engine/cluster/types.ts';
+import type { ClientMember, ClusterHost, ServerMember, World } from '#engine/cluster/types.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Log } from '#raft/log.ts';
@@ -317,8 +317,13 @@ function createTimeNames(cursor: Cursor, previousStep: number) {
 
 function createEventNames(cursor: Cursor, previousStep: number) {
   const listEvents = (type: string, pattern: Pattern = {}): RunEvent[] => {
-    assert(getFactFields(type as FactType) !== undefined, `unknown event ${type}`);
-    return cursor.run.events.filter((event) => event.type === type && matches(event, pattern));
+    assert(getFactFields(type) !== null, `unknown event ${type}`);
+    const events = cursor.run.events.filter((event) => event.type === type);
+    const unknown = Object.keys(pattern).find(
+      (field) => events.length > 0 && events.every((event) => !(field in event)),
+    );
+    assert(unknown === undefined, `${type} has no field ${unknown}`);
+    return events.filter((event) => matches(event, pattern));
   };
   const listPast = (type: string, pattern?: Pattern): RunEvent[] =>
     listEvents(type, pattern).filter(({ step }) => step <= cursor.step);

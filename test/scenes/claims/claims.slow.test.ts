@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest';
+import { listUntoldCauses } from './causes.ts';
+import { listFalseClaims, listUnclaimedPassages } from './check.ts';
+import { listSections } from './passages.ts';
+import { SceneRun } from './scene-run.ts';
+import { Annotations, formatTranscript } from './transcript.ts';
+
+const TEXT = 'Only S1 and S2 have x=1.';
+
+const run = new SceneRun({
+  raftlight: 1,
+  servers: 3,
+  network: { latencyMs: 10 },
+  timers: { scriptMs: { S1: [20] } },
+  actions: [
+    { at: 45, do: 'cut', from: 'S1', to: 'S3' },
+    { at: 50, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },
+    { at: 900, do: 'crash', server: 'S2' },
+  ],
+  beats: [{ at: 100, text: { en: TEXT } }],
+});
+const scene = { name: 'example', run, sections: listSections(run, undefined) };
+
+const annotate = (text, ...lines) =>
+  new Annotations(['=== example', '--- stop 1', `text: ${text}`, ...lines.map((line) => `  ${line}`)].join('\n'));
+const CLAIM = "claim who(s => s.has('x=1')) == 'S1 S2'";
+
+it('asks for a new claim when a text is reworded', () => {
+  expect(listUnclaimedPassages(scene, annotate(TEXT, CLAIM))).toEqual([]);
+  expect(listUnclaimedPassages(scene, annotate('S1 and S2 have x=1.', CLAIM))).toEqual([`example, stop 1: ${TEXT}`]);
+  expect(formatTranscript([scene], annotate(TEXT, CLAIM))).toContain(`${TEXT}\n  ${CLAIM}\n`);
+});
+
+it.each([
+  ["S3.has('x=1')", false],
+  ["earlier(() => !S1.has('x=1')) && S1.has('x=1')", true],
+  ['later(() => !S2.up) && S2.up', true],
+  ["happened('Crashed')", false],
+  ["received(S1, S2, 'AppendEntriesRequest', {entries: 1})", true],
+  ["received(S1, S3, 'AppendEntriesRequest', {entries: 1})", false],
+  ['cut(S1, S3) && !cut(S3, S1) && S2.votedFor == S1', true],
+  ['!S1.isLeader', false],
+  ["!happened('Crash')", false],
+  ["!happened('VoteDecided', {voter: S2})", false],
+])('finds that %s is %s', (claim, holds) => {
+  expect(listFalseClaims(scene, annotate(TEXT, `claim ${claim}`))).toHaveLength(holds ? 0 : 1);
+});
+
+it('asks for the cut that a claim depends on, but not for the crash that changes nothing', () => {
+  expect(listUntoldCauses(scene, annotate(TEXT, CLAIM))).toEqual([expect.stringContaining('"do":"cut"')]);
+  expect(listUntoldCauses(scene, annotate(TEXT, CLAIM, 'tells cut S2'))).toHaveLength(1);
+  expect(listUntoldCauses(scene, annotate(TEXT, CLAIM, 'tells cut S3'))).toEqual([]);
+});
