@@ -71,6 +71,7 @@ async function waitUntilDrawn(page: Page): Promise<void> {
 
 async function pressNext(page: Page): Promise<void> {
   await page.keyboard.press('ArrowRight');
+  await page.waitForFunction('!window.raftlight.position().playing');
   await waitUntilDrawn(page);
 }
 

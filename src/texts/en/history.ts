@@ -65,7 +65,7 @@ export const decisionLabels = {
   voteRequestTook: (ms: string) => `RequestVote took ${ms} ms`,
   leadershipLost: (command: string) => `${command} unknown`,
   newVote: (from: number, to: number) => `term ${to} > ${from}: free to vote again`,
-  notVotedYet: (term: number) => `had not voted in term ${term}`,
+  noVoteRecorded: (term: number) => `had no vote recorded for term ${term}`,
   alreadyVoted: (candidate: string, term: number) => `voted for ${candidate} in term ${term}`,
   timerKeptRunning: 'refused, so its timer kept running',
   voteWithheld: 'new disk: may not vote',

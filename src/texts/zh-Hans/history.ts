@@ -58,7 +58,7 @@ export const decisionLabels: Texts['decisionLabels'] = {
   voteRequestTook: (ms) => `RequestVote 用了 ${ms} ms`,
   leadershipLost: (command) => `${command} 结果未知`,
   newVote: (from, to) => `任期 ${to} > ${from}：可以再次投票`,
-  notVotedYet: (term) => `此前在任期 ${term} 未投票`,
+  noVoteRecorded: (term) => `此前没有任期 ${term} 的投票记录`,
   alreadyVoted: (candidate, term) => `任期 ${term} 已投给 ${candidate}`,
   timerKeptRunning: '拒绝了，定时器继续计时',
   voteWithheld: '新磁盘：不能投票',
