@@ -132,12 +132,21 @@ export async function advanceScene(): Promise<void> {
   if (state.playing) skipToNextStop();
   else if (question?.stage === 'asked' || question?.stage === 'running')
     revealAnswerWithoutGuess(question.stopIndex, skipToNextStop);
-  else if (question?.stage === 'resolved' && hasUnreadStopText(state, question)) dismissAnswer(question.stopIndex);
+  else if (question?.stage === 'resolved' && hasUnreadStopText(state, question)) showStopText(question);
   else if (isNextStopImmediate(state)) playStep(() => state.jumpToStop(1));
   else state.play();
 
   // With reduced motion, playback starts before the skip, so that a feature can schedule an earlier pause.
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
+}
+
+/** An answer comes before the crashes, cuts and repairs at its time, and the text of a stop at that time after them. */
+function showStopText({ stopIndex }: ActiveQuestion): void {
+  dismissAnswer(stopIndex);
+
+  const state = appStore.getState();
+  const finder = getStopFinder(state);
+  if (finder.nearest(state.cursor, 1)?.stopIndex === finder.at(state.cursor)) state.jumpToStop(1);
 }
 
 /** A line such as a crash or a question takes no virtual time, so playback would have nothing to do. */

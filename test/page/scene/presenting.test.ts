@@ -191,3 +191,25 @@ describe('a playlist', () => {
     expect(await buildLinkHash()).toBe('#/scene/old-term-trap/off');
   });
 });
+
+it('shows the text of a stop once, after the repair that has the same time as the answer before it', async () => {
+  openRun({
+    raftlight: 1,
+    servers: 3,
+    actions: [
+      { at: 5, do: 'cut', from: 'S1', to: 'S2' },
+      { at: 20, do: 'healAll' },
+    ],
+    beats: [
+      { at: 10, text: { en: 'Cut' }, question: { en: 'Why?' }, reveal: { at: 20 } },
+      { at: 20, text: { en: 'Restored' } },
+      { at: 30, text: { en: 'End' } },
+    ],
+  });
+  appStore.getState().jumpToStop(1);
+  while (getActiveQuestion(appStore.getState())?.stage !== 'resolved') await advanceScene();
+  expect(appStore.getState().cursor).toMatchObject({ step: 1, atUs: 20_000 });
+
+  await advanceScene();
+  expect(appStore.getState().cursor).toMatchObject({ step: 2, atUs: 20_000 });
+});
