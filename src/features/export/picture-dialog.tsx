@@ -8,12 +8,14 @@ import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { svgTextToPng } from '#picture/svg/svg-file.ts';
 import { getStops } from '#scenario/types.ts';
-import { type ExportFormatName, FIGURE_EXPORTERS } from './formats/picture.ts';
+import type { ExportFormatName } from './formats/picture.ts';
 import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';
 import {
   buildExportedSvg,
-  getCurrentFigureSubject,
+  exportAsText,
   getPictureFileName,
+  getRecordedFigure,
+  isScenePicture,
   type PictureExportSettings,
   usePictureExportSettings,
 } from './picture-settings.tsx';
@@ -30,7 +32,7 @@ export default function PictureExportDialog() {
   });
   const [problem, setProblem] = useState<string | null>(null);
   const [settings, fields] = usePictureExportSettings();
-  const { source } = settings;
+  const recorded = getRecordedFigure(settings);
   const svg = buildExportedSvg(settings);
   const [paper, setPaper] = useState<PrintJob | null>(null);
 
@@ -49,8 +51,8 @@ export default function PictureExportDialog() {
           {svg !== null && (
             <StillPictureSection settings={settings} svg={svg} onProblem={setProblem} onPrint={setPaper} />
           )}
-          {typeof source === 'string' && source !== 'story' && cursor.atUs > 0 && (
-            <AnimationExportSection settings={settings} view={source} onProblem={setProblem} />
+          {recorded !== null && cursor.atUs > 0 && (
+            <AnimationExportSection settings={settings} view={recorded} onProblem={setProblem} />
           )}
           {getStops(scenario).length > 0 && <HandoutSection onPrint={setPaper} />}
         </div>
@@ -79,17 +81,12 @@ function StillPictureSection({
 }) {
   const { picture } = useFeatureTexts(getPicturesTexts).figures;
   const [width, setWidth] = useState(1920);
-  const { source, theme } = settings;
-  const isFigure = typeof source === 'string';
+  const isFigure = !isScenePicture(settings);
 
-  const renderAs = (format: ExportFormatName): string =>
-    isFigure && format !== 'svg'
-      ? FIGURE_EXPORTERS[format](getCurrentFigureSubject(settings), { view: source, theme })
-      : svg;
   const saveText = (format: ExportFormatName): void =>
     downloadFile(
       `${getPictureFileName(settings)}.${format}`,
-      renderAs(format),
+      exportAsText(settings, format) ?? svg,
       format === 'svg' ? 'image/svg+xml' : 'text/plain',
     );
   const savePng = async (): Promise<void> => {

@@ -1,37 +1,49 @@
 import { useState } from 'react';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { SelectField } from '#page/controls/fields.tsx';
+import { useHeadlineContent } from '#page/headline/headline.tsx';
+import type { HeadlineContent } from '#page/headline/headline-content.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
 import { getSceneDiagram, getTimestampMode } from '#page/scene/diagram-options.ts';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { getTopic } from '#page/scene/narration.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
+import type { AppState } from '#page/store/types.ts';
+import type { PaneId } from '#page/store/view/pane-choice.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
-import type { FigureTheme } from '#picture/marks/mark.ts';
+import { describeHistory } from '#picture/logs/describe-history.ts';
+import type { Figure, FigureTheme } from '#picture/marks/mark.ts';
+import { figureToSvg } from '#picture/svg/svg.ts';
 import { captureAsSvg, serializeSvg } from '#picture/svg/svg-file.ts';
 import type { Texts } from '#texts/texts.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,
   EXPORT_VIEWS,
+  type ExportFormatName,
   type ExportViewName,
   FIGURE_EXPORTERS,
   type FigureName,
   getSpanStartUs,
 } from './formats/picture.ts';
+import { buildScreenFigure } from './formats/screen.ts';
+import { figureToTikz } from './formats/tikz.ts';
 import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
 
 const SCENE_PICTURE = Symbol('the picture that a scene brings');
+const SCREEN = Symbol('the headline with the figures that the page shows');
 const findScenePicture = () => document.querySelector<HTMLElement>('.picture:has(svg)');
 
-/** Something that can be exported: a figure, or a scene's own picture. */
+/** Something that can be exported: the screen, a figure, or a scene's own picture. */
 interface ExportSource {
   readonly name: string;
-  readonly source: ExportViewName | typeof SCENE_PICTURE;
+  readonly source: ExportViewName | typeof SCREEN | typeof SCENE_PICTURE;
 }
 
 /** What an exported picture or recording shows. */
 export interface PictureExportSettings extends ExportSource {
   readonly theme: FigureTheme;
+  readonly headline: HeadlineContent;
   /** The length of the time range before the current moment. */
   readonly spanUs: number;
 }
@@ -45,6 +57,7 @@ export function usePictureExportSettings() {
   const texts = useFeatureTexts(getPicturesTexts);
   const { picture } = texts.figures;
   const [choices] = useState(() => listExportSources(texts));
+  const headline = useHeadlineContent();
   const [selectedIndex, setSelectedIndex] = useState(0);
   const [theme, setTheme] = useState<FigureTheme>('light');
   const [chosenSpanUs, setSpan] = useState<number | null>(null);
@@ -70,7 +83,7 @@ export function usePictureExportSettings() {
           onChange={(value) => setTheme(value as FigureTheme)}
         />
       )}
-      {typeof choice.source === 'string' && (
+      {choice.source !== SCENE_PICTURE && (
         <SelectField
           label={picture.stretch}
           value={shorter.includes(spanUs) ? String(spanUs) : 'all'}
@@ -82,7 +95,7 @@ export function usePictureExportSettings() {
     </>
   );
 
-  return [{ ...choice, theme, spanUs } satisfies PictureExportSettings, fields] as const;
+  return [{ ...choice, theme, headline, spanUs } satisfies PictureExportSettings, fields] as const;
 }
 
 /** Returns the figures' display names. For the small protocols, the logs figure is called "processes". */
@@ -104,6 +117,7 @@ function listExportSources(texts: PicturesTexts): readonly ExportSource[] {
       ? []
       : [{ name: texts.pictures.names[picture], source: SCENE_PICTURE }];
   return [
+    { name: texts.figures.picture.screen, source: SCREEN },
     ...(Object.keys(EXPORT_VIEWS) as ExportViewName[]).map((source) => ({ name: names[source], source })),
     ...parts,
   ];
@@ -113,9 +127,50 @@ export function getPictureFileName({ name }: PictureExportSettings): string {
   return `raftlight-${name.toLowerCase().replaceAll(' ', '-')}`;
 }
 
+const FIGURES_BY_PANE = new Map<PaneId, FigureName>([
+  ['cluster', 'cluster'],
+  ['logs', 'logs'],
+  ['spaceTime', 'diagram'],
+]);
+
+/** Returns the figures that the page shows. A phone's tabs, or a stop's own figure, may leave none of them in sight. */
+function listShownFigures(state: AppState): readonly FigureName[] {
+  const { main, beside } = getLayout(state);
+  const shown = [main, ...beside].flatMap(({ active }) => FIGURES_BY_PANE.get(active) ?? []);
+  return shown.length > 0 ? shown : ['cluster', 'logs'];
+}
+
+function buildCurrentScreen(settings: PictureExportSettings): Figure {
+  const { tag = '', above = '', main, below = '' } = settings.headline;
+  const screen = { above: `${tag} ${above}`, main, below, figures: listShownFigures(appStore.getState()) };
+  return buildScreenFigure(getCurrentFigureSubject(settings), screen);
+}
+
+/** Returns the file's text. A list of messages is the same for every figure. */
+export function exportAsText(settings: PictureExportSettings, format: ExportFormatName): string | null {
+  const { source, theme } = settings;
+  if (format === 'svg' || source === SCENE_PICTURE) return buildExportedSvg(settings);
+  if (format === 'tex' && source === SCREEN) return figureToTikz(buildCurrentScreen(settings));
+  return FIGURE_EXPORTERS[format](getCurrentFigureSubject(settings), {
+    view: source === SCREEN ? 'cluster' : source,
+    theme,
+  });
+}
+
+export function isScenePicture({ source }: PictureExportSettings): boolean {
+  return source === SCENE_PICTURE;
+}
+
+/** Returns the figure that a recording would show, or null. A headline's height changes, so the screen gives its first figure. */
+export function getRecordedFigure({ source }: PictureExportSettings): FigureName | null {
+  if (source === SCREEN) return listShownFigures(appStore.getState())[0] ?? null;
+  return source === SCENE_PICTURE || source === 'story' ? null : source;
+}
+
 /** Returns the SVG to export and preview. Null if the scene's picture has left the page. */
 export function buildExportedSvg(settings: PictureExportSettings): string | null {
   const { source, theme } = settings;
+  if (source === SCREEN) return figureToSvg(describeHistory(buildCurrentScreen(settings)), theme);
   if (source !== SCENE_PICTURE) return FIGURE_EXPORTERS.svg(getCurrentFigureSubject(settings), { view: source, theme });
   const part = findScenePicture();
   return part === null ? null : serializeSvg(captureAsSvg(part));

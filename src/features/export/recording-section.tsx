@@ -4,7 +4,12 @@ import { SelectField } from '#page/controls/fields.tsx';
 import { downloadFile } from '#page/sharing/save-file.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { FigureName } from './formats/picture.ts';
-import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
+import {
+  getCurrentFigureSubject,
+  getFigureDisplayNames,
+  getPictureFileName,
+  type PictureExportSettings,
+} from './picture-settings.tsx';
 import { getAnimationSeconds, recordAnimation } from './recorder.ts';
 import { getPicturesTexts } from './texts/index.ts';
 
@@ -26,7 +31,8 @@ interface Props {
 
 /** The dialog section for exporting the time up to the current moment as an animation. */
 export function AnimationExportSection({ settings, view, onProblem }: Props) {
-  const { recording, picture } = useFeatureTexts(getPicturesTexts).figures;
+  const texts = useFeatureTexts(getPicturesTexts);
+  const { recording, picture } = texts.figures;
   const [chosen, setPace] = useState<number | null>(null);
   /** The format being recorded and the fraction done, or null when idle. */
   const [progress, setProgress] = useState<{ readonly kind: AnimationFormat; readonly share: number } | null>(null);
@@ -65,7 +71,11 @@ export function AnimationExportSection({ settings, view, onProblem }: Props) {
   return (
     <>
       <h3>{recording.heading}</h3>
-      <p className="window-note">{recording.about(Math.round(getAnimationSeconds({ subject, paceUs })))}</p>
+      <p className="window-note">
+        {recording.about(Math.round(getAnimationSeconds({ subject, paceUs })))}{' '}
+        {settings.source !== view &&
+          recording.shows(getFigureDisplayNames(texts, subject.name.isSmallProtocol === true)[view])}
+      </p>
       <SelectField
         label={recording.pace}
         value={String(paceUs)}

@@ -91,7 +91,7 @@ function withMargins(figure: Figure): Figure {
 /**
  * Adds the "not Raft" warning to a figure, so that a run with a broken rule is not mistaken for Raft out of context.
  */
-function withNotRaftWarning(draw: (subject: FigureInput) => Figure): (subject: FigureInput) => Figure {
+export function withNotRaftWarning(draw: (subject: FigureInput) => Figure): (subject: FigureInput) => Figure {
   return (subject) => {
     const figure = draw(subject);
     const note = formatNotRaftWarning(subject);

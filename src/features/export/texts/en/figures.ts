@@ -10,6 +10,7 @@ export const figures = {
     heading: 'Picture of this moment',
     about: 'SVG and TikZ (for LaTeX) stay sharp at any size. Mermaid and Markdown list the messages.',
     of: 'Picture of',
+    screen: 'Screen',
     failed: 'The browser could not create this picture. Try a different format.',
     ground: 'Background',
     grounds: { light: 'light', dark: 'dark' },
@@ -24,6 +25,7 @@ export const figures = {
   /** Texts for exporting the time before a moment as an animation. */
   recording: {
     heading: 'Recording',
+    shows: (figure: string) => `It shows only “${figure}”.`,
     about: (seconds: number) => `The animation ends at this moment and lasts ${seconds} seconds.`,
     pace: 'Playback per second',
     drawn: (percent: number) => `${percent}% rendered`,

@@ -11,6 +11,7 @@ export const figures: typeof english = {
     heading: '此刻的图片',
     about: 'SVG 与用于 LaTeX 的 TikZ 在任何尺寸下都清晰。Mermaid 和 Markdown 列出消息。',
     of: '内容',
+    screen: '当前画面',
     failed: '浏览器无法生成这张图片。请换另一种文件。',
     ground: '底色',
     grounds: { light: '浅色', dark: '深色' },
@@ -24,6 +25,7 @@ export const figures: typeof english = {
   /** The time before a moment as an animation. */
   recording: {
     heading: '录像',
+    shows: (figure) => `录像只显示“${figure}”。`,
     about: (seconds) => `动画在此刻结束，长 ${seconds} 秒。`,
     pace: '每秒显示',
     drawn: (percent) => `已绘制 ${percent}%`,
