@@ -141,7 +141,12 @@ export function computeGridRequirements(
     addTallies: (measured) => {
       const unfolded = options.isWhole === true && lastIndex <= MAX_UNFOLDED_ENTRIES ? lastIndex : MIN_VISIBLE_ENTRIES;
       const entries = isFixed ? unfolded : Math.max(unfolded, MIN_VISIBLE_ENTRIES);
-      return addTallyArea(measured, tallies, { entries, letters: commands.minLetters }, context.width);
+      return addTallyArea(
+        measured,
+        tallies,
+        { entries, letters: commands.minLetters, isEmpty: lastIndex === 0 },
+        context.width,
+      );
     },
   };
 }

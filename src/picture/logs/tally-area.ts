@@ -24,6 +24,14 @@ export interface TallyNeeds {
   readonly reserved: number;
 }
 
+interface LogNeeds {
+  /** The number of entries to make room for. */
+  readonly entries: number;
+  readonly letters: number;
+  /** Whether no log has an entry yet. */
+  readonly isEmpty: boolean;
+}
+
 /** Returns the width that tallies add to a table. The first takes the place of another column. */
 export function measureExtraTallyWidth({ shown, reserved }: TallyNeeds): number {
   return (Math.max(1, shown, reserved) - 1) * TALLY_COLUMN_WIDTH;
@@ -36,7 +44,7 @@ export function measureExtraTallyWidth({ shown, reserved }: TallyNeeds): number 
 export function addTallyArea(
   columns: readonly MeasuredColumn[],
   { shown, reserved, minimum }: TallyNeeds,
-  { entries, letters }: { readonly entries: number; readonly letters: number },
+  { entries, letters, isEmpty }: LogNeeds,
   tableWidth: number,
 ): readonly MeasuredColumn[] {
   const kept = columns.filter((column) => column.priority === Infinity || (column.isRequested && !column.isInCluster));
@@ -54,7 +62,8 @@ export function addTallyArea(
   const yields = ({ id, isRequested }: MeasuredColumn): boolean => yielding.includes(id) && !isRequested;
   const shared = columns.find(yields);
 
-  const logWidth = Math.max(getMinLogWidth(entries), entries * MIN_ENTRY_WIDTH);
+  // Room for entries that do not exist yet is not worth the tallies of this moment.
+  const logWidth = isEmpty && shown > 0 ? 0 : Math.max(getMinLogWidth(entries), entries * MIN_ENTRY_WIDTH);
   const available = free - logWidth + (shared?.id === 'commitIndex' ? shared.width : 0);
   const count = Math.min(wanted, Math.floor(available / MIN_TALLY_COLUMN_WIDTH));
   if (count < minimum) return columns;
