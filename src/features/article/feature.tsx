@@ -9,7 +9,7 @@ import { getArticleLabels } from './texts/labels.ts';
 
 /** The article feature: the build writes the article, the manual and a page for each scene, and the app links to them. */
 export const articleFeature: Feature = {
-  slots: { title: FirstVisitLink, help: ManualLinks },
+  slots: { title: FirstVisitLink, help: ManualLinks, courseLinks: CourseLink },
   commands: ({ kind }, { store }) => {
     if (kind !== 'cluster') return [];
 
@@ -23,7 +23,10 @@ export const articleFeature: Feature = {
         keepsRoute: true,
       }),
     ];
-    if (site !== null) commands.push(createCommand('article', labels.read, () => location.assign(`${site}article/`)));
+    if (site !== null)
+      commands.push(
+        createCommand('article', labels.read, () => location.assign(`${site}article/`), { mainMenu: ['app', 3] }),
+      );
     return commands;
   },
   openManual,
@@ -55,6 +58,18 @@ function ManualLinks() {
         </a>
       ))}
     </p>
+  );
+}
+
+function CourseLink() {
+  const { read } = useFeatureTexts(getArticleLabels);
+  const site = getSiteUrl();
+  return (
+    site !== null && (
+      <a className="quiet" href={`${site}article/`} hrefLang="en">
+        {read}
+      </a>
+    )
   );
 }
 

@@ -44,6 +44,7 @@ export function CoursePage() {
     <div className="course">
       <RoutePageHeader title={course.title} about={course.about}>
         <div className="place-actions">
+          <FeatureSlot at="courseLinks" />
           <RouteLink className="quiet" route="learn" part={SYMPTOMS_PART}>
             {symptoms.title}
           </RouteLink>

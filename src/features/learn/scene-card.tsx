@@ -51,12 +51,12 @@ export function SceneCard({ scene, similar, isForLecturer, isUnfolded }: Props) 
                 {localize(other.title)}
               </Button>
               <VariantLinks {...other} />
-              {isForLecturer && <LecturerLinks {...other} />}
+              <SceneActions id={other.id} isForLecturer={isForLecturer} />
             </div>
           ))}
         </details>
       )}
-      {isForLecturer && <LecturerLinks {...scene} />}
+      <SceneActions id={id} isForLecturer={isForLecturer} />
     </li>
   );
 }
@@ -86,7 +86,7 @@ function VariantLinks({ id, variants }: ListedScene) {
   ));
 }
 
-function LecturerLinks({ id }: ListedScene) {
+function SceneActions({ id, isForLecturer }: { readonly id: string; readonly isForLecturer: boolean }) {
   const { embed } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
 
@@ -98,14 +98,16 @@ function LecturerLinks({ id }: ListedScene) {
   return (
     <div className="place-actions">
       <AddToPlaylistButton scene={scene} title={title} />
-      <CardMenu name={title}>
-        <FeatureSlot at="scenes" name={title} list={[scene]} />
-        {isPublic && (
-          <Button variant="quiet" aria-label={embed.qrOf(title)} onClick={showCode}>
-            {embed.qr}
-          </Button>
-        )}
-      </CardMenu>
+      {isForLecturer && (
+        <CardMenu name={title}>
+          <FeatureSlot at="scenes" name={title} list={[scene]} />
+          {isPublic && (
+            <Button variant="quiet" aria-label={embed.qrOf(title)} onClick={showCode}>
+              {embed.qr}
+            </Button>
+          )}
+        </CardMenu>
+      )}
     </div>
   );
 }

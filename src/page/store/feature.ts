@@ -127,6 +127,8 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   card: object;
   /** Above the picture, while the debugger's column stands beside it. */
   abovePicture: object;
+  /** On the Learn page, among the links beside its title. */
+  courseLinks: object;
   /** On the Learn page, a row above the first chapter. */
   beforeCourse: object;
   /** On the Teach page, an item in the menu of homework. */

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { labels } from '#features/learn/texts/en/labels.ts';
 import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
+import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { whenIdle } from '#scheduler/busy.ts';
@@ -209,7 +210,7 @@ it('folds near-duplicates under the best scene, and shows students no links for 
   const similar = screen.getByText('The old-term trap');
   expect(similar).not.toBeVisible();
   expect(similar.closest('li')).toHaveTextContent(/^A majority is not enough/);
-  expect(screen.queryByText(en.playlistCards.add)).toBeNull();
+  expect(document.querySelector('.place-more')).toBeNull();
 });
 
 it('offers to check the logs of an exam, also in the palette', async () => {
@@ -226,4 +227,10 @@ it('gives the topics of a lecture on Teach, and starts a scene from there', asyn
   await userEvent.click(screen.getByRole('button', { name: lectureLabels.writeScene }));
   await expect.poll(() => app().route).toBeNull();
   expect(app().sceneEditor).toBeDefined();
+});
+
+it('adds a scene of the library to the user’s playlist', async () => {
+  await renderRoute('learn', 'scenes');
+  await userEvent.click(screen.getAllByText(en.playlistCards.add)[0] ?? document.body);
+  expect(persistedUserPlaylist.get()).toHaveLength(1);
 });
