@@ -63,7 +63,7 @@ async function planStages(hash) {
 
   if (/[?&]script=/.test(hash)) return [listFiles('links', 'parser'), listEditorFiles(hash)];
 
-  const links = hash.includes('?original=') ? listFiles('links', 'whatIf') : listFiles('links');
+  const links = /[?&]original=/.test(hash) ? listFiles('links', 'whatIf') : listFiles('links');
   if (await opensEditor(hash)) return [links, listEditorFiles(hash)];
 
   const [, route, name] = /^#\/(\w+)\/?([\w-]*)/.exec(hash) ?? [];

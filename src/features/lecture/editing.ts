@@ -15,9 +15,10 @@ import {
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { exitPresentationMode, seekToStop } from '#page/scene/presenting.ts';
 import { withUnmodifiedScene } from '#page/scene/quiz.ts';
+import { findForkStep } from '#page/scene/what-if-changes.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
-import { getCurrentRun, isStandaloneRun } from '#page/store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentRun, isStandaloneRun } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
@@ -160,6 +161,7 @@ export function startOwnRun(): void {
 function toEditedOrigin(state: AppState): ScenarioOrigin {
   const { source } = state;
   if (source.kind === 'custom') return { ...source, isDraft: true };
+  if (source.kind === 'link') return { kind: 'custom', isDraft: true, isReply: true };
   const editOf = getCurrentRun(state).kind === 'whatIf' ? null : getSourceSceneRef(source);
   return editOf === null ? { kind: 'custom', isDraft: true } : { kind: 'custom', isDraft: true, editOf };
 }
@@ -181,7 +183,7 @@ export function addStopAtCursor(asks: boolean): void {
   const index = here !== null && stops.includes(here) ? stops.indexOf(here) : stops.length;
   const stop: StopJson = stops[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
   const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
-  const sorted = sortStops(currentTimeline(state), stops.toSpliced(index, 1, edited));
+  const sorted = sortStops(currentTimeline(state), [...listSenderStops(state), ...stops.toSpliced(index, 1, edited)]);
   lastSceneEdit().id = null;
   if (edited !== stops[index] && !changeScene({ stops: sorted })) return;
 
@@ -190,6 +192,19 @@ export function addStopAtCursor(asks: boolean): void {
   if (here !== null && !stops.includes(here)) seekToStop(toRunStopIndex(appStore.getState(), openStop));
   const focusRequests = (appStore.getState().sceneEditor?.focusRequests ?? 0) + 1;
   updateSceneEditor({ openStop, focusRequests });
+}
+
+/** In a what-if of a linked scene, returns the scene's stops that lie before the change. A reply keeps them. */
+function listSenderStops(state: AppState): readonly StopJson[] {
+  const original = findOriginalSceneBranch(state);
+  if (original === null || state.source.kind !== 'link') return [];
+
+  const { stops = [], timeline } = original;
+  const forkStep = findForkStep(state, original);
+  const positions = new StopFinder(timeline, stops.map(triggerFromJson)).all();
+  const shared = positions.filter(({ step }) => step <= forkStep).flatMap(({ stopIndex }) => stops[stopIndex] ?? []);
+  // The answer to a question may lie after the change.
+  return shared.filter(({ reveal }) => reveal === undefined);
 }
 
 /** The run has the lines of a script as stops too, between the stored ones that are edited. */

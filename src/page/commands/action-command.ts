@@ -2,6 +2,7 @@ import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { getTexts } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
+import { lazyModule } from '../loading/lazy-module.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { findCodeRefusal } from '../store/code-refusals.ts';
 import type { CommandOptions } from '../store/command.ts';
@@ -18,9 +19,23 @@ export function findActionRefusal(context: CommandContext, actions: readonly Clu
   return reasons.find((reason) => typeof reason === 'string') ?? null;
 }
 
+const leftOutActions = lazyModule(() => import('./left-out-actions.ts'));
+
+/** Makes a change at the cursor. If that starts a what-if without the run's later actions, a notice says so. */
+export function changeRunAtCursor(change: () => void): void {
+  const before = appStore.getState();
+  change();
+
+  const { branchId, editId } = appStore.getState();
+  if (branchId === before.branchId) return;
+  void leftOutActions.load().then(({ reportLeftOutActions }) => {
+    if (appStore.getState().editId === editId) reportLeftOutActions(before);
+  });
+}
+
 /** A link opens paused, so a command seems to hang. Whoever steps through the debugger knows why it does. */
 function joinRun(actions: readonly ClusterAction[]): void {
-  appStore.getState().applyActions(...actions);
+  changeRunAtCursor(() => appStore.getState().applyActions(...actions));
 
   const state = appStore.getState();
   const isCommand = actions.some((action) => action.do === 'tell' && isClient(action.address));

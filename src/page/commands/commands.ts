@@ -39,10 +39,10 @@ export function listCommands(target: MenuTarget, context: CommandContext): reado
     return [...listPageCommands(context), ...whyNotCommands({ kind: 'cluster' }, context)];
   const details = detailsCommands(target, context);
   const questions = whyNotCommands(target, context);
-  const commands = [
-    ...targetCommands(target, context),
-    ...getFeatures().flatMap((feature) => feature.commands?.(target, context) ?? []),
-  ];
+  const own = targetCommands(target, context);
+  const added = getFeatures().flatMap((feature) => feature.commands?.(target, context) ?? []);
+  // *More* ends with new clusters and the settings.
+  const commands = target.kind === 'actions' ? [...added, ...own] : [...own, ...added];
   // An event has a question only if it is a refusal, and then the question matters most.
   const others = target.kind === 'event' ? [...questions, ...commands] : [...commands, ...questions];
   // Seeing who has an entry is the main reason to click on it.

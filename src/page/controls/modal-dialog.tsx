@@ -25,7 +25,7 @@ export function ModalDialog(props: {
     element.showModal();
     // Focus the first useful control. By default the browser would focus the close button, which comes first.
     const first = element.querySelector<HTMLElement>(
-      'form :is(input, select), .palette-input, .scene, [data-first] :is(button, select)',
+      'form :is(input, select), .palette-input, .scene, [data-autofocus], [data-first] :is(button, select)',
     );
     first?.focus();
     // The initial text is only an example, so select it for the user to overwrite.

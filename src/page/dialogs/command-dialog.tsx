@@ -3,7 +3,7 @@ import { US_PER_SECOND } from '#base/time.ts';
 import type { ClientOrder } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Operation, ReadMode } from '#raft/command.ts';
-import { performActions } from '../commands/action-command.ts';
+import { changeRunAtCursor, performActions } from '../commands/action-command.ts';
 import { parseTypedOperation } from '../commands/client-commands.ts';
 import { listClientAddresses, listServerAddresses } from '../commands/topology.ts';
 import { SelectField, TextField } from '../controls/fields.tsx';
@@ -49,7 +49,7 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
     const action = { do: 'tell', address: client, order: toOrder(operation.value) } as const;
     const store = appStore.getState();
     if (perSecond === 0) performActions(action);
-    else store.repeat(action, { everyUs: US_PER_SECOND / perSecond, forUs: LOAD_DURATION_US });
+    else changeRunAtCursor(() => store.repeat(action, { everyUs: US_PER_SECOND / perSecond, forUs: LOAD_DURATION_US }));
   };
 
   return (

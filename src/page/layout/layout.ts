@@ -77,7 +77,7 @@ export interface Layout {
   /** The pane beside the whole run, or the one that covers it. */
   readonly side: 'script' | LayoutNeeds['side'] | null;
   readonly card: LayoutNeeds['card'] | null;
-  /** Where notices stand: in the pane that they concern, over a phone's headline, or in a row of the page. */
+  /** Where notices stand: in the pane that they concern, above a phone's headline, or in a row of the page. */
   readonly notices: 'picture' | 'debugger' | 'script' | 'headline' | 'page';
   /** Whether a small screen shows only logs beside a script, so that the editor gets the room that they leave. */
   readonly isScriptDominant: boolean;

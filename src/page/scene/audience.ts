@@ -110,7 +110,8 @@ function show({ session, playing, speed, hasStepped, playUntil, glide, display: 
     const restored = restoreSession(session);
     if (restored === null) return;
     const { list } = restored.view;
-    own.openSession({ ...restored, firstVisit: false, view: { ...own.view, ...(list !== undefined && { list }) } });
+    const view = { ...own.view, ...(list !== undefined && { list }) };
+    own.openSession({ ...restored, firstVisit: false, view, notes: isAudienceWindow(own) ? [] : own.notes });
   }
   currentTimeline(appStore.getState()).extendTo({ steps: Math.max(cursor.step, glide?.from.step ?? 0) });
 

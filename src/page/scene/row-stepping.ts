@@ -125,7 +125,12 @@ function getEndUs(state: AppState): number {
   const durationUs = Math.max(MIN_WHAT_IF_US, WHAT_IF_TIMEOUTS * spec.electionTimeout.highUs);
   const status = spec.smallProtocol === undefined ? getLeadershipStatus(spec, getWorldAtCursor(state)) : null;
   const isElectionOpen = status?.leaders.length === 0 && status.cause === null;
-  return getLatestChange(state).atUs + (isElectionOpen ? ELECTION_FACTOR : 1) * durationUs;
+
+  // A client retries only after its timeout.
+  const { appliedActions } = currentTimeline(state);
+  const isReplyDropped = appliedActions.some(({ action }) => action.do === 'drop' && isClient(action.message.to));
+  const waitUs = isReplyDropped && spec.raft.clientRetries > 0 ? spec.clientTimeoutUs : 0;
+  return getLatestChange(state).atUs + waitUs + (isElectionOpen ? ELECTION_FACTOR : 1) * durationUs;
 }
 
 /** Returns the moment of the latest action that does not repeat, or that at which the original was left. */

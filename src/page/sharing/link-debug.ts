@@ -4,6 +4,7 @@ import { getLayout } from '../layout/use-layout.ts';
 import { serializeQueries } from '../store/breakpoints/debug-queries.ts';
 import { lineBreakpointsPort } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
+import { isPresentationMode, selectQueries } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
 /** Converts the followed servers, the breakpoints and the watches to the `debug` part of a link. */
@@ -19,11 +20,15 @@ export function toLinkDebug(
   return { follow: followedServers, breakpoints: [...stored.breakpoints], watches: [...stored.watches] };
 }
 
-/** They are shared only while the debugger shows them. They could also point to a hidden rule, or to a task's solution. */
+/**
+ * The user's own are shared only while the debugger shows them, and those of a link are always passed on. Either could
+ * point to a hidden rule, or to a task's solution.
+ */
 export function getSharedDebug(state: AppState): LinkDebug | undefined {
   const hasSecret = state.branches.some(({ timeline }) => timeline.spec.secret === true);
   const isExercise = state.source.kind === 'task' || state.source.asksForRule === true;
-  return getLayout(state).isDebugging && !hasSecret && !isExercise ? toLinkDebug(state) : undefined;
+  if (hasSecret || isExercise || isPresentationMode(state)) return undefined;
+  return toLinkDebug(getLayout(state).isDebugging ? state : { followedServers: [], ...selectQueries(state, 'linked') });
 }
 
 /** A line breakpoint needs the listing, for which other links should not wait. */

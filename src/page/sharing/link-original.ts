@@ -12,7 +12,7 @@ import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario, withNewBranch } from '../store/branches/branching.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { getCurrentRun, getSnapshotBranch, listLineage } from '../store/current-run.ts';
+import { findReceivedOriginal, getCurrentRun, getSnapshotBranch, listLineage } from '../store/current-run.ts';
 import { clampCursorToRun, STEPS_PER_BUDGET_CHECK } from '../store/playback/playhead.ts';
 import { withStopsOrNone } from '../store/scene/stop-list.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
@@ -28,11 +28,14 @@ import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types
 
 /** Returns null if the current run is not a what-if with a way back. */
 export function* describeOriginal(state: AppState): Work<LinkOriginal | null, number> {
-  const { original } = getCurrentRun(state);
+  const lineage = listLineage(state);
+  // Stops turn a what-if into a scene of its own, but a reply still has to say what it has changed.
+  const isReply = state.source.kind === 'custom' && state.source.isReply === true;
+  const replied = isReply ? (lineage[1] ?? null) : findReceivedOriginal(state);
+  const original = getCurrentRun(state).original ?? replied;
   const run = original && describeRun(state, original);
   if (original === null || run === null) return null;
 
-  const lineage = listLineage(state);
   const forkStep = Math.min(...lineage.slice(0, lineage.indexOf(original)).map((branch) => branch.forkStep));
   const { step, atUs, tie } = original.cursor;
   const cursor = { step, atUs, ...(tie !== undefined && { tie }) };

@@ -1,10 +1,10 @@
 import type { Scenario } from '#scenario/types.ts';
-import { getCurrentRun } from '../store/current-run.ts';
+import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
 import { useRoute } from '../store/view/route.ts';
 import './share-dialog.css';
 import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
-import { withoutLinkOriginal } from '#scenario/links/link.ts';
+import { withoutLinkPart } from '#scenario/links/link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField } from '../controls/fields.tsx';
@@ -17,10 +17,11 @@ import { useScenarioTitle, useTexts } from '../store/texts.ts';
 import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../store/view/page-url.ts';
 import type { DialogParams } from '../store/view/view-types.ts';
+import { NoteEditor } from './note-editor.tsx';
 import { OpenFileButton } from './open-file-button.tsx';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 import { downloadScenario } from './save-file.ts';
-import { buildShareUrl, type ShareUrl } from './share.ts';
+import { buildShareUrl, getSharedNotes, type ShareUrl } from './share.ts';
 
 /** Dialog for sharing what is on the screen. A page has a link and a QR code, and a run also an iframe and a file. */
 export default function ShareDialog({ request }: { readonly request: DialogParams['share'] }) {
@@ -31,24 +32,28 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
   const reportProblem = useCallback((problem: string) => setProblems([problem]), []);
-  const shareUrl = useShareUrl(
+  const { shareUrl, pending } = useShareUrl(
     inLanguage ? { ...request, language: appStore.getState().language } : request,
     reportProblem,
   );
   const { title, copied, tooLong } = isPage ? labels.page : labels;
+  const takesNotes = useAppState((state) => hasScenario && !isShownToOthers(state));
+  const hasNotes = useHasSharedNotes();
 
   return (
     <ModalDialog title={title}>
       {!isPage && <FeatureSlot at="aboveShareLink" />}
+      {takesNotes && <NoteEditor takesFocus={request.isReply === true} />}
       <CopyField
         label={labels.link}
+        pendingText={pending && (async () => getBestAddress((await pending).url))}
         text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
         isReady={shareUrl !== null}
         button={labels.copy}
         copied={copied}
         onProblem={reportProblem}
       >
-        {shareUrl?.tooLong === true && <p className="window-note">{tooLong}</p>}
+        {shareUrl?.tooLong === true && <p className="window-note">{hasNotes ? labels.notes.tooLong : tooLong}</p>}
       </CopyField>
       <LinkContentsNote />
       {isLocalUrl(getPageBaseUrl().url) && (
@@ -66,7 +71,11 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
   );
 }
 
-function hasNotes({ beats = [], script }: Scenario): boolean {
+function useHasSharedNotes(): boolean {
+  return useAppState((state) => state.route === null && getSharedNotes(state, {}).length > 0);
+}
+
+function hasSpeakerNotes({ beats = [], script }: Scenario): boolean {
   if (beats.some(({ notes }) => notes !== undefined)) return true;
   return script !== undefined && scriptRuntimePort.peek()?.hasNoteLines(script.text) === true;
 }
@@ -75,7 +84,7 @@ function hasNotes({ beats = [], script }: Scenario): boolean {
 function LinkContentsNote() {
   const { page, includesNotes } = useTexts().dialogs.share;
   const note = useAppState(({ route, resultLinks, source, scenario }) => {
-    if (route === null) return source.kind !== 'scene' && hasNotes(scenario) ? includesNotes : null;
+    if (route === null) return source.kind !== 'scene' && hasSpeakerNotes(scenario) ? includesNotes : null;
     return resultLinks.length > 0 ? page.withResult : page.withoutOwnData;
   });
   return note !== null && <p className="window-note">{note}</p>;
@@ -90,12 +99,14 @@ interface RunOptionsProps {
 function RunOptions({ url, hasScenario, onProblem }: RunOptionsProps) {
   const labels = useTexts().dialogs.share;
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
+  const hasNotes = useHasSharedNotes();
   return (
     <>
       <FeatureSlot at="share" />
       {hasScenario && getPageBaseUrl().isPublic && <EmbedSection onProblem={onProblem} />}
       <ShareOption title={hasScript ? labels.fileOrText : labels.file}>
         <SandboxWarning />
+        {hasNotes && <p className="window-note">{labels.notes.notInFile}</p>}
         <div className="share-row">
           <Button variant="secondary" disabled={!hasScenario} onClick={downloadScenario}>
             {labels.save}
@@ -126,44 +137,58 @@ function getBestAddress(link: string): string {
 
 type ProblemHandler = (problem: string) => void;
 
-/** Returns the URL of the screen with the given view options, or null while it is being built. */
+interface ShareUrlState {
+  /** Null until the first one has been built. */
+  readonly shareUrl: ShareUrl | null;
+  /** Its successor, while that is being built. */
+  readonly pending?: Promise<ShareUrl>;
+}
+
+/** Returns the URL of the screen with the given view options. */
 function useShareUrl(
   { mode, theme, language, build: labStep }: LinkViewOptions,
   onProblem: ProblemHandler,
-): ShareUrl | null {
+): ShareUrlState {
   const { failed } = useTexts().dialogs.share;
-  const [shareUrl, setShareUrl] = useState<ShareUrl | null>(null);
+  const [state, setState] = useState<ShareUrlState>({ shareUrl: null });
   useEffect(() => {
-    let isOpen = true;
+    let latest: Promise<ShareUrl> | null = null;
     const view = {
       ...(mode && { mode }),
       ...(theme && { theme }),
       ...(language && { language }),
       ...(labStep && { build: labStep }),
     };
-    const build = (): void =>
-      void buildShareUrl(getPageBaseUrl().url, view).then(
-        (made) => isOpen && setShareUrl(made),
-        () => isOpen && onProblem(failed),
+    const build = (): void => {
+      const pending = buildShareUrl(getPageBaseUrl().url, view);
+      latest = pending;
+      setState(({ shareUrl }) => ({ shareUrl, pending }));
+      void pending.then(
+        (shareUrl) => latest === pending && setState({ shareUrl }),
+        () => latest === pending && onProblem(failed),
       );
+    };
 
     build();
     // A search goes on behind the dialog, and code that was typed just before it opened has yet to run.
     const unsubscribe = appStore.subscribe((now, before) => {
-      if (now.resultLinks !== before.resultLinks || now.scenario !== before.scenario) build();
+      if (now.resultLinks !== before.resultLinks || now.scenario !== before.scenario || now.notes !== before.notes)
+        build();
     });
     return () => {
-      isOpen = false;
+      latest = null;
       unsubscribe();
     };
   }, [mode, theme, language, labStep, failed, onProblem]);
-  return shareUrl;
+  return state;
 }
 
 /** Read-only text with a copy button. If the clipboard is blocked, selects the text for manual copying. */
 export function CopyField(props: {
   readonly label: string;
   readonly text: string;
+  /** Gives the text to copy while `text` is out of date. Disabling the button would make it flicker with each keystroke. */
+  readonly pendingText?: (() => Promise<string>) | undefined;
   /** Number of rows of the text area. If omitted, a single-line input is used. */
   readonly rows?: number;
   readonly isReady: boolean;
@@ -173,7 +198,7 @@ export function CopyField(props: {
   readonly onProblem: ProblemHandler;
   readonly children?: ReactNode;
 }) {
-  const { text, rows, isReady, copied, onProblem } = props;
+  const { text, pendingText, rows, isReady, copied, onProblem } = props;
   const { notCopied } = useTexts().dialogs.share;
   const id = useId();
   const field = {
@@ -186,7 +211,7 @@ export function CopyField(props: {
 
   const copy = async (): Promise<void> => {
     try {
-      await navigator.clipboard.writeText(text);
+      await navigator.clipboard.writeText(pendingText === undefined ? text : await pendingText());
       closeDialog();
       appStore.getState().setNotice({ kind: 'info', text: copied });
     } catch {
@@ -241,9 +266,11 @@ function ScriptSection({ url, onProblem }: { readonly url: string | undefined; r
 
 /** Shows the link as a QR code, with a button to enlarge it for an audience. */
 function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
-  const { embed } = useTexts();
+  const { embed, dialogs } = useTexts();
   const runTitle = useScenarioTitle();
-  const url = withoutLinkOriginal(shareUrl.url);
+  const hasNotes = useHasSharedNotes();
+  // Every character makes the code harder to scan, and the notes are not meant for an audience.
+  const url = withoutLinkPart(withoutLinkPart(shareUrl.url, 'notes'), 'original');
   const enlarge = (): void => {
     // A page's heading comes from its feature.
     const pageTitle = document.querySelector('.place h1')?.textContent;
@@ -257,6 +284,7 @@ function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
       <Button variant="secondary" onClick={enlarge}>
         {embed.qrLarge}
       </Button>
+      {hasNotes && <p className="window-note">{dialogs.share.notes.notInQrCode}</p>}
     </div>
   );
 }
@@ -269,7 +297,7 @@ function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
   const { embed } = useTexts();
   const title = useScenarioTitle();
   const [theme, setTheme] = useState<FrameTheme>('own');
-  const shareUrl = useShareUrl({ mode: 'embed', ...(theme !== 'own' && { theme }) }, onProblem);
+  const { shareUrl } = useShareUrl({ mode: 'embed', ...(theme !== 'own' && { theme }) }, onProblem);
 
   return (
     <ShareOption title={embed.frame}>

@@ -13,6 +13,7 @@ import type {
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import {
   appendLinkDebug,
+  appendLinkNotes,
   appendLinkOriginal,
   appendLinkScreen,
   encodeListLink,
@@ -22,6 +23,7 @@ import {
   parseLinkIncrementally,
   type RunLink,
 } from '#scenario/links/link.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
 import type { LinkProblem } from '#scenario/links/mangled-link.ts';
 import { failWithLinkProblem } from '#scenario/links/mangled-link.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '#scenario/links/scene-link.ts';
@@ -42,7 +44,7 @@ import { scriptReaderPort } from '../script/reader-port.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getComparedBranches } from '../store/branches/comparison.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { findScriptRefusal } from '../store/ports.ts';
@@ -52,7 +54,7 @@ import { appStore, currentBranch } from '../store/store.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
 import { applyLinkView } from '../store/view/page-actions.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
-import { ignoreSavedDebugger } from '../store/view/view-actions.ts';
+import { ignoreSavedDebugger, showLinkedNotes } from '../store/view/view-actions.ts';
 import { getSharedDebug, loadQueryRestorer } from './link-debug.ts';
 import { branchFromOriginal, describeOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
 import { getSharedScreen, putEventBeforeLists, showScreen } from './link-screen.ts';
@@ -72,6 +74,8 @@ export type OpenLinkResult =
   | { readonly kind: 'badScreen' }
   /** The run is open, but without these breakpoints and watches of the link. */
   | { readonly kind: 'badQueries'; readonly sources: readonly string[] }
+  /** The run is open, but its notes are damaged. */
+  | { readonly kind: 'badNotes' }
   /** The what-if is open, but without the run that it has left. */
   | { readonly kind: 'badOriginal' }
   /** A handwritten link was opened, ignoring the parts listed in `slips`. */
@@ -87,6 +91,12 @@ export type OpenLinkResult =
 function getDefaultLinkView(state: AppState): LinkViewOptions {
   const { language, languageOfLink } = state;
   return { ...(languageOfLink && { language }), ...getPlaylistLinkView(state) };
+}
+
+/** Returns the notes that a link with these options carries. They are private, so an audience's link has none. */
+export function getSharedNotes(state: AppState, view: LinkViewOptions): readonly LinkNote[] {
+  if (isShownToOthers(state) || isShownToOthers({ view })) return [];
+  return state.notes.map(({ text, cursor, fingerprint }) => ({ text, cursor, fingerprint }));
 }
 
 /** Builds the URL hash that opens the current moment with the given view options. Features can supply their own. */
@@ -111,7 +121,9 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   const comparison = pair && (await loadComparisonLinks());
   const moment = await buildBranchHash(state, first, comparison?.getCursorIn(state, first, cursor) ?? cursor, view);
   const debug = view.mode === 'embed' ? undefined : getSharedDebug(state);
-  const run = debug === undefined ? moment : await appendLinkDebug(moment, debug, deflateCompression);
+  const notes = getSharedNotes(state, view);
+  const withNotes = await appendLinkNotes(moment, notes, deflateCompression);
+  const run = debug === undefined ? withNotes : await appendLinkDebug(withNotes, debug, deflateCompression);
 
   // A comparison has both runs already, a frame shows one, and the rule editor opens runs of its own.
   const leadsBack = pair === null && view.mode !== 'embed' && view.rule === undefined;
@@ -120,10 +132,9 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   const beside = pair && comparison && (await runWork(comparison.describeBeside(state, pair, cursor)));
   const exact = await appendLinkScreen(hash, { ...screen, ...(beside && { beside }) }, deflateCompression);
 
-  // The text of a script is much shorter than the actions that it compiles to, but it holds neither code nor breakpoints.
+  // The text of a script is much shorter than the actions that it compiles to, but it holds no code, notes or breakpoints.
   const { script, code } = state.scenario;
-  const isOnlyScript =
-    pair === null && code === undefined && debug === undefined && getCurrentRun(state).kind === 'script';
+  const isOnlyScript = pair === null && code === undefined && run === moment && getCurrentRun(state).kind === 'script';
   if (script === undefined || !isOnlyScript || !isLinkTooLong(getPageBaseUrl().url + exact)) return exact;
   return formatScriptLink(script.text, cursor.step, view);
 }
@@ -139,7 +150,8 @@ async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCurso
   const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
   const { source } = id === state.branchId ? state : (setup ?? state);
   const isScene = ['scene', 'own'].includes(source.kind) && parent === null && hasOnlyOwnActions(own, timeline);
-  const atStart = position.step === 0 && position.offsetUs === 0;
+  // Without a position, released versions take a scene's link for a handwritten one, and warn of its notes.
+  const atStart = position.step === 0 && position.offsetUs === 0 && getSharedNotes(state, view).length === 0;
   // A scene link has no version, which a comparison with edited code needs.
   const comparesCode = getComparedBranches(state)?.some((each) => each.timeline.spec.code !== undefined) === true;
   const short =
@@ -228,7 +240,8 @@ async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWor
   if (read.ok) {
     const link = hideSecretRules(read.value, getTexts(appStore.getState().language).shell.branchName);
     const opened = await openLinkDebug(link.debug, yield* openLink(link, navigation), navigation);
-    return yield* openLinkScreen(link.screen, opened, navigation);
+    const shown = yield* openLinkScreen(link.screen, opened, navigation);
+    return navigation.isSuperseded() ? SUPERSEDED : openLinkNotes(link.notes, shown);
   }
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
@@ -236,7 +249,15 @@ async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWor
 
 /** Whether the link's run is on the screen, perhaps without some other part of the link. */
 export function isRunOpen({ kind }: OpenLinkResult): boolean {
-  return ['fine', 'differs', 'written', 'badScreen', 'badOriginal', 'badQueries'].includes(kind);
+  return ['fine', 'differs', 'written', 'badScreen', 'badNotes', 'badOriginal', 'badQueries'].includes(kind);
+}
+
+function openLinkNotes(notes: PageLink['notes'], opened: OpenLinkResult): OpenLinkResult {
+  if (notes === undefined || !isRunOpen(opened)) return opened;
+  if (notes === 'damaged') return opened.kind === 'differs' ? opened : { kind: 'badNotes' };
+
+  showLinkedNotes(notes);
+  return opened;
 }
 
 async function openLinkDebug(

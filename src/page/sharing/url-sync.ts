@@ -33,6 +33,7 @@ import {
   ignoreSavedDebugger,
   type KeptFeatureFields,
   restoreFeatureFields,
+  showLinkedNotes,
 } from '../store/view/view-actions.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
 import { loadQueryRestorer, toLinkDebug } from './link-debug.ts';
@@ -296,7 +297,7 @@ async function buildCursorHash(): Promise<string> {
   const state = appStore.getState();
   const isFirstRun = state.firstVisit && isFirstRunUnchanged(currentTimeline(state));
   const isPausedElsewhere = !state.playing && state.cursor.atUs !== FIRST_MOMENT_US;
-  if (isFirstRun && !isPausedElsewhere) return '#/';
+  if (isFirstRun && !isPausedElsewhere && state.notes.length === 0) return '#/';
 
   const hash = await buildLinkHash(isEmbedded(state) ? state.view : getPlaylistLinkView(state));
   // The link of a recorded run names a route, which is not displayed.
@@ -475,6 +476,7 @@ function parseEntryState(data: unknown): EntryState | null {
 }
 
 async function openFresh(hash: string, startFresh: () => void, navigation: Navigation): Promise<void> {
+  const address = location.hash;
   const wasPresenting = ['presentation', 'speaker'].includes(appStore.getState().view.mode ?? '');
   // A route such as `#/learn` names no run, so open the default run, which shows when the user leaves that page.
   const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/', navigation);
@@ -490,7 +492,7 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   const isOpen = isRunOpen(outcome);
   if (!isOpen) startFresh();
 
-  const { scenario, view } = appStore.getState();
+  const { scenario, view, notes } = appStore.getState();
   if (outcome.kind !== 'home') await loadTexts(appStore.getState().language);
   const texts = getTexts(appStore.getState().language);
   const notices = [describeLinkProblem(outcome, texts)];
@@ -498,6 +500,8 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   if (isOpen)
     notices.push(summarizeUnusedInput(withoutSecrets(findUnusedLinkInput(scenario, view, request), scenario), texts));
   for (const { openLink } of getFeatures()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
+  // A task or an exercise opens the link's run once more, as its own.
+  if (notes.length > 0 && location.hash === address) showLinkedNotes(notes);
 
   const text = notices.filter(Boolean).join(' ');
   if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });
@@ -522,7 +526,7 @@ async function reportCorrectedRun(hash: string, navigation: Navigation): Promise
 function mayNeedNewerVersion(outcome: OpenLinkResult): boolean {
   if (outcome.kind === 'written') return outcome.slips.length > 0;
   if (outcome.kind === 'badLink') return ['foreign', 'newer', 'noScene'].includes(outcome.problem.kind);
-  return ['problem', 'badScreen', 'badOriginal', 'badQueries'].includes(outcome.kind);
+  return ['problem', 'badScreen', 'badNotes', 'badOriginal', 'badQueries'].includes(outcome.kind);
 }
 
 /** Returns the notice to show for a link, or null if it opened correctly. */
@@ -539,6 +543,7 @@ function describeLinkProblem(outcome: OpenLinkResult, texts: Texts): string | nu
         ? texts.links.noScene(outcome.problem.scene, outcome.problem.meant)
         : texts.links.problems[outcome.problem.kind];
     case 'badScreen':
+    case 'badNotes':
     case 'badOriginal':
       return texts.links[outcome.kind];
     case 'badQueries':

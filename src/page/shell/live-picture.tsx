@@ -26,6 +26,7 @@ import { Footer } from './footer.tsx';
 import { useFrameAttributes } from './frame-attributes.ts';
 import { FrameMotion } from './frame-motion.ts';
 import { countTableRows, FramedPicture } from './framed-picture.tsx';
+import { NoticeArea } from './notice-area.tsx';
 import { PaneRegion, PaneTabs } from './panels.tsx';
 
 /**
@@ -216,6 +217,7 @@ function StackedRun({ layout }: { readonly layout: Layout }) {
 function Head({ isVisible, hasActions }: { readonly isVisible: boolean; readonly hasActions: boolean }) {
   return (
     <div className={isVisible ? 'live-head' : 'live-head live-head-spoken'}>
+      <NoticeArea at={['headline']} />
       <ErrorBoundary>
         <Headline />
         {hasActions && <HeadlineActions />}

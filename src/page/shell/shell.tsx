@@ -25,6 +25,11 @@ const ContextMenu = lazyComponent(
 const Dialogs = lazyComponent(async () => ({ default: (await import('./dialog-host.tsx')).DialogHost }), 'dialog');
 const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const Legend = lazyComponent(() => import('../legend/legend.tsx'));
+const NoteStrip = lazyComponent(
+  () => import('../sharing/note-strip.tsx'),
+  'rest',
+  () => null,
+);
 const EmbedBar = lazyComponent(() => import('./embedding/embed-bar.tsx'));
 const PresentationView = lazyComponent(() => import('./presentation/presentation-view.tsx'));
 
@@ -33,6 +38,7 @@ export function AppShell() {
   useDocumentTitle();
   const { shell: kind, side, verdicts, isScriptDominant, screen } = useLayout();
   const isFirstVisit = useAppState((state) => state.firstVisit);
+  const hasNotes = useAppState((state) => state.notes.length > 0);
   const isLegendOpen = useAppState((state) => state.isLegendOpen);
 
   return (
@@ -50,6 +56,7 @@ export function AppShell() {
           <FirstSteps />
         </ErrorBoundary>
       )}
+      {kind === 'app' && hasNotes && <NoteStrip />}
       <NoticeArea at={['page']} />
       {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}
@@ -59,7 +66,7 @@ export function AppShell() {
         <>
           <main className="work" data-script-dominant={isScriptDominant ? screen : undefined} data-verdicts={verdicts}>
             <SidePanes />
-            <NoticeArea at={['script', 'headline']} />
+            <NoticeArea at={['script']} />
             <LivePicture />
           </main>
           <ErrorBoundary>

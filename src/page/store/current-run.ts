@@ -71,9 +71,16 @@ export function findOriginalSceneBranch(state: RunState): Branch | null {
   return base === 'scene' || base === 'recording' ? original : null;
 }
 
-/** Returns the original of a what-if that someone else has made, or null. */
+/** Returns the original of a what-if that someone else has made, or null. A what-if with stops of its own has one too. */
 export function findReceivedOriginal(state: RunState): Branch | null {
-  return getSnapshotBranch(state).isReceived === true ? getCurrentRun(state).original : null;
+  const [branch, parent = null] = listLineage(state);
+  return branch?.isReceived === true ? parent : null;
+}
+
+/** Whether the run has come with notes. A change then starts a what-if, so that the reply can say what was changed. */
+export function isRunUnderDiscussion(state: UndoSnapshot): boolean {
+  const { parent, isReceived = false } = getSnapshotBranch(state);
+  return (parent === null || isReceived) && !isSceneDraft(state) && state.notes.some(({ isOwn }) => isOwn !== true);
 }
 
 export function getExampleRun({ source }: Pick<RunState, 'source'>): ExampleRun | undefined {

@@ -29,6 +29,7 @@ export interface SerializedSession {
   readonly told?: number;
   readonly scriptDraft?: string | undefined;
   readonly chosenLine?: AppState['chosenLine'] | undefined;
+  readonly notes?: AppState['notes'];
   /** For a recorded run: the URL hash that prompts for its recording. */
   readonly recorded?: string;
 }
@@ -82,6 +83,7 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
   const optional = {
     scriptDraft: state.scriptDraft ?? undefined,
     chosenLine: state.chosenLine ?? undefined,
+    ...(state.notes.length > 0 && { notes: state.notes }),
     ...(besideId !== null && { besideId }),
     ...(!isDeepEqual(firstGuesses, guesses) && { firstGuesses }),
     ...(dismissedStop !== null && { told: dismissedStop }),
@@ -137,6 +139,7 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     besideId = null,
     scriptDraft = null,
     chosenLine = null,
+    notes = [],
   } = session;
   const view = storedView.mode === undefined ? storedView : { ...storedView, mode: fromStoredMode(storedView.mode) };
 
@@ -154,5 +157,6 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     dismissedStop,
     scriptDraft,
     chosenLine,
+    notes,
   };
 }

@@ -25,7 +25,7 @@ import {
   withVariantBranch,
 } from './branches/branching.ts';
 import { findCodeRefusal } from './code-refusals.ts';
-import { getCurrentRun, getRunRules, getSnapshotBranch } from './current-run.ts';
+import { getCurrentRun, getRunRules, getSnapshotBranch, isRunUnderDiscussion } from './current-run.ts';
 import { lateBindings } from './late-bindings.ts';
 import { createPageStore, watchStore } from './page-store.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
@@ -77,9 +77,10 @@ function resetSceneView(state: AppState, before: AppState): void {
   const staysPlain = state.panes === PLAIN_PICTURE && state.source.kind !== 'first';
   appStore.setState({ ...PER_SCENE_DEFAULTS, panes: staysPlain ? PLAIN_PICTURE : null });
 
-  // A what-if with other code or settings has a source of its own, but belongs to the same run.
+  // A what-if with other code or settings, or with new stops, has a source of its own, but belongs to the same run.
   const getRootSource = (each: AppState): ScenarioOrigin => (each.branches[0]?.setup ?? each).source;
-  if (getRootSource(state) === getRootSource(before)) appStore.setState({ followedServers: state.followedServers });
+  const isSameRun = state.branches === before.branches || getRootSource(state) === getRootSource(before);
+  if (isSameRun) appStore.setState({ followedServers: state.followedServers });
   else if (state.linkedQueries.length > 0) appStore.setState({ ...selectQueries(state, 'own'), linkedQueries: [] });
 }
 
@@ -243,7 +244,7 @@ export function createInitialSnapshot(
   const cursor: RunCursor = { step: 0, atUs: 0 };
   const branch: Branch = { id: 1, name: mainBranch, timeline, parent: null, forkStep: 0, cursor };
   const progress = { scriptDraft: null, chosenLine: null, guesses: {}, firstGuesses: {}, dismissedStop: null };
-  return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor, ...progress };
+  return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor, notes: [], ...progress };
 }
 
 function navigationActions() {
@@ -396,9 +397,10 @@ function takeSnapshot(): UndoSnapshot {
     guesses,
     firstGuesses,
     dismissedStop,
+    notes,
   } = appStore.getState();
   const progress = { scriptDraft, chosenLine, guesses, firstGuesses, dismissedStop };
-  return { scenario, source, branches, branchId, besideId, cursor, ...progress };
+  return { scenario, source, branches, branchId, besideId, cursor, notes, ...progress };
 }
 
 /** Makes a snapshot the current state, without adding an undo step. */
@@ -500,7 +502,7 @@ function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<Ap
   const options = {
     repeat,
     isInsertion: repeat === undefined && now.cursor === state.insertionPoint,
-    mayJoin: action === 'join' || action === 'move',
+    mayJoin: (action === 'join' && !isRunUnderDiscussion(state)) || action === 'move',
     stops: listStopsKept(state, now.cursor.step),
   };
   commit(applyActionsAtCursor(now, actions, shellTexts().branchName, options));
@@ -512,10 +514,10 @@ function editActions() {
       const next = createInitialSnapshot(scenario, source, shellTexts(), timeline);
       const speed = scenario.view?.speed ?? getKeptSpeed();
       const apply = source.kind === 'first' ? restore : commit;
-      // Starting the same run again leaves its editor open.
+      // Starting the same run again keeps its editor and its notes.
       const before = appStore.getState();
-      const scriptDraft = source === before.source ? before.scriptDraft : null;
-      apply({ ...next, scriptDraft }, { ...PAUSE_AND_DESELECT, firstVisit: source.kind === 'first', speed });
+      const { scriptDraft, notes } = source === before.source ? before : next;
+      apply({ ...next, scriptDraft, notes }, { ...PAUSE_AND_DESELECT, firstVisit: source.kind === 'first', speed });
     },
     openSession: (restored) => {
       const speed = getKeptSpeed() ?? restored.scenario.view?.speed ?? null;
@@ -528,12 +530,19 @@ function editActions() {
       apply(revise(before ?? now, now), PAUSE_AND_DESELECT);
     },
     amendRun: (revise) => amend(revise(takeSnapshot()), PAUSE_AND_DESELECT),
+    editNotes: (notes, amends) => {
+      const apply = amends ? amend : commit;
+      apply({ ...takeSnapshot(), notes }, { hasStepped: appStore.getState().hasStepped });
+    },
     changeScenario: (change) => {
-      const { scenario, source } = appStore.getState();
+      const { scenario, source, notes } = appStore.getState();
       const changed = change(scenario);
       // A modified library scene becomes 'custom', because the scene's short link would open the unmodified version.
       const origin: ScenarioOrigin = source.kind === 'file' ? source : { kind: 'custom' };
-      commit(createInitialSnapshot(changed, origin, shellTexts()), { ...PAUSE_AND_DESELECT, firstVisit: false });
+      commit(
+        { ...createInitialSnapshot(changed, origin, shellTexts()), notes },
+        { ...PAUSE_AND_DESELECT, firstVisit: false },
+      );
     },
     applyActions: (...actions) => applyAtCursor(actions),
     repeat: (action, times) => applyAtCursor([action], times),

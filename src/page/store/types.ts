@@ -2,7 +2,7 @@ import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
-import type { LinkDebug, LinkScreen } from '#scenario/links/link-screen.ts';
+import type { LinkDebug, LinkNote, LinkScreen } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Language } from '#texts/index.ts';
@@ -60,6 +60,8 @@ export interface ScenarioOriginParams {
   custom: {
     /** Set once the user has changed it in the scene editor. */
     readonly isDraft?: true;
+    /** Set if the draft adds to a run that has come by link. */
+    readonly isReply?: true;
     readonly editOf?: SceneRef;
     readonly example?: ExampleRun;
     readonly replaced?: ReplacedRun;
@@ -192,6 +194,11 @@ export interface GuessesByStop {
   readonly [stopIndex: number]: number | readonly Address[];
 }
 
+/** A note that has come with the link, or that the user has written in *Share*. */
+export interface RunNote extends LinkNote {
+  readonly isOwn?: true;
+}
+
 /** The state that undo restores. References suffice, because navigating never modifies a timeline. */
 export interface UndoSnapshot {
   readonly scenario: Scenario;
@@ -214,6 +221,8 @@ export interface UndoSnapshot {
    * the stop at which the answer was revealed.
    */
   readonly dismissedStop: number | null;
+  /** Oldest first. They belong to all branches, and stay until another scenario opens. */
+  readonly notes: readonly RunNote[];
 }
 
 /** The app state rebuilt from a stored session. */
@@ -230,6 +239,8 @@ export interface AppActions {
   readonly reviseRun: (revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot, amends: boolean) => void;
   /** Changes the run without an undo step or a history entry. */
   readonly amendRun: (revise: (now: UndoSnapshot) => UndoSnapshot) => void;
+  /** Replaces the notes as one undo step. With `amends`, it goes on with the latest step. */
+  readonly editNotes: (notes: readonly RunNote[], amends: boolean) => void;
   readonly play: () => void;
   readonly pause: () => void;
   readonly setSpeed: (speed: number | null) => void;

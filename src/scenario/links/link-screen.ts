@@ -94,13 +94,15 @@ export const linkScreenSchema = objectSchema({
   ),
 });
 
+const cursorSchema = objectSchema({ step: count, atUs: integerSchema(0, MAX_OFFSET_US), tie: v.exactOptional(count) });
+
 /** The run that a what-if has left. The link's own run is the what-if. */
 export const linkOriginalSchema = objectSchema({
   run: v.union([objectSchema({ scene: textSchema(64), variant: v.nullable(textSchema(64)) }), scenarioPatchSchema]),
   /** The last step that both runs share. */
   forkStep: count,
   /** Where the way back leads, and the `stateHash` there. */
-  cursor: objectSchema({ step: count, atUs: integerSchema(0, MAX_OFFSET_US), tie: v.exactOptional(count) }),
+  cursor: cursorSchema,
   fingerprint: textSchema(16),
 });
 
@@ -126,6 +128,16 @@ export const linkDebugSchema = objectSchema({
   watches: listSchema(MAX_QUERIES, querySource),
 });
 
+export const MAX_NOTES = 10;
+export const MAX_NOTE_LENGTH = 500;
+
+/** What the senders have written, oldest first. The `stateHash` at a note's moment tells which runs have that moment. */
+export const linkNotesSchema = listSchema(
+  MAX_NOTES,
+  objectSchema({ text: textSchema(MAX_NOTE_LENGTH), cursor: cursorSchema, fingerprint: textSchema(16) }),
+);
+
+export type LinkNote = v.InferOutput<typeof linkNotesSchema>[number];
 export type LinkDebug = v.InferOutput<typeof linkDebugSchema>;
 export type LinkOriginal = v.InferOutput<typeof linkOriginalSchema>;
 export type LinkScreen = v.InferOutput<typeof linkScreenSchema>;

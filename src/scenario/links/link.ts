@@ -16,9 +16,11 @@ import { type ParsedScenario, validateScenario } from '../validate.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
 import {
   type LinkDebug,
+  type LinkNote,
   type LinkOriginal,
   type LinkScreen,
   linkDebugSchema,
+  linkNotesSchema,
   linkOriginalSchema,
   linkScreenSchema,
 } from './link-screen.ts';
@@ -99,6 +101,7 @@ export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | Handwr
   /** What the link says about the screen. If that part is damaged, the run still opens. */
   readonly screen?: LinkScreen | 'damaged';
   readonly debug?: LinkDebug | 'damaged';
+  readonly notes?: readonly LinkNote[] | 'damaged';
 };
 
 export function isLinkTooLong(address: string): boolean {
@@ -191,19 +194,27 @@ export function appendLinkOriginal(hash: string, original: LinkOriginal, compres
   return appendPart(hash, 'original', original, compression);
 }
 
-/** Removes that parameter from a generated link, for where every character counts. */
-export function withoutLinkOriginal(link: string): string {
-  return link.replace(/(#\/run\/v[\w.?=-]+)([?&])original=[\w-]+(&?)/, (_, run: string, sign: string, more: string) =>
-    more === '' ? run : run + sign,
-  );
-}
-
-/** Appends the `debug` parameter. It must be the first part, since released versions reject much text after the others. */
+/** Appends the `debug` parameter. It must precede `original` and `show`, after which released versions reject much text. */
 export function appendLinkDebug(hash: string, debug: LinkDebug, compression: Compression): Promise<string> {
   return appendPart(hash, 'debug', debug, compression);
 }
 
-type PartName = 'debug' | 'original' | 'show';
+/** Appends the `notes` parameter, unless there are none. It must be the first part, for the same reason. */
+export async function appendLinkNotes(
+  hash: string,
+  notes: readonly LinkNote[],
+  compression: Compression,
+): Promise<string> {
+  return notes.length === 0 ? hash : appendPart(hash, 'notes', notes, compression);
+}
+
+type PartName = 'notes' | 'debug' | 'original' | 'show';
+
+/** Removes a parameter from a generated link. */
+export function withoutLinkPart(link: string, name: PartName): string {
+  const part = new RegExp(`(#/(?:run|list|scene)/.*?)([?&])${name}=[\\w-]+(&?)`);
+  return link.replace(part, (_, run: string, sign: string, more: string) => (more === '' ? run : run + sign));
+}
 
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
   const json = canonicalJson((await withPackedCode(value)) as Json);
@@ -309,13 +320,15 @@ export async function* parseLinkIncrementally(
   if (hash.length > MAX_DECODED_LENGTH) return failWithLinkProblem('tooLarge');
 
   const [beforeScreen, screen] = splitOffPart(hash, 'show');
-  const [run, afterRun] = splitOffPart(beforeScreen, 'debug');
-  const [debug, original] = splitAtPart(afterRun ?? '', 'original') ?? [afterRun];
+  const [beforeOriginal, original] = splitOffPart(beforeScreen, 'original');
+  const [beforeDebug, debug] = splitOffPart(beforeOriginal, 'debug');
+  const [run, notes] = splitOffPart(beforeDebug, 'notes');
 
   const parsed = yield* parseRunAndMoment(original === undefined ? run : `${run}?original${original}`, compression);
   if (!parsed.ok) return parsed;
 
   let link = parsed.value;
+  if (notes !== undefined) link = { ...link, notes: await parsePart(notes, linkNotesSchema, compression) };
   if (debug !== undefined) link = { ...link, debug: await parsePart(debug, linkDebugSchema, compression) };
   if (screen !== undefined) link = { ...link, screen: await parsePart(screen, linkScreenSchema, compression) };
   return ok(link);

@@ -201,6 +201,11 @@ export const dialogs = {
     delete: 'Delete',
     confirmDelete: 'Really delete?',
   },
+  leftOutActions: {
+    notice: (count: number) => `This what-if leaves out ${count} later ${count === 1 ? 'action' : 'actions'}.`,
+    keep: (count: number): string => (count === 1 ? 'Keep it' : 'Keep them'),
+  },
+
   share: {
     title: 'Share this moment',
     link: 'Link',
@@ -213,7 +218,30 @@ export const dialogs = {
     save: 'Save as a file',
     open: 'Open a file',
     failed: 'The link could not be created. Save a file instead.',
-    includesNotes: 'This link includes your notes. The link for students does not.',
+    includesNotes: 'This link includes your speaker notes. The link for students does not.',
+    notes: {
+      region: 'Notes',
+      add: 'Add a note (optional)',
+      addReply: 'Your reply (optional)',
+      example: 'Ask a question, or say what to look at',
+      own: 'Your note',
+      latest: 'Sender’s note',
+      earlier: 'Earlier note',
+      showEarlier: (count: number) => `${count} earlier`,
+      goTo: (ms: number) => `Go to ${ms} ms`,
+      here: 'This moment',
+      elsewhere: 'From another run',
+      reply: 'Reply',
+      hide: 'Hide the notes',
+      remove: 'Remove',
+      removeNote: (number: number) => `Remove note ${number}`,
+      atLengthLimit: (limit: number) => `A note can have up to ${limit} characters. Anything beyond that is cut off.`,
+      atCountLimit: (limit: number) => `A link can carry up to ${limit} notes. Remove one to add yours.`,
+      notInFile: 'Only the link carries the notes. A file leaves them out.',
+      notInQrCode: 'The QR code leaves out the notes.',
+      tooLong:
+        'This link is longer than 2,000 characters, and some programs truncate long links. A file is safer, but it leaves out the notes.',
+    },
     fileOrText: 'Scenario file or Markdown',
     page: {
       title: 'Share this page',

@@ -40,7 +40,7 @@ export type Input =
   | { readonly kind: 'setSeed'; readonly seed: number }
   | { readonly kind: 'press'; readonly key: (typeof KEYS | typeof STEP_KEYS)[number] }
   | { readonly kind: 'act' | 'drop' | 'override' | 'drag' | 'clickLine' | 'seek' | 'answer'; readonly pick: number }
-  | { readonly kind: 'removeLine' | 'follow' | 'breakpoint' | 'watch'; readonly pick: number }
+  | { readonly kind: 'removeLine' | 'follow' | 'breakpoint' | 'watch' | 'note'; readonly pick: number }
   | { readonly kind: 'showCode' | 'backToRaft' | 'nextHit' | 'showTest' }
   | { readonly kind: 'togglePreVote' | 'play' | 'present' | 'addQuestion' }
   | { readonly kind: 'switch'; readonly to: (typeof WORKSPACES)[number] }
@@ -73,6 +73,7 @@ export const INPUTS: readonly fc.Arbitrary<Input>[] = [
   ...(['act', 'drop', 'override', 'drag', 'clickLine', 'seek', 'answer'] as const).map(withPick),
   fc.constantFrom<Input>({ kind: 'play' }, { kind: 'addQuestion' }),
   withPick('removeLine'),
+  withPick('note'),
   fc.oneof(...(['follow', 'breakpoint', 'watch'] as const).map(withPick)),
   fc.constantFrom<Input>({ kind: 'showCode' }, { kind: 'backToRaft' }, { kind: 'nextHit' }, { kind: 'showTest' }),
   fc.constantFrom(...WORKSPACES).map((to) => ({ kind: 'switch', to })),

@@ -19,14 +19,17 @@ import { switchWorkspace, type Workspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts';
 import { getAnswerKeyHandler } from '#page/scene/quiz.ts';
+import { createNoteAtCursor, goToNote, locateNotes } from '#page/sharing/note-moments.ts';
 import { ActionEdit } from '#page/store/branches/action-edit.ts';
 import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '#page/store/command.ts';
+import { isShownToOthers } from '#page/store/current-run.ts';
 import { findMovableLine, isEditorShown } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { closeRoute, openRoute, parseRouteHash } from '#page/store/view/route.ts';
 import { followServers } from '#page/store/view/view-actions.ts';
 import { parseQuery } from '#scenario/conditions/compile.ts';
+import { MAX_NOTES } from '#scenario/links/link-screen.ts';
 import { serverCount } from '#scenario/types.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { findMovable, planMove } from '#timeline/editing/move.ts';
@@ -171,6 +174,21 @@ function setUpDebugger(kind: 'follow' | 'breakpoint' | 'watch', pick: number): v
   else if ('query' in watch) setWatches(app().watches.length === 0 ? [watch.query] : []);
 }
 
+/** Mostly writes a note. Otherwise removes one, or goes to the moment of one. */
+function handleNotes(pick: number): void {
+  const state = app();
+  if (isShownToOthers(state)) return;
+
+  const { notes, branches, editNotes } = state;
+  const note = choose(notes, Math.floor(pick / 4));
+  if (note === undefined || (pick % 4 < 2 && notes.length < MAX_NOTES))
+    return editNotes([...notes, createNoteAtCursor(`Note ${pick}: <为什么>?`)], false);
+  if (pick % 4 === 2) return editNotes(notes.toSpliced(notes.indexOf(note), 1), false);
+
+  const [branchId = null] = runToCompletion(locateNotes([note], branches));
+  if (branchId !== null) goToNote(note, branchId);
+}
+
 /** The other inputs wait for the history, or for a rest in the typing. */
 type InstantInput = Exclude<Input, { kind: 'open' | 'clickLink' | 'type' | 'reload' | 'back' | 'forward' }>;
 
@@ -216,6 +234,8 @@ function playAtOnce(input: InstantInput): void {
     case 'breakpoint':
     case 'watch':
       return setUpDebugger(input.kind, input.pick);
+    case 'note':
+      return handleNotes(input.pick);
     case 'addQuestion':
       return addStopAtCursor(true);
   }

@@ -61,7 +61,8 @@ class InputCommand implements fc.AsyncCommand<Model, Tab> {
     if (JSON.stringify(now) === JSON.stringify(before)) return;
 
     expectVerdictsOfShownRun();
-    const isEdited = EDITS.includes(kind) && (now.work !== before.work || now.text !== before.text);
+    const isRunEdited = EDITS.includes(kind) && (now.work !== before.work || now.text !== before.text);
+    const isEdited = isRunEdited || (kind === 'note' && now.linkNotes !== before.linkNotes);
     // The scene editor first closes the script editor or the presentation, and a change of view is no undo step.
     const changesView = kind === 'addQuestion' && (before.text !== null || before.mode !== now.mode);
     if (isEdited && !changesView) expectUndoRestores(before, now);

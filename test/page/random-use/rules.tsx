@@ -9,7 +9,7 @@ import { buildHeadline } from '#page/headline/headline-content.ts';
 import { getPlaylistLinkView } from '#page/scene/playlist.ts';
 import { isAtSceneEnd } from '#page/scene/presenting.ts';
 import { getSharedDebug, toLinkDebug } from '#page/sharing/link-debug.ts';
-import { buildShareUrl } from '#page/sharing/share.ts';
+import { buildShareUrl, getSharedNotes } from '#page/sharing/share.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getCurrentRun, hasStops } from '#page/store/current-run.ts';
@@ -74,6 +74,7 @@ export function observe() {
     mode: app().view.mode,
     form: app().sceneEditor,
     debug: toLinkDebug(app()),
+    linkNotes: app().notes,
   };
 }
 
@@ -120,7 +121,7 @@ function readLinkedScreen() {
   if (route !== null) return { route };
 
   const { line: _, ...moment } = readMoment();
-  const position = { ...moment, debug: getSharedDebug(app()) };
+  const position = { ...moment, debug: getSharedDebug(app()), notes: getSharedNotes(app(), {}) };
   // A changed scene arrives as a run of its own, outside the course.
   const isUnchangedScene = app().source.kind === 'scene' && app().branches.length === 1;
   return isUnchangedScene ? { route, ...position, ...getPlaylistLinkView(app()) } : { route, ...position };

@@ -13,7 +13,7 @@ import { buildShareUrl } from '#page/sharing/share.ts';
 import { lineBreakpointsPort } from '#page/store/ports.ts';
 import { resizeViewport } from '#page/store/view/page-actions.ts';
 import { followServers } from '#page/store/view/view-actions.ts';
-import { appendLinkDebug, withoutLinkOriginal } from '#scenario/links/link.ts';
+import { appendLinkDebug, withoutLinkPart } from '#scenario/links/link.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -72,7 +72,7 @@ it('puts the part before those of released versions, and keeps the way back', as
   await tab.settle();
   const link = await share();
   expect(link).toMatch(/\?debug=[\w-]+&original=[\w-]+&show=[\w-]+$/);
-  expect(withoutLinkOriginal(link)).toMatch(/\?debug=[\w-]+&show=[\w-]+$/);
+  expect(withoutLinkPart(link, 'original')).toMatch(/\?debug=[\w-]+&show=[\w-]+$/);
 
   await tab.load(`${link.replaceAll('&', '&amp;')}).`);
   returnToOriginal();

@@ -8,7 +8,7 @@ import { editActions } from '#page/store/branches/action-edit.ts';
 import { openVariant } from '#page/store/branches/variants.ts';
 import { findReceivedOriginal, getCurrentRun } from '#page/store/current-run.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { appendLinkOriginal, parseLink, withoutLinkOriginal } from '#scenario/links/link.ts';
+import { appendLinkOriginal, parseLink, withoutLinkPart } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, renderDialog, seekToMs, timeline, world } from '../page.tsx';
@@ -96,7 +96,7 @@ it('leaves the way back out of QR codes and frames, and keeps the screen', async
   const hash = await buildLinkHash();
   expect(hash).toMatch(/^#\/run\/v1\.[\w.-]+\?original=[\w-]+&show=[\w-]+$/);
   expect(await buildLinkHash({ mode: 'embed' })).not.toContain('original=');
-  expect(withoutLinkOriginal(hash)).toBe(hash.replace(/original=.*&/, ''));
+  expect(withoutLinkPart(hash, 'original')).toBe(hash.replace(/original=.*&/, ''));
 
   app().select(null);
   await renderDialog({ kind: 'share' }, en.dialogs.share.title);
@@ -120,7 +120,7 @@ it('opens the what-if alone if its original is cut off, unknown or runs differen
   const hash = await buildLinkHash();
   const withScene = (scene: string): Promise<string> => {
     const original = { run: { scene, variant: null }, forkStep: 3, cursor: { step: 3, atUs: 0 }, fingerprint: '0' };
-    return appendLinkOriginal(withoutLinkOriginal(hash), original, deflateCompression);
+    return appendLinkOriginal(withoutLinkPart(hash, 'original'), original, deflateCompression);
   };
 
   for (const damaged of [hash.slice(0, -20), await withScene('of-tomorrow'), await withScene('first-election')]) {

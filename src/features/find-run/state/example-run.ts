@@ -86,7 +86,8 @@ export function replaceRunByExample(
       },
     };
 
-    const example = { ...opened, source, cursor: { step, atUs: timeline.index.atUs(step) } };
+    const notes = exercise === getCodeExercise(now) ? now.notes : [];
+    const example = { ...opened, source, notes, cursor: { step, atUs: timeline.index.atUs(step) } };
     return isDetour ? withDetour(now, example, title) : example;
   }, false);
   state.seekStep(step);

@@ -1,7 +1,7 @@
 import { usToMs } from '#base/time.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
-import { buildScenarioLinkHash, seekToLinkPosition, waitForSeekToFinish } from '#page/sharing/share.ts';
+import { buildScenarioLinkHash, getSharedNotes, seekToLinkPosition, waitForSeekToFinish } from '#page/sharing/share.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
@@ -186,7 +186,7 @@ export function buildReadableTaskHash(state: AppState, name: string, until?: num
 export async function buildTaskAttemptHash(name: string, view: LinkViewOptions): Promise<string> {
   const state = appStore.getState();
   const hash = buildReadableTaskHash(state, name);
-  if (hash === null) return buildScenarioLinkHash({ ...view, task: name });
+  if (hash === null || getSharedNotes(state, view).length > 0) return buildScenarioLinkHash({ ...view, task: name });
   const { step, atUs } = appStore.playhead.position();
   const isAtEvent = atUs === currentTimeline(state).index.atUs(step);
   const moment = isAtEvent ? `event=${step}` : `at=${usToMs(atUs)}ms`;

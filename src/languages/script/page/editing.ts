@@ -124,7 +124,7 @@ function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   if (isSaved || getCurrentRun(version).kind === 'scene') {
     const editOf = getCurrentRun(version).kind === 'script' ? getSourceSceneRef(version.source) : null;
     const source: ScenarioOrigin = editOf === null ? EDITED : { kind: 'custom', editOf };
-    return { ...createInitialSnapshot(scenario, source, shell), scriptDraft: text };
+    return { ...createInitialSnapshot(scenario, source, shell), scriptDraft: text, notes: snapshot.notes };
   }
 
   // The guesses belong to the questions of the earlier text.

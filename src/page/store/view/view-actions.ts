@@ -3,6 +3,7 @@ import type { ColumnChoices } from '#picture/logs/table-types.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
+import type { RunNote } from '../types.ts';
 import { type PaneChoice, PLAIN_PICTURE } from './pane-choice.ts';
 import type { FeatureViewField, ViewState } from './view.ts';
 import type { JumpSubject, QueryKind } from './view-types.ts';
@@ -151,4 +152,9 @@ export function setLegendOpen(isLegendOpen: boolean): void {
 export function jumpToStep(step: number, subject: JumpSubject | null = null): void {
   appStore.setState(({ jumpCount }) => ({ jumpCount: jumpCount + 1, lastJump: { step, subject }, selection: null }));
   appStore.getState().seekStep(step);
+}
+
+/** Adds a link's notes to the run that it has opened, without an undo step. */
+export function showLinkedNotes(notes: readonly RunNote[]): void {
+  appStore.setState({ notes });
 }

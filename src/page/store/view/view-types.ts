@@ -47,7 +47,7 @@ export interface DialogParams {
   partition: object;
   settings: object;
   /** `build` is the step of Build Raft that the link names, in place of the open one. */
-  share: { readonly build?: string };
+  share: { readonly build?: string; readonly isReply?: true };
   present: object;
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };

@@ -1,0 +1,41 @@
+import { getTexts } from '#texts/index.ts';
+import { canReplayAfter } from '#timeline/editing/edit.ts';
+import { editActions } from '../store/branches/action-edit.ts';
+import { getCurrentRun } from '../store/current-run.ts';
+import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import type { AppState } from '../store/types.ts';
+
+/**
+ * Call this after acting in the past. Says that the new what-if lacks the later actions of the run `before`, and offers to
+ * keep them. The rest of a scene or a script is not the user's, and has a way back of its own.
+ */
+export function reportLeftOutActions(before: AppState): void {
+  const state = appStore.getState();
+  const earlier = currentTimeline(before);
+  const { name, parent, forkStep, timeline } = currentBranch(state);
+  const isOwnRun = ['free', 'whatIf'].includes(getCurrentRun(before).kind) && !before.firstVisit;
+  if (!isOwnRun || parent !== before.branchId) return;
+
+  const kept = new Set(timeline.spec.actions.map(({ action }) => action));
+  const leftOut = earlier.spec.actions.filter(({ action, off }) => off !== true && !kept.has(action));
+  if (leftOut.length === 0) return;
+
+  const keep = (): void => {
+    const known = new Set(earlier.spec.actions);
+    const added = timeline.spec.actions.filter((placed) => !known.has(placed));
+    // An action that is placed by its step keeps its time only if the run has got there.
+    for (const { place } of leftOut)
+      if ('afterStep' in place) earlier.extendTo({ steps: place.afterStep, maxSteps: MAX_SYNC_SEEK_STEPS });
+
+    state.undo();
+    editActions(new Map(), name, added);
+  };
+
+  const labels = getTexts(state.language).dialogs.leftOutActions;
+  state.setNotice({
+    kind: 'info',
+    text: labels.notice(leftOut.length),
+    holds: () => appStore.getState().editId === state.editId,
+    ...(canReplayAfter(earlier, forkStep) && { action: { label: labels.keep(leftOut.length), run: keep } }),
+  });
+}

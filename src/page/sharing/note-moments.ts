@@ -1,0 +1,71 @@
+import { createWeakCache } from '#base/memoize.ts';
+import type { Work } from '#base/work.ts';
+import { stateHash, stateHashIncrementally } from '#engine/cluster/encode.ts';
+import type { World } from '#engine/cluster/types.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
+import { compareCursors } from '#timeline/stop-finder.ts';
+import { Timeline } from '#timeline/timeline.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
+import { clampCursorToRun, extendTimeline } from '../store/playback/playhead.ts';
+import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
+import type { Branch, RunNote } from '../store/types.ts';
+
+/**
+ * Ties a note to its moment. A note names no branch, since a reply may add a what-if or lose one. Any run with
+ * the same state at the same event and time will do.
+ */
+
+const cacheHash = createWeakCache<World, string>();
+
+/** Each keystroke makes a new note, and long logs are slow to hash. */
+function hashWorld(world: World): string {
+  return cacheHash(world, [], () => stateHash(world));
+}
+
+/** Pauses, so that the link opens at the note's moment. */
+export function createNoteAtCursor(text: string): RunNote {
+  appStore.getState().pause();
+  const state = appStore.getState();
+  return { text, cursor: state.cursor, fingerprint: hashWorld(getWorldAtCursor(state)), isOwn: true };
+}
+
+/** The user's latest note can be edited for as long as the run stays at its moment. */
+export function findEditableNote(): RunNote | null {
+  const state = appStore.getState();
+  const note = state.notes.at(-1);
+  if (note?.isOwn !== true || state.playing || compareCursors(note.cursor, state.cursor) !== 0) return null;
+  return note.fingerprint === hashWorld(getWorldAtCursor(state)) ? note : null;
+}
+
+/** Returns for each note the id of the first of these branches that has its moment, or null. */
+export function* locateNotes(
+  notes: readonly LinkNote[],
+  branches: readonly Branch[],
+): Work<(number | null)[], unknown> {
+  const found: (number | null)[] = notes.map(() => null);
+  for (const { id, timeline } of branches) {
+    // Looking ahead in the run itself would show its future on the timeline.
+    const copy = Timeline.of(timeline.spec);
+    for (const [index, note] of notes.entries()) {
+      const run = note.cursor.step <= timeline.steps ? timeline : copy;
+      if (found[index] === null && (yield* hasMoment(run, note))) found[index] = id;
+    }
+  }
+  return found;
+}
+
+function* hasMoment(run: Timeline, { cursor, fingerprint }: LinkNote): Work<boolean, unknown> {
+  const { step, atUs } = cursor;
+  if (step > run.steps) yield* extendTimeline(run, { steps: step, atUs });
+
+  const reached = clampCursorToRun(run, cursor);
+  if (reached.step !== step || reached.atUs !== atUs) return false;
+  return (yield* stateHashIncrementally(run.worldAt(step))) === fingerprint;
+}
+
+export function goToNote({ cursor }: LinkNote, branchId: number): void {
+  appStore.getState().switchBranch(branchId);
+
+  const timeline = currentTimeline(appStore.getState());
+  appStore.playhead.runTask(extendTimeline(timeline, { steps: cursor.step }), () => seekToCursor(cursor));
+}
