@@ -7,6 +7,7 @@ import { buildRaftFeature } from './build-raft/feature.tsx';
 import { debuggerFeature } from './debugger/feature.tsx';
 import { editorFeature } from './editor/feature.tsx';
 import { exportFeature } from './export/feature.tsx';
+import { faultsFeature } from './faults/feature.tsx';
 import { findRunFeature } from './find-run/feature.tsx';
 import { gradingFeature } from './grading/feature.tsx';
 import { learnFeature } from './learn/feature.tsx';
@@ -33,4 +34,5 @@ export const FEATURES: readonly Feature[] = [
   editorFeature,
   debuggerFeature,
   whyNotFeature,
+  faultsFeature,
 ];

@@ -142,7 +142,7 @@ function checkRecovery(
  * Returns the leader with the highest term, or null if there is none or a member of its configuration has a higher
  * term.
  */
-function findStableLeader(run: ClusterRun): Server | null {
+export function findStableLeader(run: Pick<World, 'hosts'>): Server | null {
   const leader = findCurrentLeader(run)?.raft;
   if (leader === undefined) return null;
   const { currentTerm, configuration } = leader;
@@ -156,7 +156,7 @@ function findStableLeader(run: ClusterRun): Server | null {
  * Compares only the last entries: by Log Matching, which the monitor checks, equal ends imply equal logs. Non-members
  * receive no entries and are ignored.
  */
-function haveEqualLogs(run: ClusterRun): boolean {
+export function haveEqualLogs(run: Pick<World, 'hosts'>): boolean {
   const leader = findStableLeader(run);
   const members = leader === null ? null : membersOf(leader.configuration);
   const [first, ...others] = listRaftStates(run).filter(({ id }) => members === null || members.includes(id));

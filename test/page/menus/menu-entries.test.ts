@@ -84,6 +84,7 @@ it('keeps the released keys of More, and offers its commands on the background t
   openDefaultRun({}, 500);
   const keys = listCommands(MORE, context()).flatMap((command) => command.keys?.map((key) => [key, command.id]) ?? []);
   expect(Object.fromEntries(keys)).toEqual({
+    F: 'randomFaults',
     V: 'splitVote',
     R: 'restartAll',
     S: 'snapshot',

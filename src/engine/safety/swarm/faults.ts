@@ -41,7 +41,7 @@ const WEIGHTS = [
   [3, 'unfreezeTimer'],
   [8, 'transfer'],
 ] as const;
-type WeightedFault = (typeof WEIGHTS)[number][1];
+export type WeightedFault = (typeof WEIGHTS)[number][1];
 
 /** A kind of fault in a swarm test. Configuration changes are sampled separately, by `sampleConfigurationChange`. */
 export type SwarmFault = WeightedFault | 'changeConfiguration';
@@ -57,7 +57,8 @@ export function sampleFault(
   return { fault, actions: faultActions(fault, run, spec, random) };
 }
 
-function faultActions(
+/** Samples the target of one kind of fault. */
+export function faultActions(
   fault: WeightedFault,
   run: ClusterRun,
   spec: ClusterSpec,

@@ -1,0 +1,80 @@
+import { useEffect } from 'react';
+import { isClient } from '#engine/simulation/types.ts';
+import { findActionRefusal } from '#page/commands/action-command.ts';
+import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { lazyModule } from '#page/loading/lazy-module.ts';
+import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '#page/store/command.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import type { Feature } from '#page/store/feature.ts';
+import { findLatestViolation, getWorldAtCursor, useAppState } from '#page/store/hooks.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
+import { currentBranch, currentTimeline } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
+import type { FaultOutcome } from './model/random-faults.ts';
+import { getFaultsLabels } from './texts/labels.ts';
+
+declare module '#page/store/types.ts' {
+  interface Branch {
+    /** Set in a what-if of random faults that violates no safety rule. */
+    readonly faultOutcome?: FaultOutcome;
+  }
+}
+
+const randomFaults = lazyModule(() => import('./let-faults-happen.ts'));
+const RetryOffer = lazyComponent(
+  () => import('./retry-offer.tsx'),
+  'rest',
+  () => null,
+);
+
+/** Lets things go wrong: a stretch of random faults, and the retry that follows a lost reply. */
+export const faultsFeature: Feature = {
+  slots: { card: CardSlot },
+  commands: (target, context) => {
+    const isInMore = target.kind === 'actions' && target.menu === 'improvise';
+    if ((!isInMore && target.kind !== 'cluster') || context.store.scenario.lesson !== undefined) return [];
+    return [{ ...createFaultsCommand(context), ...(isInMore && { keys: ['F'] }) }];
+  },
+  onArrowKey: (direction) => direction === 1 && randomFaults.peek()?.stepToOutcome() === true,
+  headline: (state) => randomFaults.peek()?.describeOutcome(state) ?? null,
+};
+
+function createFaultsCommand(context: CommandContext): UiCommand {
+  const { store, why } = context;
+  const labels = getFaultsLabels(store.language);
+  const reasonIfNot =
+    replayBlockedReason(context) ??
+    (getCurrentRun(store).kind === 'task' ? why.task : null) ??
+    findActionRefusal(context, [{ do: 'crash', server: 1 }]) ??
+    (findLatestViolation(store) === null ? null : labels.alreadyViolated);
+
+  const run = (): void => void randomFaults.load().then(({ letFaultsHappen }) => letFaultsHappen());
+  return createCommand('randomFaults', labels.letFaultsHappen, run, { reasonIfNot, contextMenu: 'full' });
+}
+
+/** A reload brings a what-if of random faults back without the code that ends it. */
+function useRandomFaultsCode(): void {
+  const isNeeded = useAppState((state) => currentBranch(state).faultOutcome !== undefined);
+  useEffect(() => {
+    if (isNeeded) void loadWithRetry('rest', randomFaults.load);
+  }, [isNeeded]);
+}
+
+/** Whether a message to a client can have been lost. Other runs do not load the search for such a reply. */
+function mayHaveLostReply(state: AppState): boolean {
+  const { kind, base } = getCurrentRun(state);
+  if ((kind !== 'free' && kind !== 'whatIf') || base === 'recording' || state.scenario.lesson !== undefined)
+    return false;
+
+  const { hosts, links } = getWorldAtCursor(state);
+  const leadsToClient = (index: number): boolean => isClient(hosts[index % hosts.length]?.address ?? 0);
+  return (
+    currentTimeline(state).appliedActions.some(({ action }) => action.do === 'drop' && isClient(action.message.to)) ||
+    links.some(({ cut, lossPpm }, index) => (cut || lossPpm > 0) && leadsToClient(index))
+  );
+}
+
+function CardSlot() {
+  useRandomFaultsCode();
+  return useAppState(mayHaveLostReply) && <RetryOffer />;
+}

@@ -1,0 +1,3 @@
+import { lostReply, randomFaults } from './faults.ts';
+
+export const messages = { lostReply, randomFaults };
