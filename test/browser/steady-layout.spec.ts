@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { author } from '#features/lecture/texts/en/author.ts';
 import { encodeRunLink } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '../english.ts';
@@ -130,6 +131,7 @@ test('the group of answers stays in place from a wrong guess to its feedback', a
 test('a field of the scene editor grows with its text, also in a browser without field-sizing', async ({ page }) => {
   await openPage(page, '');
   await runPaletteCommand(page, en.menus.author);
+  await page.getByRole('button', { name: author.addHere }).click();
   const field = page.locator('.author textarea').first();
   await field.evaluate((element) => element.style.setProperty('field-sizing', 'fixed'));
 

@@ -125,7 +125,11 @@ export function describeWhatIf(
     parent.timeline.spec.broken.some((rule) => !branch.timeline.spec.broken.includes(rule));
   const variants = listForks(state, original).filter((fork) => haveOtherSettings(...fork) || isFixed(fork));
   const own = listOwnActions(state, original);
-  const actions = [...variants.map(([{ name }]) => withSettings(name)), ...describeOwnActions(state, own, context)];
+  const settings = variants.map(([{ name }]) => name).join(texts.common.signs.part);
+  const actions = [
+    ...(variants.length > 0 ? [withSettings(settings)] : []),
+    ...describeOwnActions(state, own, context),
+  ];
 
   if (rules.length > 0) return toLine(bugs(rules, actions));
   if (actions.length > 0) return toLine(changes(actions));

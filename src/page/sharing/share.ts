@@ -150,8 +150,7 @@ async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCurso
   const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
   const { source } = id === state.branchId ? state : (setup ?? state);
   const isScene = ['scene', 'own'].includes(source.kind) && parent === null && hasOnlyOwnActions(own, timeline);
-  // Without a position, released versions take a scene's link for a handwritten one, and warn of its notes.
-  const atStart = position.step === 0 && position.offsetUs === 0 && getSharedNotes(state, view).length === 0;
+  const atStart = position.step === 0 && position.offsetUs === 0;
   // A scene link has no version, which a comparison with edited code needs.
   const comparesCode = getComparedBranches(state)?.some((each) => each.timeline.spec.code !== undefined) === true;
   const short =

@@ -3,7 +3,7 @@ export const lostReply = {
   offerRetry: (client: string) => `What if ${client} tries again?`,
   offerScan: 'What if the leader checks for duplicates?',
   /** The names of the two what-ifs. */
-  names: { retry: 'one retry', scanLog: 'a check for duplicates' },
+  names: { retry: 'one retry', scanLog: 'duplicate check' },
   ranTwice: (client: string, command: string, first: number, second: number) =>
     `${client} sent ${command} again, and it ran twice: as entry ${first} and as entry ${second}.`,
   ranOnce: (client: string, command: string, index: number) =>
