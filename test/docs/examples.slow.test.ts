@@ -71,6 +71,7 @@ const examples = PAGES.flatMap((page) => {
 /** The commands in running text that this file cannot run, each with the reason. */
 const NOT_RUN_FROM_TEXT: Readonly<Record<string, string>> = {
   'VERB --help': 'VERB is a placeholder.',
+  'check CLASS --step 5': 'CLASS is a placeholder.',
   'VERB FILE': 'VERB is a placeholder.',
   'run bug:NAME': 'NAME is a placeholder.',
   'experiment figure:9.5 --runs 10000': 'It takes minutes.',

@@ -1,14 +1,17 @@
 import { compileFunction } from 'node:vm';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { computeSafeLogIndex } from '#analysis/logs/entry-verdict.ts';
 import { couldWinElection } from '#analysis/logs/winners.ts';
 import { evaluateProtocolQuery } from '#analysis/questions/answer.ts';
-import { assert } from '#base/assert.ts';
+import { buildClientHistory } from '#engine/safety/history.ts';
+import { checkLinearizable } from '#engine/safety/linearizability.ts';
+import { assert, at } from '#base/assert.ts';
 import { formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
 import { encodeMessage } from '#engine/cluster/encode.ts';
 import { getFactFields } from '#engine/cluster/fact-fields.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClientMember, ClusterHost, ServerMember, World } from '#engine/cluster/types.ts';
-import { type Address, isClient } from '#engine/simulation/types.ts';
+import { type Address, isClient, type NetworkLink } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Log } from '#raft/log.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
@@ -19,6 +22,7 @@ import type { RunEvent, SceneRun } from './scene-run.ts';
 
 type Condition = () => unknown;
 type Pattern = { readonly [field: string]: unknown };
+type MessagePattern = [from: HostView | null, to: HostView | null, type?: string | RegExp, fields?: Pattern];
 
 /** The moment at which a claim is being evaluated. `earlier`, `later` and the like move it for their condition. */
 class Cursor {
@@ -174,10 +178,20 @@ class ServerView extends HostView {
     return this.host.writes.length;
   }
 
+  get leaseUntil() {
+    const { raft } = this.member;
+    return raft.role === 'leader' ? raft.rounds.leaseUntilUs / 1000 : 0;
+  }
+
+  get clockRate() {
+    return getClockRate(this.host.clock) / NOMINAL_CLOCK_RATE_PPM;
+  }
+
   get disk() {
     const { disk } = this.host;
-    if (disk === null) return { term: 0, votedFor: null, lastIndex: 0 };
-    return { term: disk.currentTerm, votedFor: formatHost(disk.votedFor), lastIndex: disk.log.lastIndex };
+    if (disk === null) return { term: 0, votedFor: null, firstIndex: 1, lastIndex: 0 };
+    const { currentTerm: term, votedFor, log } = disk;
+    return { term, votedFor: formatHost(votedFor), firstIndex: log.baseIndex + 1, lastIndex: log.lastIndex };
   }
 
   termAt(index: number): number | null {
@@ -271,13 +285,7 @@ function matches(value: unknown, pattern: unknown): boolean {
 }
 
 /** In a message pattern, `entries` is their number. Null stands for any sender or receiver. */
-function matchesMessage(
-  message: Pattern,
-  from: HostView | null,
-  to: HostView | null,
-  type?: string | RegExp,
-  fields?: Pattern,
-) {
+function matchesMessage(message: Pattern, [from, to, type, fields]: MessagePattern): boolean {
   const entries = (message['entries'] as readonly unknown[] | undefined)?.length ?? 0;
   const pattern = { ...(from && { from }), ...(to && { to }), ...(type && { type }), ...fields };
   return matches({ ...message, entries }, pattern);
@@ -328,8 +336,14 @@ function createEventNames(cursor: Cursor, previousStep: number) {
   const listPast = (type: string, pattern?: Pattern): RunEvent[] =>
     listEvents(type, pattern).filter(({ step }) => step <= cursor.step);
   const countMessages =
-    (eventType: string) => (from: HostView | null, to: HostView | null, type?: string | RegExp, fields?: Pattern) =>
-      listPast(eventType).filter((event) => matchesMessage(event['message'] as Pattern, from, to, type, fields)).length;
+    (eventType: string) =>
+    (...pattern: MessagePattern) =>
+      listPast(eventType).filter((event) => matchesMessage(event['message'] as Pattern, pattern)).length;
+  const countInFlight = (...pattern: MessagePattern): number =>
+    messagesInFlight(cursor.world).filter(({ from, to, held, message }) => {
+      const route = { from: formatAddress(from), to: formatAddress(to), held };
+      return matchesMessage({ ...encodeMessage(message), ...route }, pattern);
+    }).length;
 
   return {
     happened: (type: string, pattern?: Pattern) => listPast(type, pattern).length,
@@ -338,30 +352,30 @@ function createEventNames(cursor: Cursor, previousStep: number) {
     willHappen: (type: string, pattern?: Pattern) =>
       listEvents(type, pattern).filter(({ step }) => step > cursor.step).length,
     timeOf: (type: string, pattern?: Pattern) => (listPast(type, pattern).at(-1)?.atUs ?? Number.NaN) / 1000,
-    sent: countMessages('MessageSent'),
+    // A scene can start with messages in flight, which no event has sent.
+    sent: (...pattern: MessagePattern) =>
+      countMessages('MessageSent')(...pattern) + cursor.readAt(0, () => countInFlight(...pattern)),
     received: countMessages('MessageReceived'),
     lost: countMessages('MessageLost'),
-    inFlight: (from: HostView | null, to: HostView | null, type?: string | RegExp, fields?: Pattern) =>
-      messagesInFlight(cursor.world).filter((envelope) => {
-        const route = { from: formatAddress(envelope.from), to: formatAddress(envelope.to), held: envelope.held };
-        return matchesMessage({ ...encodeMessage(envelope.message), ...route }, from, to, type, fields);
-      }).length,
+    inFlight: countInFlight,
   };
 }
 
 function createClusterNames(cursor: Cursor) {
   const { timeline } = cursor.run;
-  const isCut = (from: Address, to: Address): boolean => {
+  const getLink = (from: Address, to: Address): NetworkLink => {
     const { hosts, links } = cursor.world;
     const indexOf = (host: Address): number => hosts.findIndex(({ address }) => address === host);
-    return links[indexOf(from) * hosts.length + indexOf(to)]?.cut === true;
+    return at(links, indexOf(from) * hosts.length + indexOf(to));
   };
+  const isCut = (from: Address, to: Address): boolean => getLink(from, to).cut;
   const queryProtocol = (what: 'order' | 'lamport' | 'vector') => (about: string) =>
     evaluateProtocolQuery(timeline, cursor.step, what, about);
 
   return {
     cut: (from: HostView, to: HostView) => isCut(from.address, to.address),
     connected: (a: HostView, b: HostView) => !isCut(a.address, b.address) && !isCut(b.address, a.address),
+    latency: (from: HostView, to: HostView) => getLink(from.address, to.address).highUs / 1000,
     anyCut: () => cursor.world.links.some(({ cut }) => cut),
     sameLog: (a: ServerView, b: ServerView) => a.lastIndex === b.lastIndex && a.lastTerm === b.lastTerm,
     couldWin: ({ address }: HostView) => couldWinElection(new ClusterView(timeline.spec, cursor.world), address),
@@ -369,6 +383,10 @@ function createClusterNames(cursor: Cursor) {
       computeSafeLogIndex({ spec: timeline.spec, world: cursor.world, committed: null }, address),
     violated: (rule?: string) =>
       timeline.violations.some(({ step, invariant }) => step <= cursor.step && (rule ?? invariant) === invariant),
+    linearizable: () => {
+      const clients = cursor.world.hosts.flatMap(({ state }) => (state.kind === 'client' ? state : []));
+      return checkLinearizable(buildClientHistory(clients)).verdict === 'linearizable';
+    },
     order: queryProtocol('order'),
     lamport: queryProtocol('lamport'),
     vector: queryProtocol('vector'),
