@@ -38,10 +38,7 @@ export function findEditableNote(): RunNote | null {
 }
 
 /** Returns for each note the id of the first of these branches that has its moment, or null. */
-export function* locateNotes(
-  notes: readonly LinkNote[],
-  branches: readonly Branch[],
-): Work<(number | null)[], unknown> {
+export function* locateNotes(notes: readonly LinkNote[], branches: readonly Branch[]): Work<(number | null)[]> {
   const found: (number | null)[] = notes.map(() => null);
   for (const { id, timeline } of branches) {
     // Looking ahead in the run itself would show its future on the timeline.
@@ -54,7 +51,7 @@ export function* locateNotes(
   return found;
 }
 
-function* hasMoment(run: Timeline, { cursor, fingerprint }: LinkNote): Work<boolean, unknown> {
+function* hasMoment(run: Timeline, { cursor, fingerprint }: LinkNote): Work<boolean> {
   const { step, atUs } = cursor;
   if (step > run.steps) yield* extendTimeline(run, { steps: step, atUs });
 
