@@ -100,7 +100,7 @@ async function photographStops(page: Page, siteUrl: string, name: string): Promi
 }
 
 async function saveSheets(browser: Browser, name: string, pictures: readonly CaptionedPicture[]): Promise<void> {
-  const columns = width > height ? 2 : PICTURES_PER_SHEET;
+  const columns = width > height ? Math.min(2, pictures.length) : PICTURES_PER_SHEET;
   for (let first = 0; first < pictures.length; first += PICTURES_PER_SHEET) {
     const path = join(options.out, `${name.replace('/', '.')}-${first / PICTURES_PER_SHEET + 1}.png`);
     await savePictureSheet(browser, pictures.slice(first, first + PICTURES_PER_SHEET), columns, path);
