@@ -127,7 +127,10 @@ class Planner {
     const run = this.open();
     const isCut = run.links.some(({ cut }) => cut);
     const isNeeded = (action: ClusterAction): boolean => action.do !== 'setLink' && (action.do !== 'healAll' || isCut);
-    this.act(listRepairActions(this.run.spec, run).filter(isNeeded));
+    const repairs = listRepairActions(this.run.spec, run).filter(isNeeded);
+    if (repairs.length === 0) return;
+
+    this.act(repairs);
     this.wait(this.timeoutUs);
   }
 
