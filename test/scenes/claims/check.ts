@@ -40,7 +40,7 @@ function listFalseClaimsOfSection(name: string, run: SceneRun, section: Section,
 }
 
 /** Returns the step of the last stop before this section's own stop that shows an earlier moment, or 0. */
-export function findPreviousStep({ positions }: SceneRun, { stopIndex, moment }: Section): number {
+function findPreviousStep({ positions }: SceneRun, { stopIndex, moment }: Section): number {
   const steps = positions.slice(0, stopIndex ?? 0).map(({ asked }) => asked?.step ?? 0);
   return steps.findLast((step) => step < (moment?.step ?? 0)) ?? 0;
 }

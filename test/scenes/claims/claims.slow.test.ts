@@ -21,7 +21,7 @@ const run = new SceneRun({
 });
 const scene = { name: 'example', run, sections: listSections(run, undefined) };
 
-const annotate = (text, ...lines) =>
+const annotate = (text: string, ...lines: string[]) =>
   new Annotations(['=== example', '--- stop 1', `text: ${text}`, ...lines.map((line) => `  ${line}`)].join('\n'));
 const CLAIM = "claim who(s => s.has('x=1')) == 'S1 S2'";
 

@@ -90,9 +90,8 @@ function listAnswers(run: SceneRun, stop: StopJson, asked: number, decided: numb
 }
 
 function listLabels(focus: Pick<NonNullable<StopJson['focus']>, 'majorities'> | undefined): Passage[] {
-  return (focus?.majorities ?? []).flatMap(({ servers, label }) =>
-    label === undefined ? [] : { kind: 'label', text: `${servers.join(' ')}: ${label.en}` },
-  );
+  const majorities = focus?.majorities ?? [];
+  return majorities.map(({ servers, label }) => ({ kind: 'label', text: `${servers.join(' ')}: ${label.en}` }));
 }
 
 function toPassages(kind: PassageKind, text: TranslatedTextJson | string | undefined): Passage[] {

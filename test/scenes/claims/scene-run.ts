@@ -14,6 +14,7 @@ export interface RunEvent extends JsonRecord {
   readonly step: number;
   readonly atUs: number;
   readonly type: string;
+  readonly server: string | null;
 }
 
 /** A scene, simulated beyond its last stop. Its states and events are cached, because claims search through them. */
@@ -61,7 +62,7 @@ export class SceneRun {
 }
 
 /** A `say:` or `note:` is shown at the next line that was played, or else at the end. */
-function listScriptStops({ text, lines = [] }: NonNullable<Scenario['script']>): StopJson[] {
+function listScriptStops({ text, lines }: NonNullable<Scenario['script']>): StopJson[] {
   const { narration } = splitLines(text);
   const stops: StopJson[] = [];
   let notes: StopJson['notes'];

@@ -41,7 +41,7 @@ export function formatEvents(run: SceneRun, from: number, to: number): string[] 
 
   const items = told.map(({ event, text }, position) => {
     const isSameTime = told[position - 1]?.event.atUs === event.atUs;
-    const parts = [isSameTime ? null : event.atUs / 1000, event['server'], text];
+    const parts = [isSameTime ? null : event.atUs / 1000, event.server, text];
     return parts.filter((part) => part !== null).join(' ');
   });
   return items.length === 0 ? [] : [`events ${shorten(items, MAX_LISTED_EVENTS).join('; ')}`];
@@ -129,7 +129,7 @@ function formatMessage({ message, held, doomed }: ClusterEnvelope): string {
       return `votes ${message.voteGranted ? 'yes' : 'no'} in ${message.term}${fate}`;
     default: {
       const { type, ...fields } = encodeMessage(message);
-      return `${String(type)} ${formatValue(fields)}${fate}`;
+      return `${formatValue(type)} ${formatValue(fields)}${fate}`;
     }
   }
 }

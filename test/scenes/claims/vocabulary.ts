@@ -1,16 +1,16 @@
 import { compileFunction } from 'node:vm';
-import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { computeSafeLogIndex } from '#analysis/logs/entry-verdict.ts';
 import { couldWinElection } from '#analysis/logs/winners.ts';
 import { evaluateProtocolQuery } from '#analysis/questions/answer.ts';
-import { buildClientHistory } from '#engine/safety/history.ts';
-import { checkLinearizable } from '#engine/safety/linearizability.ts';
 import { assert, at } from '#base/assert.ts';
 import { formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
 import { encodeMessage } from '#engine/cluster/encode.ts';
 import { getFactFields } from '#engine/cluster/fact-fields.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClientMember, ClusterHost, ServerMember, World } from '#engine/cluster/types.ts';
+import { buildClientHistory } from '#engine/safety/history.ts';
+import { checkLinearizable } from '#engine/safety/linearizability.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { type Address, isClient, type NetworkLink } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Log } from '#raft/log.ts';
@@ -276,7 +276,7 @@ function rejectUnknownFields<T extends object>(view: T): T {
 
 /** A function or regular expression in a pattern tests its field, and an object is matched field by field. */
 function matches(value: unknown, pattern: unknown): boolean {
-  if (typeof pattern === 'function') return Boolean(pattern(value));
+  if (typeof pattern === 'function') return Boolean((pattern as (value: unknown) => unknown)(value));
   if (pattern instanceof RegExp) return pattern.test(String(value));
   if (pattern instanceof HostView) return value === pattern.toString();
   if (typeof pattern !== 'object' || pattern === null) return (value ?? null) === pattern;
@@ -403,8 +403,8 @@ export function evaluateClaim(claim: string, run: SceneRun, moment: RunCursor, p
     ...createClusterNames(cursor),
   };
 
-  const evaluate = compileFunction(`return (${claim});`, Object.keys(names));
-  const result: unknown = evaluate(...Object.values(names));
+  const evaluate = compileFunction(`return (${claim});`, Object.keys(names)) as (...values: unknown[]) => unknown;
+  const result = evaluate(...Object.values(names));
   assert(typeof result === 'boolean' || typeof result === 'number', 'a claim must be a condition or a count');
   return Boolean(result);
 }

@@ -111,7 +111,8 @@ function describeVote(
 
   if (granted) {
     const message = labels.voteRequest(term);
-    if (before.currentTerm === term) return votedFor === null ? { message, outcome: labels.noVoteRecorded(term) } : null;
+    if (before.currentTerm === term)
+      return votedFor === null ? { message, outcome: labels.noVoteRecorded(term) } : null;
     if (before.log.lastIndex > 0) return { outcome: labels.notAhead(name(candidate)) };
     return before.votedFor === null ? null : { message, outcome: labels.newVote(before.currentTerm, term) };
   }
