@@ -68,7 +68,7 @@ test('the end of the course asks the missed questions again, and keeps those tha
   await press(learnLabels.toRecap);
 
   await press(en.learn.askAgain(1));
-  await press('it can reach three servers');
+  await press('its side has three servers');
   await press(learnLabels.toRecap);
   await expect(page.locator('.place .primary')).toHaveText(en.learn.toPractise);
 });

@@ -67,7 +67,7 @@ it('names a sent command in a whole question', async () => {
 
 it.each([
   ['first-election', 2, /only a leader’s message/, 'voting for S1 restarts'],
-  ['two-leaders', 5, /^Both/, 'it can reach three servers'],
+  ['two-leaders', 5, /^Both/, 'its side has three servers'],
 ])('%s gives its verdict at the first pause after the answer', async (id, stops, wrong, correct) => {
   await openAt(id, stops);
   await userEvent.click(await screen.findByRole('button', { name: wrong }));
