@@ -17,6 +17,8 @@ interface ShowMessage extends Pick<AppState, 'playing' | 'speed' | 'hasStepped' 
   readonly kind: 'show';
   readonly session: SerializedSession;
   readonly display: OverlayState;
+  /** When the sender was last used, by the clock that both windows share. */
+  readonly usedAtMs: number;
 }
 
 type SyncMessage = ShowMessage | { readonly kind: 'hello' | 'frozen' };
@@ -45,6 +47,7 @@ export function syncPresentationWindows(): () => void {
   const send = (message: SyncMessage): void => channel.postMessage(message);
   const isSpeaker = !isAudienceWindow(appStore.getState());
   let leads = isSpeaker;
+  let usedAtMs = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const broadcast = (): void => {
@@ -56,7 +59,7 @@ export function syncPresentationWindows(): () => void {
     send(
       shown.frozen
         ? { kind: 'frozen' }
-        : { kind: 'show', session, playing, speed, hasStepped, playUntil, glide, display: shown },
+        : { kind: 'show', session, playing, speed, hasStepped, playUntil, glide, display: shown, usedAtMs },
     );
   };
   const scheduleBroadcast = (): void => {
@@ -68,8 +71,12 @@ export function syncPresentationWindows(): () => void {
   let isSynced = isSpeaker;
   const lead = (): void => {
     leads = isSpeaker || (isSynced && !appStore.getState().overlay.frozen);
+    if (leads) usedAtMs = Date.now();
   };
   channel.onmessage = ({ data }: MessageEvent<SyncMessage>) => {
+    // This message was on its way when the user turned to this window, and would undo their input.
+    if (data.kind === 'show' && leads && data.usedAtMs < usedAtMs) return scheduleBroadcast();
+
     leads = isSpeaker && data.kind === 'hello';
     if (leads) scheduleBroadcast();
     if (data.kind === 'frozen') updateOverlay({ frozen: true });
