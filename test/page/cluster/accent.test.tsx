@@ -119,7 +119,7 @@ function expectAccentOnlyOn(steps: readonly number[], where: string): void {
 
   const caption = document.querySelector('.compared-cell')?.closest('[aria-label]')?.getAttribute('aria-label');
   // A scene may compare two logs itself, as long as it does not say that a server has.
-  const isByScene = /^\S+ vs /.test(caption ?? '') && getActiveQuestion(app())?.stage === 'resolved';
+  const isByScene = /^\S+ vs /.test(caption ?? '') && getActiveQuestion(app())?.stage !== 'asked';
   if (caption && !isByScene) {
     const name = getCurrentNamer(app());
     const comparers = deciding

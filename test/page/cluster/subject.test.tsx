@@ -35,9 +35,10 @@ const readTable = (): string => read('.log-table').join();
 const open = (...lines: string[]): void => act(() => openText(lines.join('\n')));
 
 it('keeps the tally of the line’s candidate where not all fit', () => {
-  open('servers: A B C D E', 'A times out', 'B times out', 'C times out', 'D times out', 'E votes for A');
-  expect(readTable()).toContain('A, term 1');
-  expect(readTable()).not.toContain('B, term 1');
+  const timeouts = ['A', 'B', 'C', 'D'].map((server) => `${server} times out`);
+  open('servers: A B C D E', 'leader: E', 'E commits x=1', ...timeouts, 'E votes for A');
+  expect(readTable()).toContain('A, term 2');
+  expect(readTable()).not.toContain('B, term 2');
 });
 
 it('shows the election that a line is about, and not a read that has waited since before', () => {

@@ -108,7 +108,7 @@ const Row = memo(function Row({ row }: { readonly row: GradeRow }) {
       </td>
       <td>
         {work !== null && (
-          <Button aria-label={grading.openWork(name)} onClick={() => void openWork(row, name)}>
+          <Button variant="secondary" aria-label={grading.openWork(name)} onClick={() => void openWork(row, name)}>
             {grading.open}
           </Button>
         )}
