@@ -31,12 +31,16 @@ export function fillTemplate<const Text extends string>(
   return fillTemplateUnchecked(text, values);
 }
 
-/** Like `fillTemplate`, for templates whose values were type-checked where the template was chosen. */
+/**
+ * Like `fillTemplate`, for a template that is chosen at run time. A placeholder without a value stays as it is written:
+ * a gap could pass for a sentence with another meaning, and an exception would take the whole view down.
+ */
 export function fillTemplateUnchecked(text: string, values: TemplateValues): string {
   const filled = selectWording(text, 'isScripted' in values).replace(
     /\{(a )?(\w+)(?:(?:@([\w-]+))?:([^|}]*\|[^}]*))?\}/g,
-    (_, article: string | undefined, name: string, locale: string | undefined, forms: string | undefined) => {
-      const value = values[name] ?? '';
+    (placeholder, article: string | undefined, name: string, locale: string | undefined, forms: string | undefined) => {
+      const value = values[name] ?? null;
+      if (value === null) return placeholder;
       if (forms !== undefined) return selectPluralForm(value, forms.split('|'), locale ?? 'en');
       return article === undefined ? String(value) : `${/^[aeiou]/i.test(String(value)) ? 'an' : 'a'} ${value}`;
     },

@@ -1,5 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '#texts/template.ts';
+import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
+
+describe('a placeholder without a value', () => {
+  it('stays visible', () => {
+    const template = '{who} sends {a message} with {count:# entry|# entries} to {peer}';
+    expect(fillTemplateUnchecked(template, { who: 'S1' })).toBe(template.replace('{who}', 'S1'));
+  });
+
+  it('differs from one whose value is empty or zero', () => {
+    expect(fillTemplateUnchecked('term {term}{note}', { term: 0, note: '' })).toBe('term 0');
+  });
+});
 
 describe('a plural placeholder', () => {
   it('follows the English rules by default', () => {
