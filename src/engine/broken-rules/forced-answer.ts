@@ -6,6 +6,7 @@ import { entriesOf, Log } from '#raft/log.ts';
 import { type Decision, decide, type RuleId } from '#raft/rules.ts';
 import { needsPersist } from '#raft/step.ts';
 import { note, type Protocol, startLeading, Turn } from '#raft/turn.ts';
+import type { IgnoredReason } from '../simulation/ignored-reasons.ts';
 import type { BrokenRule } from './broken-rule.ts';
 
 /** The `brokenBy` value of a decision whose outcome was forced by the `decide` action. */
@@ -57,19 +58,16 @@ export function forceDecision({ rule, answer }: DecideOrder, onFlip?: () => void
   };
 }
 
-const READS_WAIT = 'a waiting read has no single decision; choose another read mode instead';
-const IN_STATE_MACHINE = 'the state machine decides this, not Raft; change the session settings instead';
-
 /** The rules that only describe what a server does, each with the reason why it cannot be told to do otherwise. */
-const UNFORCEABLE_RULES: { readonly [R in RuleId]?: string } = {
-  leaderOnlyRule: 'only a leader has the state for this work; set the role by hand instead',
-  matchIndexRule: 'this rule cannot be forced; set matchIndex by hand instead',
-  snapshotNeededRule: 'a leader cannot send entries that it has discarded',
-  readIndexRule: READS_WAIT,
-  followerReadRule: READS_WAIT,
-  monotonicReadRule: READS_WAIT,
-  sessionRule: IN_STATE_MACHINE,
-  sessionExpiryRule: IN_STATE_MACHINE,
+const UNFORCEABLE_RULES: { readonly [R in RuleId]?: IgnoredReason } = {
+  leaderOnlyRule: 'needsLeaderState',
+  matchIndexRule: 'needsMatchIndex',
+  snapshotNeededRule: 'entriesDiscarded',
+  readIndexRule: 'readWaits',
+  followerReadRule: 'readWaits',
+  monotonicReadRule: 'readWaits',
+  sessionRule: 'decidedByStateMachine',
+  sessionExpiryRule: 'decidedByStateMachine',
 };
 
 /** The rules that a server asks only where they say yes. */
@@ -81,8 +79,8 @@ const ASKED_ONLY_IF_YES: readonly RuleId[] = [
 ];
 
 /** Returns why the order could never change what a server does, or null if it can. */
-export function findDecideRefusal({ rule, answer }: Omit<DecideOrder, 'type'>): string | null {
-  if (answer && ASKED_ONLY_IF_YES.includes(rule)) return 'a server asks this rule only where it says yes';
+export function findDecideRefusal({ rule, answer }: Omit<DecideOrder, 'type'>): IgnoredReason | null {
+  if (answer && ASKED_ONLY_IF_YES.includes(rule)) return 'askedOnlyIfYes';
   return UNFORCEABLE_RULES[rule] ?? null;
 }
 

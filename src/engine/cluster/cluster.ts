@@ -111,7 +111,7 @@ function codeProtocol(spec: ClusterSpec, code: ServerProgram): ClusterProtocol {
       const isCovered = isClientOrder(order)
         ? (order.read ?? 'log') === 'log'
         : isEditOrder(order) || (order.type === 'TakeSnapshot' && code.hasSnapshots);
-      return isCovered ? null : 'the edited code has no lines for it';
+      return isCovered ? null : 'notInEditedCode';
     },
   };
 }

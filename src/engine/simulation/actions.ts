@@ -4,6 +4,7 @@ import { getChoiceTime, isSameMessage, isStepChoice, runChosenStep } from './cho
 import { clockWithRate, getClockRate, readClockAt } from './clock.ts';
 import { setDiskSpeed } from './disk.ts';
 import { refToSendEvent } from './events.ts';
+import { IGNORED_REASONS, type IgnoredReason } from './ignored-reasons.ts';
 import { addServerToNetwork, targetsUnknownServer } from './join.ts';
 import { holdEnvelope, releaseEnvelope, removeUnsentMessages } from './network.ts';
 import { type SimulationCore, StepKind } from './simulation-core.ts';
@@ -39,7 +40,7 @@ export function runActionStep<State, Disk, Message, Note, Order>(
   sim.record.action = action;
   if (isTaken) return;
   const resolved = sim.protocol.resolveLeader === undefined ? action : sim.protocol.resolveLeader(action, sim.hosts);
-  if (resolved === null) ignore(sim, null, action.do, 'no server leads');
+  if (resolved === null) ignore(sim, null, action.do, 'noLeader');
   else takeAction(sim, resolved);
 }
 
@@ -59,7 +60,7 @@ function takeAction<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   action: SimAction<Order>,
 ): void {
-  if (targetsUnknownServer(sim.serverCount, action)) return ignore(sim, null, action.do, 'there is no such server yet');
+  if (targetsUnknownServer(sim.serverCount, action)) return ignore(sim, null, action.do, 'noSuchServer');
 
   switch (action.do) {
     case 'crash':
@@ -70,7 +71,7 @@ function takeAction<State, Disk, Message, Note, Order>(
       return takeServerAction(sim, action.do, action.server);
     case 'join':
       if (action.server === sim.serverCount + 1) return addServerToNetwork(sim, action.server);
-      return ignore(sim, null, 'join', 'it is not the next server');
+      return ignore(sim, null, 'join', 'notNextServer');
     case 'cut':
     case 'heal':
       return setCut(sim, action.from, action.to, action.do === 'cut');
@@ -107,11 +108,11 @@ function takeAction<State, Disk, Message, Note, Order>(
     case 'setSwitches':
       return setSwitches(sim, action);
     case 'takeMessage':
-      return ignore(sim, null, action.do, 'the message is not on its way');
+      return ignore(sim, null, action.do, 'notInFlight');
     case 'takeTimer':
-      return ignore(sim, action.server, action.do, 'this timer is not running');
+      return ignore(sim, action.server, action.do, 'timerNotRunning');
     case 'takeWrite':
-      return ignore(sim, action.server, action.do, 'this write is not the next one of its disk');
+      return ignore(sim, action.server, action.do, 'notNextWrite');
     case 'tell':
       return giveOrder(sim, action.address, action.order);
     default:
@@ -123,9 +124,9 @@ function ignore<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   server: Address | null,
   action: string,
-  reason: string,
+  reason: IgnoredReason,
 ): void {
-  sim.emit(server, { type: 'ActionIgnored', action, reason }, []);
+  sim.emit(server, { type: 'ActionIgnored', action, reason: IGNORED_REASONS[reason] }, []);
 }
 
 function takeServerAction<State, Disk, Message, Note, Order>(
@@ -138,17 +139,17 @@ function takeServerAction<State, Disk, Message, Note, Order>(
 
   switch (what) {
     case 'crash':
-      return host.up ? crash(sim, server) : ignore(sim, server, what, 'it is down already');
+      return host.up ? crash(sim, server) : ignore(sim, server, what, 'alreadyCrashed');
     case 'wipe':
       if (host.up) crash(sim, server);
       sim.emit(server, { type: 'DiskWiped' }, []);
       return wipe(sim, server);
     case 'restart':
-      return host.up ? ignore(sim, server, what, 'it is running') : restart(sim, server);
+      return host.up ? ignore(sim, server, what, 'running') : restart(sim, server);
     case 'pause':
-      return host.up && !host.paused ? pause(sim, server) : ignore(sim, server, what, 'it is not running');
+      return host.up && !host.paused ? pause(sim, server) : ignore(sim, server, what, 'notRunning');
     case 'resume':
-      return host.paused ? resume(sim, server) : ignore(sim, server, what, 'it is not paused');
+      return host.paused ? resume(sim, server) : ignore(sim, server, what, 'notPaused');
     default:
       return assertNever(what);
   }
@@ -162,7 +163,7 @@ function giveOrder<State, Disk, Message, Note, Order>(
 ): void {
   const host = sim.host(address);
   sim.record.address = address;
-  if (!host.up || host.paused) return ignore(sim, address, 'tell', host.up ? 'it is paused' : 'it is down');
+  if (!host.up || host.paused) return ignore(sim, address, 'tell', host.up ? 'paused' : 'crashed');
   const refusal = sim.protocol.refuseOrder?.(order) ?? null;
   if (refusal !== null) return ignore(sim, address, 'tell', refusal);
   sim.emit(address, { type: 'OrderGiven', order }, []);
@@ -264,7 +265,7 @@ function setCut<State, Disk, Message, Note, Order>(
   cut: boolean,
 ): void {
   const link = getLink(sim, from, to);
-  if (link.cut === cut) return ignore(sim, null, cut ? 'cut' : 'heal', cut ? 'it is cut already' : 'it is not cut');
+  if (link.cut === cut) return ignore(sim, null, cut ? 'cut' : 'heal', cut ? 'alreadyCut' : 'notCut');
   sim.emit(null, { type: cut ? 'LinkCut' : 'LinkHealed', from, to }, []);
   sim.links = replacedAt(sim.links, sim.linkIndex(from, to), { ...link, cut });
   if (cut) loseInFlight(sim, (envelope) => envelope.from === from && envelope.to === to);
@@ -320,7 +321,7 @@ function takeMessageAction<State, Disk, Message, Note, Order>(
   action: Exclude<Extract<SimAction<Order>, { readonly message: MessageRef }>, { readonly do: 'takeMessage' }>,
 ): void {
   const envelope = removeInFlight(sim, action.message);
-  if (envelope === null) return ignore(sim, null, action.do, 'the message is not on its way');
+  if (envelope === null) return ignore(sim, null, action.do, 'notInFlight');
 
   switch (action.do) {
     case 'drop':
@@ -369,7 +370,7 @@ function hold<State, Disk, Message, Note, Order>(
 ): void {
   if (envelope.held) {
     requeue(sim, envelope);
-    return ignore(sim, null, 'hold', 'it is held already');
+    return ignore(sim, null, 'hold', 'alreadyHeld');
   }
   sim.emit(null, { type: 'MessageHeld', envelope }, []);
   sim.held.push(holdEnvelope(envelope, sim.nowUs));
@@ -381,7 +382,7 @@ function release<State, Disk, Message, Note, Order>(
 ): void {
   if (!envelope.held) {
     requeue(sim, envelope);
-    return ignore(sim, null, 'release', 'it is not held');
+    return ignore(sim, null, 'release', 'notHeld');
   }
   sim.emit(null, { type: 'MessageReleased', envelope }, []);
   sim.queue.push(releaseEnvelope(envelope, sim.nowUs));
@@ -411,7 +412,7 @@ function shorten<State, Disk, Message, Note, Order>(
   const message = sim.protocol.shorten?.(envelope.message, keep) ?? null;
   if (message === null) {
     requeue(sim, envelope);
-    return ignore(sim, null, 'shorten', 'it has no entries to leave out');
+    return ignore(sim, null, 'shorten', 'nothingToShorten');
   }
   const shortened = { ...envelope, message };
   sim.emit(null, { type: 'MessageShortened', envelope: shortened, keep }, []);
@@ -426,11 +427,11 @@ function takeTimerAction<State, Disk, Message, Note, Order>(
 ): void {
   const host = sim.host(server);
   sim.record.address = server;
-  if (!host.up || host.paused) return ignore(sim, server, what, host.up ? 'it is paused' : 'it is down');
+  if (!host.up || host.paused) return ignore(sim, server, what, host.up ? 'paused' : 'crashed');
   const index = sim.timerIndex(server, timer);
   if (what === 'fireTimer') return sim.fireTimer(index, sim.nowUs, true);
   const freeze = what === 'freezeTimer';
-  if ((host.frozen[timer] === true) === freeze) return ignore(sim, server, what, 'nothing would change');
+  if ((host.frozen[timer] === true) === freeze) return ignore(sim, server, what, 'noChange');
   sim.emit(server, { type: freeze ? 'TimerFrozen' : 'TimerUnfrozen', timer }, []);
   if (freeze) sim.timers.freeze(index, sim.nowUs, host.clock);
   else sim.timers.unfreeze(index, sim.nowUs, host.clock);
@@ -449,7 +450,7 @@ function setClock<State, Disk, Message, Note, Order>(
   sim.record.address = server;
   const rateNow = getClockRate(host.clock);
   const rate = ratePpm ?? rateNow;
-  if (rateNow === rate && jumpUs === 0) return ignore(sim, server, 'setClock', 'it runs at this rate already');
+  if (rateNow === rate && jumpUs === 0) return ignore(sim, server, 'setClock', 'sameClockRate');
   if (rateNow !== rate) sim.emit(server, { type: 'ClockSet', ratePpm: rate }, []);
   if (jumpUs !== 0) sim.emit(server, { type: 'ClockJumped', byUs: jumpUs }, []);
   // Timers measure elapsed time, so a jump of the clock does not affect them.

@@ -1,5 +1,6 @@
 import type { TaggedUnion } from '#base/variants.ts';
 import type { HostClock } from './clock.ts';
+import type { IgnoredReason } from './ignored-reasons.ts';
 
 /** The address of a host. Servers are 1, 2, 3 and so on; clients start at `CLIENT_ADDRESS_BASE + 1`. */
 export type Address = number;
@@ -104,7 +105,7 @@ export interface SimProtocol<State, Disk, Message, Note, Order> {
    */
   resolveLeader?(action: SimAction<Order>, hosts: readonly Host<State, Disk, Message>[]): SimAction<Order> | null;
   /** Returns why an order can have no effect, or null if the host should get it. */
-  refuseOrder?(order: Order): string | null;
+  refuseOrder?(order: Order): IgnoredReason | null;
   /** Returns a message with only the first `keep` items of its payload, or null if it has no more than that. */
   shorten?(message: Message, keep: number): Message | null;
 }

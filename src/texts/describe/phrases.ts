@@ -3,6 +3,7 @@ import { formatCommand, formatCommandLabel, formatOperation } from '#engine/clus
 import { ELECTION_TIMER, type WireMessage } from '#engine/cluster/types.ts';
 import type { ProcessOrder } from '#engine/protocols/process.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { parseIgnoredReason } from '#engine/simulation/ignored-reasons.ts';
 import { type HostSwitches, isClient } from '#engine/simulation/types.ts';
 import type { Command, Operation, Order } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
@@ -112,8 +113,10 @@ export function getActionLabelByName(action: string, { actions }: Texts): string
   return Object.hasOwn(actions, action) ? actions[action as keyof typeof actions].name : action;
 }
 
-export function translateIgnoredReason(reason: string, { vainReasons }: Texts): string {
-  return vainReasons[reason] ?? reason;
+/** Returns the page's wording of the `reason` of an `ActionIgnored` event. Falls back to that reason. */
+export function translateIgnoredReason(sentence: string, { ignoredReasons }: Texts): string {
+  const reason = parseIgnoredReason(sentence);
+  return reason === undefined ? sentence : ignoredReasons[reason];
 }
 
 /** Names a line of the run's script. Under edited code it is a step, because "line" then means a line of the code. */

@@ -1,3 +1,5 @@
+import type { IgnoredReason } from '#engine/simulation/ignored-reasons.ts';
+
 /** Phrases from which event descriptions are composed. */
 export const eventWords = {
   and: '{others} and {last}',
@@ -71,17 +73,33 @@ export const eventWords = {
   clocks: { true: 'runs at normal speed', fast: 'runs {percent}% fast', slow: 'runs {percent}% slow' },
   onOrOff: { on: 'on', off: 'off' },
   readModes: { log: 'log', readIndex: 'ReadIndex', lease: 'lease', local: 'local' },
-  /** Why an action had no effect, keyed by the engine's English reason. */
-  vainReasons: {
-    'no server leads': 'there is no leader',
-    'the message is not on its way': 'the message is not in flight',
-    'this write is not the next one of its disk': 'this write is not next in the disk’s queue',
-    'a server asks this rule only where it says yes': 'a server consults this rule only when the answer is yes',
-    'it is down already': 'it has already crashed',
-    'it is down': 'it has crashed',
-    'it is paused': 'it is frozen',
-    'it is not paused': 'it is not frozen',
-    'it is cut already': 'the connection is already cut',
-    'it is not cut': 'the connection is not cut',
-  } as Readonly<Record<string, string>>,
+  /** Why an action had no effect. */
+  ignoredReasons: {
+    noSuchServer: 'there is no such server yet',
+    noLeader: 'there is no leader',
+    notInEditedCode: 'the edited code has no lines for it',
+    notNextServer: 'it is not the next server',
+    notInFlight: 'the message is not in flight',
+    timerNotRunning: 'this timer is not running',
+    notNextWrite: 'this write is not next in the disk’s queue',
+    alreadyCrashed: 'it has already crashed',
+    running: 'it is running',
+    notRunning: 'it is not running',
+    notPaused: 'it is not frozen',
+    paused: 'it is frozen',
+    crashed: 'it has crashed',
+    alreadyCut: 'the connection is already cut',
+    notCut: 'the connection is not cut',
+    alreadyHeld: 'it is held already',
+    notHeld: 'it is not held',
+    nothingToShorten: 'it has no entries to leave out',
+    askedOnlyIfYes: 'a server consults this rule only when the answer is yes',
+    needsLeaderState: 'only a leader has the state for this work; set the role by hand instead',
+    needsMatchIndex: 'this rule cannot be forced; set matchIndex by hand instead',
+    entriesDiscarded: 'a leader cannot send entries that it has discarded',
+    readWaits: 'a waiting read has no single decision; choose another read mode instead',
+    decidedByStateMachine: 'the state machine decides this, not Raft; change the session settings instead',
+    noChange: 'nothing would change',
+    sameClockRate: 'it runs at this rate already',
+  } satisfies Record<IgnoredReason, string>,
 } as const;

@@ -170,7 +170,7 @@ describe('the action decide with a rule', () => {
     ['matchIndexRule', false, 'set matchIndex by hand'],
     ['readIndexRule', true, 'another read mode'],
     ['sessionRule', false, 'the state machine decides'],
-    ['electionTimeoutRule', true, en.vainReasons['a server asks this rule only where it says yes'] ?? ''],
+    ['electionTimeoutRule', true, en.ignoredReasons.askedOnlyIfYes],
   ])('is refused for %s: %s', async (rule, answer, reason) => {
     const { exit, output } = await runCliInMemory('run a --steps 5 --strict', {
       a: { actions: [tell('S1', rule, answer)] },

@@ -274,7 +274,7 @@ describe('a scenario with stops', () => {
   it('reports ignored actions and unreached stops', async () => {
     const { output, exit } = await runCliInMemory('run a.json --until 1s', files);
     expect(output).toContain(
-      `NOT DONE event 1, 10.000 ms: ${fillTemplate(en.eventSentences.ActionIgnored, { action: en.actions.crash.name, reason: en.vainReasons['no server leads'] ?? '' })}`,
+      `NOT DONE event 1, 10.000 ms: ${fillTemplate(en.eventSentences.ActionIgnored, { action: en.actions.crash.name, reason: en.ignoredReasons.noLeader })}`,
     );
     expect(output).toContain('NOT REACHED the run does not reach stop 1');
     expect(exit).toBe(0);

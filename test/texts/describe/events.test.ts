@@ -159,7 +159,7 @@ describe('other decisions', () => {
       fillTemplate(en.eventSentences.ignoredOnServer, {
         action: en.actions.crash.name,
         who: 'S2',
-        reason: en.vainReasons['it is down already'] ?? '',
+        reason: en.ignoredReasons.alreadyCrashed,
       }),
     );
   });
