@@ -4,7 +4,7 @@ import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
-import { isClaimChoice } from '#scenario/types.ts';
+import { isClaimChoice, isSmallProtocol } from '#scenario/types.ts';
 import { completesCount } from '#story/moment/deciding-messages.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
 import { getAnswerFocus, getSubjectIndex, isRefusedForLeader } from '#story/moment/subject.ts';
@@ -37,15 +37,14 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
   const { subject, topic, messages, reason } = view;
   const world = view.timeline.worldAt(view.step);
   // A small protocol spells out every message, which would drown the one that an answer is about.
-  const isProtocolAnswer =
-    view.timeline.spec.smallProtocol !== undefined && topic.kind === 'answer' && subject !== null;
+  const isProtocolAnswer = isSmallProtocol(view.timeline.spec) && topic.kind === 'answer' && subject !== null;
   const isAnswer = topic.kind === 'answer' && !view.hidden.outcomes;
   // Such an answer has listed all that it is about. Of the messages in flight, only the reply to its event belongs to it.
   const hasAnswerFocus = isAnswer && getAnswerFocus(topic) !== undefined;
 
   // Only a scene's text says which messages matter. Elsewhere, all of them stay legible.
   const isStopOrAnswer = 'stop' in topic;
-  const isRaftStop = topic.kind === 'stop' && view.timeline.spec.smallProtocol === undefined;
+  const isRaftStop = topic.kind === 'stop' && !isSmallProtocol(view.timeline.spec);
   // What a server sends once it has won or committed belongs to the next stop.
   const omitsEffects =
     isRaftStop && subject !== null && messages.length > 0 && completesCount(view.timeline, subject.step);
@@ -86,15 +85,14 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
     accented: messages,
     isSubject,
     isAside,
-    omitsAside: hasAnswerFocus && view.timeline.spec.smallProtocol === undefined,
+    omitsAside: hasAnswerFocus && !isSmallProtocol(view.timeline.spec),
     asideClients: hasAnswerFocus ? listAsideClients(view) : [],
     asideServers: hasAnswerFocus ? listAsideServers(view) : [],
     subjectStep: subject?.step,
     isAnswer,
     isStop: isRaftStop,
     frozenSubject: reason?.kind === 'fault' && reason.type === 'Paused' ? reason.server : null,
-    namesOnlySubject:
-      (hasAnswerFocus || messages.length > 0) && isStopOrAnswer && view.timeline.spec.smallProtocol === undefined,
+    namesOnlySubject: (hasAnswerFocus || messages.length > 0) && isStopOrAnswer && !isSmallProtocol(view.timeline.spec),
     addMarks: (annotations, moment, context) => {
       const lines = [...addSubjectMarks(annotations, view, context), ...addTrail(annotations, moment, context)];
       // Scenes omit the counts, which could give away the answer to a question.

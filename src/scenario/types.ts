@@ -1,5 +1,6 @@
 import type * as v from 'valibot';
 import { formatAddress, parseAddressOrThrow } from '#engine/cluster/names.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { scenarioSchema } from './schema/schema.ts';
 
@@ -68,6 +69,12 @@ const NONE: readonly never[] = [];
 /** Returns the broken rules that may be shown to the user: none if the scenario is secret. */
 export function getVisibleBrokenRules({ broken = NONE, secret }: Scenario): NonNullable<Scenario['broken']> {
   return secret === true ? NONE : broken;
+}
+
+/** Whether the servers run a small protocol instead of Raft. The file format calls it a `lesson`. */
+export function isSmallProtocol(run: Scenario | ClusterSpec): boolean {
+  const { lesson, smallProtocol }: Pick<Scenario, 'lesson'> & Pick<ClusterSpec, 'smallProtocol'> = run;
+  return lesson !== undefined || smallProtocol !== undefined;
 }
 
 export function serverCount(scenario: Scenario): number {

@@ -1,6 +1,7 @@
 import { createWeakCache } from '#base/memoize.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
 import type { StopJson } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { isWithinScript, listScriptLines } from '#timeline/source-map.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -46,7 +47,7 @@ export function findRecentSteps(timeline: Timeline, stops: readonly StopJson[], 
   if (stop !== undefined || passed.length < stops.length)
     return { sinceStep: passed.at(-1)?.step ?? 0, stop, isAnswer };
 
-  const isTold = spec.smallProtocol === undefined && spec.recorded === undefined;
+  const isTold = !isSmallProtocol(spec) && spec.recorded === undefined;
   const headline = isTold ? findHeadline(timeline, step) : null;
   return { sinceStep: headline === null ? step : headline.fact.steps[0].step - 1 };
 }

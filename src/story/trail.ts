@@ -3,6 +3,7 @@ import { type ClusterEnvelope, ELECTION_TIMER, type World } from '#engine/cluste
 import type { Address } from '#engine/simulation/types.ts';
 import { membersOf } from '#raft/configuration.ts';
 import { type Entry, entriesOf, type Log } from '#raft/log.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { listStoryRows } from './rows.ts';
@@ -78,7 +79,7 @@ const MAX_TRAIL_STEPS = 1000;
 
 /** Returns the trail of the steps after `sinceStep` up to `step`, which is always one of them. */
 export function findTrail(timeline: Timeline, sinceStep: number, step: number): Trail {
-  if (step === 0 || timeline.spec.smallProtocol !== undefined) return NO_TRAIL;
+  if (step === 0 || isSmallProtocol(timeline.spec)) return NO_TRAIL;
   const steps = listSteps(timeline, Math.min(sinceStep + 1, step), step);
   const world = timeline.worldAt(step);
 

@@ -1,14 +1,14 @@
 import { createWeakCache, weakMemoize } from '#base/memoize.ts';
 import { parseAddress } from '#engine/cluster/names.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
-import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { getHostLabel, isSmallProtocol, type Scenario } from '#scenario/types.ts';
 import { findScriptLine, getScriptLineText, isWithinScript } from '#timeline/source-map.ts';
 import type { HostNamer, ScriptLocator } from './types.ts';
 
 /** Names the hosts of a scenario by their labels, or else by their ids. */
 export function createHostNamer(scenario: Scenario): HostNamer {
   return Object.assign((address: number) => getHostLabel(scenario, address), {
-    isSmallProtocol: scenario.lesson !== undefined,
+    isSmallProtocol: isSmallProtocol(scenario),
   });
 }
 

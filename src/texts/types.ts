@@ -14,7 +14,7 @@ export interface ScriptLocator {
 /** Returns the display name of a server, client or process. Every sentence about a run is built with one. */
 export interface HostNamer {
   (address: Address): string;
-  /** True if the hosts run a small protocol, and so have none of Raft's roles, disks or timers. */
+  /** `isSmallProtocol` of the scenario, for code that has only its namer. Such hosts have no roles, disks or timers. */
   readonly isSmallProtocol?: boolean;
   /** Set if sentences are to speak a script's language: they name its lines, and give no times. */
   readonly script?: ScriptLocator;

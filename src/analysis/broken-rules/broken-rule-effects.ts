@@ -4,6 +4,7 @@ import { advanceWorld, createEngine } from '#engine/cluster/cluster.ts';
 import { encodeWorldLazily } from '#engine/cluster/encode.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { listRevealedBrokenRules } from './deviations.ts';
 
@@ -21,8 +22,8 @@ export function findBrokenRulesAffectingStep(timeline: Timeline, step: number): 
 
 /** Returns the rules that the run follows, and whose breaking would change this step. */
 export function findRulesToBreakAt(timeline: Timeline, step: number): readonly BrokenRuleName[] {
-  const { broken, secret, recorded, smallProtocol, code } = timeline.spec;
-  if (step === 0 || secret === true || recorded !== undefined || smallProtocol !== undefined || code !== undefined)
+  const { broken, secret, recorded, code } = timeline.spec;
+  if (step === 0 || secret === true || recorded !== undefined || isSmallProtocol(timeline.spec) || code !== undefined)
     return [];
   const differs = createRuleTrial(timeline, step);
   return BROKEN_RULE_NAMES.filter((name) => !broken.includes(name) && differs([...broken, name]));

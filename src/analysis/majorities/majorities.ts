@@ -4,6 +4,7 @@ import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Leader } from '#raft/server.ts';
 import type { FocusJson } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findCommitTally, tallyCommit } from '../tallies/commit-tally.ts';
@@ -54,7 +55,7 @@ export function findMajorities(timeline: Timeline, step: number, options: Majori
 function chooseTallies(timeline: Timeline, step: number, options: MajorityOptions): Majorities {
   const { spec } = timeline;
   // The logs of a real cluster do not say whom each server has counted, and edited code counts as it likes.
-  if (spec.smallProtocol !== undefined || spec.recorded !== undefined || !hasKnownHandlers(spec)) return NO_MAJORITIES;
+  if (isSmallProtocol(spec) || spec.recorded !== undefined || !hasKnownHandlers(spec)) return NO_MAJORITIES;
 
   const { sinceStep, requested, hidden, candidate, omitsCopies = false, omitsPossible = false } = options;
   const moment = { timeline, step, sinceStep, view: new ClusterView(spec, timeline.worldAt(step)) };

@@ -15,6 +15,7 @@ import {
 } from '#raft/configuration.ts';
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import type { Server } from '#raft/server.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -47,8 +48,7 @@ function findRelevantCause(spec: ClusterSpec, world: World, hasLeader: boolean):
  */
 export function detectStallAt(timeline: Timeline, step: number): ClusterStall | null {
   const { spec } = timeline;
-  if (spec.smallProtocol !== undefined || spec.freezeTimers || spec.holdMessages || isWithinScript(spec, step))
-    return null;
+  if (isSmallProtocol(spec) || spec.freezeTimers || spec.holdMessages || isWithinScript(spec, step)) return null;
   const world = timeline.worldAt(step);
   const lateUs = world.nowUs - STALL_TIMEOUTS * spec.electionTimeout.highUs;
   const hasLeader = findCurrentLeader(world) !== null;

@@ -14,6 +14,7 @@ import { createFigureInput } from '#picture/figure-input.ts';
 import type { FigureTheme } from '#picture/marks/mark.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { deviationNotesPort } from '#story/deviations.ts';
 import { type Language, listLanguages, loadTexts, matchLanguageTag } from '#texts/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
@@ -98,8 +99,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     return ExitCode.badInput;
   }
 
-  const isSmallProtocol = scenario.lesson !== undefined;
-  const view = args.view ?? (isSmallProtocol ? 'cluster' : 'logs');
+  const view = args.view ?? (isSmallProtocol(scenario) ? 'cluster' : 'logs');
   const timeline = Timeline.of(scenarioToSpec(scenario));
   extendWithProgress(timeline, args.moment, io);
   if (timeline.isFull) {
@@ -107,7 +107,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     return ExitCode.badInput;
   }
 
-  await (isSmallProtocol ? loadProtocolTexts(language) : loadTexts(language));
+  await (isSmallProtocol(scenario) ? loadProtocolTexts(language) : loadTexts(language));
   await deviationNotesPort.load();
   const moment = { step: timeline.steps, atUs };
   const subject = createFigureInput(

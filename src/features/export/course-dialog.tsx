@@ -1,4 +1,5 @@
 import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { at } from '#base/assert.ts';
@@ -214,7 +215,7 @@ async function* simulateScenes(list: Playlist, context: PageTextContext): AsyncW
     const scene = await loadPlaylistScene(ref);
     if (!scene.ok) throw new Error(`the library has no scene ${formatSceneRef(ref)}`);
     const state = appStore.getState();
-    if (scene.value.lesson !== undefined) await loadProtocolTexts(state.language);
+    if (isSmallProtocol(scene.value)) await loadProtocolTexts(state.language);
     const alone = { ...withReplacedScenario(state, scene.value), source: toSceneOrigin(ref), timestamps: null };
     const localize = createSceneTextLocalizer(state.language, scene.value.about);
     const named = { ...context, localize, name: getHostNamer(scene.value) };

@@ -16,6 +16,7 @@ import { describeHistory } from '#picture/logs/describe-history.ts';
 import type { Figure, FigureTheme } from '#picture/marks/mark.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
 import { captureAsSvg, serializeSvg } from '#picture/svg/svg-file.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { Texts } from '#texts/texts.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,
@@ -101,14 +102,14 @@ export function usePictureExportSettings() {
 /** Returns the figures' display names. For the small protocols, the logs figure is called "processes". */
 export function getFigureDisplayNames(
   { shell, protocols }: Texts,
-  isSmallProtocol: boolean,
+  hasProcesses: boolean,
 ): { readonly [F in FigureName]: string } {
-  return { cluster: shell.cluster, logs: isSmallProtocol ? protocols.processes : shell.logs, diagram: shell.spaceTime };
+  return { cluster: shell.cluster, logs: hasProcesses ? protocols.processes : shell.logs, diagram: shell.spaceTime };
 }
 
 function listExportSources(texts: PicturesTexts): readonly ExportSource[] {
   const names = {
-    ...getFigureDisplayNames(texts, appStore.getState().scenario.lesson !== undefined),
+    ...getFigureDisplayNames(texts, isSmallProtocol(appStore.getState().scenario)),
     story: texts.story.name,
   };
   const picture = getSceneDiagram(appStore.getState());

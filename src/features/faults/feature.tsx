@@ -10,6 +10,7 @@ import { findLatestViolation, getWorldAtCursor, useAppState } from '#page/store/
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { currentBranch, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { FaultOutcome } from './model/random-faults.ts';
 import { getFaultsLabels } from './texts/labels.ts';
 
@@ -32,7 +33,7 @@ export const faultsFeature: Feature = {
   slots: { card: CardSlot },
   commands: (target, context) => {
     const isInMore = target.kind === 'actions' && target.menu === 'improvise';
-    if ((!isInMore && target.kind !== 'cluster') || context.store.scenario.lesson !== undefined) return [];
+    if ((!isInMore && target.kind !== 'cluster') || isSmallProtocol(context.store.scenario)) return [];
     return [{ ...createFaultsCommand(context), ...(isInMore && { keys: ['F'] }) }];
   },
   onArrowKey: (direction) => direction === 1 && randomFaults.peek()?.stepToOutcome() === true,
@@ -63,8 +64,7 @@ function useRandomFaultsCode(): void {
 /** Whether a message to a client can have been lost. Other runs do not load the search for such a reply. */
 function mayHaveLostReply(state: AppState): boolean {
   const { kind, base } = getCurrentRun(state);
-  if ((kind !== 'free' && kind !== 'whatIf') || base === 'recording' || state.scenario.lesson !== undefined)
-    return false;
+  if ((kind !== 'free' && kind !== 'whatIf') || base === 'recording' || isSmallProtocol(state.scenario)) return false;
 
   const { hosts, links } = getWorldAtCursor(state);
   const leadsToClient = (index: number): boolean => isClient(hosts[index % hosts.length]?.address ?? 0);

@@ -6,6 +6,7 @@ import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { withTranslations } from '#texts/index.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
@@ -76,7 +77,7 @@ function createSearchPageCommand({ store }: CommandContext): UiCommand {
 
 /** Returns the commands that search for a violation after the current position, or minimise the run up to it. */
 function searchCommands(target: MenuTarget, { store, why }: CommandContext): readonly UiCommand[] {
-  const isSearchable = store.scenario.lesson === undefined && store.scenario.code === undefined;
+  const isSearchable = !isSmallProtocol(store.scenario) && store.scenario.code === undefined;
   if (!isSearchable || (target.kind !== 'cluster' && target.kind !== 'event')) return [];
   const item = (kind: 'anyRule' | 'event' | 'state', reason: string | null = null): UiCommand =>
     createCommand(

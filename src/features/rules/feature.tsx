@@ -11,6 +11,7 @@ import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { getRuleEditor } from './state/editor-store.ts';
 import { solvedRules } from './state/solved-rules.ts';
 import { getRuleLabels } from './texts/labels.ts';
@@ -61,7 +62,7 @@ export const rulesFeature: Feature = {
     if (kind !== 'cluster') return [];
     return [
       createCommand('writeRule', labels.write, writeRule, { description: labels.aboutWrite }),
-      ...(store.scenario.lesson === undefined ? CUSTOM_RULE_NAMES : []).map((name) =>
+      ...(isSmallProtocol(store.scenario) ? [] : CUSTOM_RULE_NAMES).map((name) =>
         createCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name), {
           palette: 'broken',
           reasonIfNot: allowsRuleChanges(store.scenario) ? null : why.notInCode,

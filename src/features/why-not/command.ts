@@ -26,6 +26,7 @@ import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { isAboutExistingHosts } from '#scenario/links/link-screen.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { mergeTexts } from '#texts/texts.ts';
@@ -114,7 +115,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
 
   const { moment, applied } = playToMoment(scenario, args.moment, io);
   const { spec, world } = moment;
-  if (scenario.lesson !== undefined) return printPlainAnswer([ONLY_RAFT], world, args, io);
+  if (isSmallProtocol(scenario)) return printPlainAnswer([ONLY_RAFT], world, args, io);
 
   const name = getNamerAt(scenario, spec, world.step);
   const question = parseQuestion(args.about, moment, name);

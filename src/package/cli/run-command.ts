@@ -25,7 +25,7 @@ import { scheduledActionsFromJson, triggerFromJson } from '#scenario/json/action
 import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '#scenario/json/state-json.ts';
 import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { getHostLabel, getStops, type Scenario } from '#scenario/types.ts';
+import { getHostLabel, getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { en as texts } from '#texts/en/index.ts';
@@ -253,7 +253,7 @@ function buildJsonReport(
     violations: violations.map(withNames),
     staleReads: staleReads.map(withNames),
     servers: serversToJson(world),
-    processes: scenario.lesson === undefined ? undefined : processesToJson(world),
+    processes: isSmallProtocol(scenario) ? processesToJson(world) : undefined,
     clients: clientsToJson(world),
     messages: messagesToJson(world),
     stateHash: stateHash(world),

@@ -9,6 +9,7 @@ import {
 } from '#picture/cluster/cluster-layout.ts';
 import { buildHostFigure, type ClusterDrawContext } from '#picture/cluster/hosts.ts';
 import type { Size } from '#picture/layout/point.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { RenderedStep } from '../hooks/displayed-step.ts';
 import { findSelectionForElement } from '../input/pointing.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
@@ -28,7 +29,7 @@ export function useClusterLayout({ world, timeline }: RenderedStep, { width, hei
   const addresses = world.hosts.map((host) => host.address).join();
   const { links } = world;
   // The table of a small protocol does not have what its messages carry.
-  const hasTable = timeline.spec.smallProtocol === undefined;
+  const hasTable = !isSmallProtocol(timeline.spec);
   // A client that has no part in a scene appears once the user makes it act.
   const idleClients = useAppStateShallow((state) =>
     getSceneSurvey(state)?.idleClients.filter((client) => listIdleClients(world).includes(client)),
@@ -69,7 +70,7 @@ export function ClusterRing({ drawn, layout, parts, isDragging = false, focus = 
     (address) => findHostByAddress(drawn.world, layout, address) ?? [],
   );
   const { setHover } = appStore.getState();
-  const Annotations = context.spec.smallProtocol === undefined ? ClusterAnnotations : ProtocolAnnotations;
+  const Annotations = isSmallProtocol(context.spec) ? ProtocolAnnotations : ClusterAnnotations;
 
   return (
     <g ref={ring}>

@@ -6,6 +6,7 @@ import { defaultScenario, emptyClusterScenario } from '#scenario/defaults.ts';
 import { createMessyLogsScenario } from '#scenario/library/messy-logs.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { Texts } from '#texts/texts.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '../store/command.ts';
@@ -31,7 +32,7 @@ const CLUSTER_SIZES = [3, 5, 7];
 
 /** The commands of *More*. Their keys work while the menu is open. Small protocols have none of these. */
 export function listImproviseCommands(context: CommandContext): readonly UiCommand[] {
-  if (context.store.scenario.lesson !== undefined) return [];
+  if (isSmallProtocol(context.store.scenario)) return [];
   return [...listClusterChanges(context), ...listNewClusterCommands(context), createSettingsCommand(context)];
 }
 

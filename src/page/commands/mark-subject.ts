@@ -1,6 +1,7 @@
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { DrawnMark } from '#picture/marks/drawn-marks.ts';
 import type { MarkKind } from '#picture/marks/meaning.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { EntryCopy, HistoryField, ServerField } from '#timeline/history/value-history.ts';
 import { getHiddenValues } from '../scene/focus.ts';
@@ -41,7 +42,7 @@ const INFERRED_FIELDS: readonly HistoryField[] = ['lastApplied', 'nextIndex', 'm
 
 /** Returns the value or entry whose history a card tells. The past could give away the answer to an open question. */
 export function findHistorySubject(mark: DrawnMark, state: AppState): ServerField | EntryCopy | null {
-  if (!isOfCurrentRun(mark) || getHiddenValues(state).outcomes || state.scenario.lesson !== undefined) return null;
+  if (!isOfCurrentRun(mark) || getHiddenValues(state).outcomes || isSmallProtocol(state.scenario)) return null;
 
   const { kind, server, to, index, term } = mark.meaning;
   const field = FIELDS[kind];

@@ -1,5 +1,6 @@
 import { encodeWorld } from '#engine/cluster/encode.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { requestPageFrame, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { type Language, listLanguages } from '#texts/index.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
@@ -111,7 +112,7 @@ function clusterCommands(context: CommandContext): readonly UiCommand[] {
 
   return [
     ...withOptions({ contextMenu: 'compact' }, network),
-    ...(store.scenario.lesson === undefined ? raftCommands(context) : [newCluster]),
+    ...(isSmallProtocol(store.scenario) ? [newCluster] : raftCommands(context)),
     createMoreCommand(context),
     ...historyCommands(context),
     item('copyState', () => void copyStateToClipboard(context)),
@@ -134,7 +135,7 @@ function raftCommands(context: CommandContext): readonly UiCommand[] {
 
 /** The main menu leads to *More* only where the action bar has no space for its button. */
 function createMoreCommand({ store, texts, item, why }: CommandContext): UiCommand {
-  const isRaft = store.scenario.lesson === undefined;
+  const isRaft = !isSmallProtocol(store.scenario);
   const lacksButton = isRaft && store.route === null && !getLayout(store).hasImproviseButton;
 
   return item('improvise', openImproviseMenu, {
@@ -165,7 +166,7 @@ function historyCommands(context: CommandContext): readonly UiCommand[] {
 
 function appCommands({ item, store }: CommandContext): readonly UiCommand[] {
   // All that one can write is about Raft, and a small protocol's menu is long enough.
-  const listsWork = store.scenario.lesson === undefined || store.route !== null;
+  const listsWork = !isSmallProtocol(store.scenario) || store.route !== null;
 
   return [
     item('present', () => openDialog({ kind: 'present' }), { mainMenu: ['run', 1] }),
@@ -193,7 +194,7 @@ function scriptCommands({ store, texts: { actionBar }, why }: CommandContext): r
       ...(lacksButton && { mainMenu: ['run', 0] }),
     }),
     createCommand('scriptFromLogs', actionBar.fromLogs, startScriptFromLogs, {
-      reasonIfNot: store.scenario.lesson === undefined ? null : why.onlyRaft,
+      reasonIfNot: isSmallProtocol(store.scenario) ? why.onlyRaft : null,
     }),
   ];
 }
@@ -202,7 +203,7 @@ function paneCommands({ store, texts, item }: CommandContext): readonly UiComman
   if (!isPaneProvided('story')) return [];
 
   const { shell, choices, actionBar } = texts;
-  const queries = store.scenario.lesson === undefined ? (['watches', 'properties'] as const) : [];
+  const queries = isSmallProtocol(store.scenario) ? [] : (['watches', 'properties'] as const);
 
   return [
     item('debugger', toggleDebugger, { keys: ['P'], palette: 'hidden' }),
@@ -234,7 +235,7 @@ function steppingCommands({ store, item, why }: CommandContext): readonly UiComm
 
 function presentationCommands({ store, item, why }: CommandContext): readonly UiCommand[] {
   const questionReason = isAwaitingAnswer(store) ? why.questionIsOpen : null;
-  const reasonIfNot = store.scenario.lesson === undefined ? questionReason : why.onlyRaft;
+  const reasonIfNot = isSmallProtocol(store.scenario) ? why.onlyRaft : questionReason;
 
   return [
     item('goOn', () => navigateByArrowKey(1), { keys: ['Enter'] }),
@@ -260,7 +261,7 @@ function stampCommands({ store, texts }: CommandContext): readonly UiCommand[] {
 function pictureCommands({ store, texts }: CommandContext): readonly UiCommand[] {
   const { names, show, toLogs } = texts.pictures;
   const current = getSceneDiagram(store);
-  if (store.scenario.lesson !== undefined) return [];
+  if (isSmallProtocol(store.scenario)) return [];
   const pictures = (['elections', 'vote', 'clocks', 'roles'] as const)
     .filter((picture) => picture !== current)
     .map((picture) => createCommand(`picture.${picture}`, show(names[picture]), () => showSceneDiagram(picture)));
@@ -281,7 +282,7 @@ function jumpCommands({ store, texts: { transport, logs } }: CommandContext): re
     createCommand(`jump.${mark}.1`, transport.jumpNext(transport.kinds[mark]), () => store.jump([mark], 1)),
     createCommand(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
   ]);
-  if (store.scenario.lesson !== undefined) return jumps;
+  if (isSmallProtocol(store.scenario)) return jumps;
   return [...jumps, createCommand('jump.logsDiffer', logs.toDifference, () => void jumpToLogDivergence())];
 }
 

@@ -7,6 +7,7 @@ import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ClusterHost, Fact, World } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { peersOf, type Server } from '#raft/server.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { askWhyNot } from '../layout/panes.ts';
 import { getHiddenValues } from '../scene/focus.ts';
@@ -46,8 +47,8 @@ const option = (id: string, label: string, question: PanelQuestion): QuestionOpt
 
 /** Returns the questions about what may yet happen. They are answered by trial, which a recorded run does not allow. */
 export function listProspectQuestions(target: MenuTarget, { store, texts }: CommandContext): readonly QuestionOption[] {
-  const { smallProtocol, recorded } = currentTimeline(store).spec;
-  if (smallProtocol !== undefined || recorded !== undefined) return [];
+  const { spec } = currentTimeline(store);
+  if (isSmallProtocol(spec) || spec.recorded !== undefined) return [];
 
   const { questions } = texts.whyNot;
   if (target.kind === 'entry')

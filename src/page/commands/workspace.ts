@@ -1,3 +1,4 @@
+import { isSmallProtocol } from '#scenario/types.ts';
 import { toggleDebugger } from '../layout/panes.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { leaveScriptEditor, openScriptEditor } from '../script/open.ts';
@@ -18,7 +19,7 @@ export function getWorkspace(state: AppState): Workspace {
 export function findScriptBlockedReason(state: AppState, why: CommandContext['why']): string | null {
   if (state.route !== null || state.scriptDraft !== null) return null;
   if (getCodeExercise(state) !== undefined) return why.noScriptInLab;
-  return state.scenario.lesson === undefined ? null : why.onlyRaft;
+  return isSmallProtocol(state.scenario) ? why.onlyRaft : null;
 }
 
 export function switchWorkspace(workspace: Workspace): void {

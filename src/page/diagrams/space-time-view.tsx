@@ -42,6 +42,7 @@ import { findBarsEndUs } from '#picture/space-time/time-bars.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import type { LogicalClockKind } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
 import { listOperationPeriods } from '#timeline/history/operation-periods.ts';
@@ -104,7 +105,7 @@ function isAboutBars(state: AppState): boolean {
 
 /** Whether all messages fade but those that the stop names. */
 function fadesOtherMessages(state: AppState): boolean {
-  const namesMessages = state.scenario.lesson === undefined && getStopFocus(state).messages.length > 0;
+  const namesMessages = !isSmallProtocol(state.scenario) && getStopFocus(state).messages.length > 0;
   return isAboutBars(state) || (namesMessages && !getLayout(state).isDebugging);
 }
 
@@ -161,7 +162,7 @@ const FUTURE_HIDDEN: HiddenValues = { ...NOTHING_HIDDEN, outcomes: true };
 
 function hidesFuture(state: AppState): boolean {
   // The labels of a small protocol's later events would lie among those that an answer compares.
-  if (state.scenario.lesson !== undefined && getDisplayedQuestion(state) !== null) return true;
+  if (isSmallProtocol(state.scenario) && getDisplayedQuestion(state) !== null) return true;
   return isPresentationMode(state) || isAwaitingAnswer(state) || isQuestionAhead(state) || isAboutBars(state);
 }
 
@@ -233,7 +234,7 @@ function Diagram() {
   const [showsIdle, setShowsIdle] = useState(false);
   const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size, showsIdle);
   const { slants, stations } = picture;
-  const isSmallProtocol = timeline.spec.smallProtocol !== undefined;
+  const hasLayerAbove = isSmallProtocol(timeline.spec);
   const hasSelection = useAppState(({ selection }) => selection !== null);
   const [above, setAbove] = useState<SVGSVGElement | null>(null);
   const playing = useAppState((state) => state.playing);
@@ -281,7 +282,7 @@ function Diagram() {
           {cones !== null && <CausalConeArea frame={frame} timeline={timeline} cones={cones} side="past" />}
           {effects !== null && <CausalConeArea frame={frame} timeline={timeline} cones={effects} side="future" />}
           <MemoizedMarks marks={picture.marks} />
-          {!playing && !hasSelection && isSmallProtocol && above !== null && (
+          {!playing && !hasSelection && hasLayerAbove && above !== null && (
             <ProtocolAccents {...{ frame, timeline, step, stamps, slants, stations, above }} />
           )}
           {!playing && <DiagramHighlights {...{ frame, timeline, step, slants }} cones={ofSelected} />}
@@ -305,7 +306,7 @@ function Diagram() {
             <SvgMarks marks={labels.above} />
           </SvgCanvas>
         )}
-        {isSmallProtocol && <SvgCanvas ref={setAbove} className="st-above" {...size} />}
+        {hasLayerAbove && <SvgCanvas ref={setAbove} className="st-above" {...size} />}
       </div>
       {range.passages === null && <p>{text.tooMany((range.toStep - range.fromStep).toLocaleString('en'))}</p>}
       {cones !== null && hasPaneControls && <p className="st-legend">{effects !== null ? text.reached : text.known}</p>}
@@ -335,7 +336,7 @@ function Toolbar({
   };
   const { workbench } = useTexts();
   const { isDebugging } = useLayout();
-  const isRaft = useAppState((state) => state.scenario.lesson === undefined);
+  const isRaft = useAppState((state) => !isSmallProtocol(state.scenario));
 
   return (
     <div className="st-tools">

@@ -1,4 +1,5 @@
 import { detectStallAt, getLeadershipStatus } from '#analysis/preconditions/stall.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { returnToOriginal } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
@@ -85,7 +86,7 @@ export function HeadlineActions() {
 
 /** Returns a React key that identifies why the cluster cannot commit, or null if it can. */
 function getStallCauseKey(state: AppStore): string | null {
-  if (state.scenario.lesson !== undefined || findOriginalSceneBranch(state) === null) return null;
+  if (isSmallProtocol(state.scenario) || findOriginalSceneBranch(state) === null) return null;
   const { spec } = currentTimeline(state);
   const { cause } = getLeadershipStatus(spec, getWorldAtCursor(state));
   return cause === null ? null : JSON.stringify([state.branchId, spec.actions.length, cause]);

@@ -7,7 +7,7 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import type { TraceEvent, World } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { formatNotRaftWarning, listNotRaftReasons } from '#picture/not-raft.ts';
-import { isClaimChoice, type StopJson } from '#scenario/types.ts';
+import { isClaimChoice, isSmallProtocol, type StopJson } from '#scenario/types.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer, TextContext } from '#texts/types.ts';
@@ -279,9 +279,9 @@ function describeRun(state: AppStore, context: PageTextContext, paced: TimelineS
 
   const whatIf = describeUserChanges(state, context);
   // The automatic pace leaves time to read. At a fixed speed, the text follows the picture at intervals.
-  const moment = playing && (getFixedSpeed(state) !== null || scenario.lesson !== undefined) ? paced : here;
+  const moment = playing && (getFixedSpeed(state) !== null || isSmallProtocol(scenario)) ? paced : here;
   const event = (): string => describeStep(moment, texts, name);
-  if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
+  if (isSmallProtocol(scenario)) return { kind: 'event', ...whatIf, main: event() };
 
   // A recorded run is read event by event. It has no information on cut links, so its leader may or may not commit.
   const { headline } = getRunRules(state);
@@ -411,7 +411,7 @@ export function describeStep(
     return sentence ?? describeRoles(timeline.worldAt(step), { texts, name });
   }
 
-  if (timeline.spec.smallProtocol !== undefined) return texts.protocols.start;
+  if (isSmallProtocol(timeline.spec)) return texts.protocols.start;
   const [aboutCode] = narrator.peek()?.describeCodeAtStart({ timeline, texts, name }) ?? [];
   if (aboutCode !== undefined) return aboutCode;
 

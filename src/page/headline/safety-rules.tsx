@@ -1,5 +1,6 @@
 import { type ToggleEvent, useId, useRef, useState } from 'react';
 import { INVARIANTS, type InvariantName, listCountedInvariants, type Violation } from '#engine/safety/invariants.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { isWorkingOnCode } from '../layout/use-layout.ts';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
@@ -24,7 +25,7 @@ function hasVerdict(state: AppState, violationCount: number): boolean {
   if (violationCount === 0 && isWorkingOnCode(state)) return false;
 
   const { recorded } = currentTimeline(state).spec;
-  if (recorded === undefined) return state.scenario.lesson === undefined;
+  if (recorded === undefined) return !isSmallProtocol(state.scenario);
   return recorded.isWhole && (violationCount > 0 || !recorded.isUnsafe);
 }
 

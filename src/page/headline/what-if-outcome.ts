@@ -3,6 +3,7 @@ import { createWeakCache } from '#base/memoize.ts';
 import { runToCompletion } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { isClientOrder, type World } from '#engine/cluster/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { type CommandHistory, traceCommand } from '#story/commands/history.ts';
 import { findLeaderObstacle } from '#story/commands/obstacles.ts';
 import { listStepFacts } from '#story/facts/step-facts.ts';
@@ -38,7 +39,7 @@ const cacheOutcome = createWeakCache<Timeline, WhatIfOutcome | null>();
 export function describeWhatIfOutcome(state: AppState, { texts, name }: TextContext): WhatIfOutcome | null {
   const timeline = currentTimeline(state);
   const { original } = getCurrentRun(state);
-  if (original === null || state.scenario.lesson !== undefined) return null;
+  if (original === null || isSmallProtocol(state.scenario)) return null;
 
   return cacheOutcome(timeline, [state.cursor.step, texts, name], () =>
     findNextWhatIfStep(state) === null

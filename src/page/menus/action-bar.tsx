@@ -2,6 +2,7 @@ import './action-bar.css';
 import { type KeyboardEvent, type MouseEvent, type SubmitEvent, useEffect, useRef, useState } from 'react';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { Icon } from '#picture/svg/icons.tsx';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import {
   createHealAllCommand,
@@ -57,7 +58,7 @@ export function ActionBar() {
         </Button>
       ) : (
         <>
-          {context.store.scenario.lesson === undefined && <SendControl context={context} isCompact={isCompact} />}
+          {!isSmallProtocol(context.store.scenario) && <SendControl context={context} isCompact={isCompact} />}
           <div className="action-group action-servers">
             {crash !== null && <CommandButton command={crash} />}
             <MenuButton menu="crash" label={crash === null ? menus.crash : undefined} />

@@ -1,4 +1,5 @@
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { AppState } from '../store/types.ts';
 
 /** Returns which logical timestamps the space-time diagram shows on its events. */
@@ -8,7 +9,7 @@ export function getTimestampMode({ timestamps, scenario }: AppState): LogicalClo
 
 /** Returns the diagram that replaces the server table. Small protocols have none, because these diagrams are about Raft. */
 export function getSceneDiagram({ diagram, scenario }: AppState): PictureName {
-  return scenario.lesson === undefined ? (diagram ?? scenario.view?.picture ?? 'none') : 'none';
+  return isSmallProtocol(scenario) ? 'none' : (diagram ?? scenario.view?.picture ?? 'none');
 }
 
 export interface SceneDiagramProps {

@@ -1,3 +1,4 @@
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { Topic } from '#story/moment/subject.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import { linkModule } from '../loading/lazy-module.ts';
@@ -37,7 +38,7 @@ const MAX_NARRATED_SPEED = 0.05;
 export function isNarrated(state: AppState): boolean {
   const { scenario, playing } = state;
   const { base } = getCurrentRun(state);
-  if (scenario.lesson !== undefined || base === 'recording') return false;
+  if (isSmallProtocol(scenario) || base === 'recording') return false;
   if (playing && (getFixedSpeed(state) ?? 0) > MAX_NARRATED_SPEED) return false;
   return !hasStops(state) || isAtSceneEnd(state);
 }
@@ -70,7 +71,7 @@ export function getTopic(state: AppState): Topic {
     if (stop !== null) return { kind: 'stop', stop };
   }
 
-  if (isEventRequested(state) || headline === 'event' || state.scenario.lesson !== undefined) return { kind: 'event' };
+  if (isEventRequested(state) || headline === 'event' || isSmallProtocol(state.scenario)) return { kind: 'event' };
   return story;
 }
 

@@ -2,6 +2,7 @@ import { getLeadershipStatus } from '#analysis/preconditions/stall.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getMainStep } from '#story/facts/row-facts.ts';
 import { findAdjacentRowStep } from '#story/navigation.ts';
@@ -82,7 +83,7 @@ export function findNextWhatIfStep(state: AppState): number | null {
   const endUs = getEndUs(state);
 
   // A small protocol has no story, so each of its events is a row.
-  const hasStory = state.scenario.lesson === undefined;
+  const hasStory = !isSmallProtocol(state.scenario);
   const next = hasStory ? findAdjacentRowStep(timeline, step, 1) : step + 1;
   const run = next !== null && next > timeline.steps ? simulateAhead(timeline, endUs).run : timeline;
   if (next !== null && next <= run.steps && run.index.atUs(next) <= endUs) return next;
@@ -123,7 +124,7 @@ function findOutcomeStep(state: AppState): number {
 function getEndUs(state: AppState): number {
   const { spec } = currentTimeline(state);
   const durationUs = Math.max(MIN_WHAT_IF_US, WHAT_IF_TIMEOUTS * spec.electionTimeout.highUs);
-  const status = spec.smallProtocol === undefined ? getLeadershipStatus(spec, getWorldAtCursor(state)) : null;
+  const status = isSmallProtocol(spec) ? null : getLeadershipStatus(spec, getWorldAtCursor(state));
   const isElectionOpen = status?.leaders.length === 0 && status.cause === null;
 
   // A client retries only after its timeout.

@@ -1,6 +1,7 @@
 import './debugger-column.css';
 import { Activity, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { getQueryScopeAt } from '#timeline/query-scan.ts';
 import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';
@@ -117,7 +118,7 @@ interface StripLists {
 /** Breakpoints and watches. One of them at a time opens upwards. */
 function useStripLists(): StripLists {
   // The small protocols have no values to watch.
-  const isRaft = useAppState((state) => state.scenario.lesson === undefined);
+  const isRaft = useAppState((state) => !isSmallProtocol(state.scenario));
   const lists = STRIP_PANES.filter((list) => isRaft || list !== 'list-watches');
   const [open] = useAppState((state) => state.tabs).flatMap((name) => lists.filter((list) => list === name));
   return { lists, open };

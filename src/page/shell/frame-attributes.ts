@@ -1,4 +1,5 @@
 import type { CSSProperties } from 'react';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { Layout } from '../layout/layout.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { listSceneColumns } from '../scene/focus.ts';
@@ -26,7 +27,7 @@ function selectContent(state: AppState) {
     'data-what-if': (kind === 'whatIf' && (base === 'scene' || base === 'recording')) || undefined,
     'data-first-visit': state.firstVisit || undefined,
     'data-diagram': getSceneDiagram(state),
-    'data-small-protocol': state.scenario.lesson !== undefined || undefined,
+    'data-small-protocol': isSmallProtocol(state.scenario) || undefined,
     'data-wide-table': shouldShowFileSystemComparison(state) || undefined,
     'data-progress': mayShowProgress(state) || undefined,
   };

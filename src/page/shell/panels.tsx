@@ -1,5 +1,6 @@
 import { type ReactNode, useDeferredValue } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../controls/button.tsx';
 import { TabList } from '../controls/tab-list.tsx';
@@ -20,18 +21,18 @@ import type { PaneId } from '../store/view/pane-choice.ts';
 
 const ProcessesView = lazyComponent(() => import('../diagrams/protocols/processes-view.tsx'));
 
-const isSmallProtocol = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
+const showsSmallProtocol = ({ scenario }: AppStore): boolean => isSmallProtocol(scenario);
 
 /** Small protocols show the state of their processes in place of the logs. */
 function LogsOrProcesses() {
-  return useAppState(isSmallProtocol) ? <ProcessesView /> : <LogsView />;
+  return useAppState(showsSmallProtocol) ? <ProcessesView /> : <LogsView />;
 }
 
 const SceneDiagram = lazyComponent(() => import('../diagrams/picture-panel.tsx'));
 const ProtocolPicture = lazyComponent(() => import('../diagrams/protocols/protocol-picture.tsx'));
 
 function ScenePicture() {
-  return useAppState(isSmallProtocol) ? <ProtocolPicture /> : <SceneDiagram />;
+  return useAppState(showsSmallProtocol) ? <ProtocolPicture /> : <SceneDiagram />;
 }
 
 const SpaceTimeView = preload(lazyComponent(() => import('../diagrams/space-time-view.tsx')));
@@ -65,7 +66,7 @@ export function usePaneTitles(areShort = false): { readonly [P in PaneId]: strin
     'list-breakpoints': shell.breakpoints,
     'list-watches': shell.watches,
     'list-whatIfs': branches.title,
-    ...(useAppState(isSmallProtocol) && { logs: protocols.processes, code: shell.event }),
+    ...(useAppState(showsSmallProtocol) && { logs: protocols.processes, code: shell.event }),
     ...(areShort && { spaceTime: shell.time, 'list-breakpoints': shell.breakpointsShort }),
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
     ...(drawing !== undefined && { picture: protocols.drawings[drawing] }),

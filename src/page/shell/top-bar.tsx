@@ -1,6 +1,7 @@
 import './topbar.css';
 import type { ComponentProps, MouseEvent } from 'react';
 import { Icon, Logo } from '#picture/svg/icons.tsx';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { LegendButton } from '../legend/legend-button.tsx';
@@ -50,7 +51,7 @@ function goHome(): void {
 
 /** Whether the run may be the first thing that someone sees of Raft. A playlist's arrows leave no room to say so. */
 function needsIntroduction({ source, scenario, view }: AppState): boolean {
-  if (scenario.lesson !== undefined) return false;
+  if (isSmallProtocol(scenario)) return false;
   return view.list === undefined
     ? ['link', 'scene', 'task'].includes(source.kind)
     : getActivePlaylist({ view }).length === 1;

@@ -5,6 +5,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { type Box, distance, type Point } from '../layout/point.ts';
@@ -304,7 +305,7 @@ function getOccupiedAreas(
   { layout, spec }: ClusterDrawContext,
 ): OccupiedAreas {
   const taken = { ...getAreasOccupiedByHosts(layout), boxes: [...boxes], cuts: cuts.flatMap(({ points }) => points) };
-  if (spec.smallProtocol === undefined) return taken;
+  if (!isSmallProtocol(spec)) return taken;
   // A process has no timer arc, so it takes less space.
   const circles = world.hosts.map((host) => ({
     ...getHostPosition(layout, host.address),

@@ -4,7 +4,7 @@ import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { getStops, type Scenario, type StopJson } from '#scenario/types.ts';
+import { getStops, isSmallProtocol, type Scenario, type StopJson } from '#scenario/types.ts';
 import type { Texts } from '#texts/texts.ts';
 import { listScriptLines } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -73,7 +73,7 @@ export function drawThumbnail(scenario: Scenario, texts: Texts): FigureMark[] {
   const opening = moments.find(({ stop }) => stop?.question !== undefined) ?? moments[0];
   if (opening === undefined) return [];
 
-  if (scenario.lesson !== undefined) {
+  if (isSmallProtocol(scenario)) {
     // Small protocols all look alike as a cluster.
     const { timeline, step } = opening.input;
     const fitsDiagram = timeline.worldAt(step).hosts.length <= MAX_DIAGRAM_HOSTS && step > 2;

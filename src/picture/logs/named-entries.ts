@@ -2,6 +2,7 @@ import type { RunStop } from '#analysis/questions/answer.ts';
 import { formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { entriesOf } from '#raft/log.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
 import { findNarratedFact } from '#story/narrated-fact.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
@@ -65,7 +66,7 @@ function listSentences({ timeline, step, topic, subject, hidden }: MomentView, {
   if (event !== null) sentences.push(describeEventInRun(timeline, event, name, texts).sentence);
 
   // A fact has a short form for the headline and a long one for the story, which the debugger shows beside an event.
-  const hasStory = event !== null && (timeline.spec.recorded ?? timeline.spec.smallProtocol) === undefined;
+  const hasStory = event !== null && timeline.spec.recorded === undefined && !isSmallProtocol(timeline.spec);
   const fact = hasStory ? findNarratedFact(timeline, step)?.fact : subject?.fact;
   if (fact !== undefined) {
     const context = { timeline, name, texts };

@@ -2,6 +2,7 @@ import { clamp } from '#base/clamp.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { type DrawnMoment, getDrawnProgress } from '#timeline/playback/message-progress.ts';
 import { isLeftoverVoteRequest, isScaffoldingMessage } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -262,8 +263,8 @@ function getCommonAppearance(
 }
 
 /** Returns the share of a lane at each end that its messages do not travel. */
-function getInset({ start, end, length }: MessageLane, { smallProtocol }: ClusterSpec): number {
-  const glyph = smallProtocol === undefined ? TYPICAL_GLYPH : TYPICAL_PROTOCOL_GLYPH;
+function getInset({ start, end, length }: MessageLane, spec: ClusterSpec): number {
+  const glyph = isSmallProtocol(spec) ? TYPICAL_PROTOCOL_GLYPH : TYPICAL_GLYPH;
   return Math.min(MAX_INSET_SHARE, getGlyphEdgeDistance(glyph, angleTo(start, end)) / length);
 }
 

@@ -1,4 +1,5 @@
 import { type Address, isClient } from '#engine/simulation/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causality.ts';
 import type { FigureInput } from '../figure-input.ts';
@@ -110,7 +111,7 @@ function eventsWithStamps(
   servers: readonly Address[],
 ): StampedEvent[] {
   const names = new Map<number, string>();
-  if (timeline.spec.smallProtocol !== undefined)
+  if (isSmallProtocol(timeline.spec))
     timeline.visitEvents(from, to, (step, events) => {
       for (const { fact } of events)
         if (fact.type === 'Did') names.set(step, getProtocolFormatters().labelProtocolEvent(fact, texts));

@@ -4,14 +4,15 @@ import type { QueryProblem } from '../conditions/syntax.ts';
 import { expectsFraction } from '../conditions/tokens.ts';
 import type { QueryKind } from '../conditions/values.ts';
 import type { ProblemCollector, ScenarioProblem } from '../problem.ts';
-import type { Scenario } from '../types.ts';
+import { isSmallProtocol, type Scenario } from '../types.ts';
 
 /** Checks that each custom rule parses and has the right type. Like all problems of a file, these are in English. */
-export function checkCustomRules({ rules = {}, lesson }: Scenario, problems: ProblemCollector): void {
+export function checkCustomRules(scenario: Scenario, problems: ProblemCollector): void {
+  const { rules = {} } = scenario;
   for (const name of CUSTOM_RULE_NAMES) {
     const source = rules[name];
     if (source === undefined) continue;
-    if (lesson !== undefined)
+    if (isSmallProtocol(scenario))
       problems.add(['rules', name], 'a lesson protocol does not use Raft rules; remove "rules"');
     const parsed = parseRule(name, source);
     if (!parsed.ok)

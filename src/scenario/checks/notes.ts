@@ -1,7 +1,7 @@
 import type { SwitchName } from '#raft/switches.ts';
 import { ProblemCollector, type ScenarioProblem } from '../problem.ts';
 import { parseQuestionParts } from '../question.ts';
-import { finalServerCount, getStops, type Scenario } from '../types.ts';
+import { finalServerCount, getStops, isSmallProtocol, type Scenario } from '../types.ts';
 import { isOn } from './warnings.ts';
 
 /** Returns notes about members of a scenario that have no effect. Unlike warnings, notes do not fail `--strict`. */
@@ -40,8 +40,8 @@ const FEATURE_BY_SWITCH = [
 ] as const satisfies readonly (readonly [SwitchName, SwitchName])[];
 
 function checkDependentSwitches(scenario: Scenario, problems: ProblemCollector): void {
-  const { lesson, actions = [] } = scenario;
-  if (lesson !== undefined) return;
+  const { actions = [] } = scenario;
+  if (isSmallProtocol(scenario)) return;
   for (const [name, feature] of FEATURE_BY_SWITCH) {
     const isSetLater = actions.some((action) => action.do === 'setSwitches' && feature in action);
     if (isOn(scenario, name) && !isOn(scenario, feature) && !isSetLater)
@@ -51,12 +51,13 @@ function checkDependentSwitches(scenario: Scenario, problems: ProblemCollector):
 
 const EMPTY_SET_LINK = 'this changes nothing; expected "latencyMs", "lossPercent", "duplicatePercent" or "scriptMs"';
 
-function checkActions({ lesson, actions = [] }: Scenario, problems: ProblemCollector): void {
+function checkActions(scenario: Scenario, problems: ProblemCollector): void {
+  const { actions = [] } = scenario;
   for (const [index, action] of actions.entries()) {
     if (action.off === true) continue;
 
     const needsRaft = action.do === 'edit' || action.do === 'setSwitches';
-    if (needsRaft && lesson !== undefined) problems.add(['actions', index], ONLY_FOR_RAFT);
+    if (needsRaft && isSmallProtocol(scenario)) problems.add(['actions', index], ONLY_FOR_RAFT);
 
     if (action.do === 'setLink') {
       const settings = [action.latencyMs, action.lossPercent, action.duplicatePercent, action.scriptMs];

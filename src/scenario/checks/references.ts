@@ -10,6 +10,7 @@ import {
   clientCount,
   finalServerCount,
   isClaimChoice,
+  isSmallProtocol,
   type LinkJson,
   type Scenario,
   type ScheduledActionJson,
@@ -59,12 +60,12 @@ export function checkReferences(scenario: Scenario, problems: ProblemCollector):
 function checkProtocol(scenario: Scenario, problems: ProblemCollector): void {
   const { lesson } = scenario;
   scenario.actions?.forEach((action, index) => {
-    if ((action.do === 'act') !== (lesson !== undefined) && PROTOCOL_SPECIFIC_ACTIONS.includes(action.do)) {
+    if ((action.do === 'act') !== isSmallProtocol(scenario) && PROTOCOL_SPECIFIC_ACTIONS.includes(action.do)) {
       const found = lesson === undefined ? 'Raft' : `"${lesson.protocol}"`;
       problems.add(['actions', index, 'do'], `"${action.do}" does not apply to these servers: they run ${found}`);
     }
   });
-  if (lesson !== undefined && clientCount(scenario) > 0) {
+  if (isSmallProtocol(scenario) && clientCount(scenario) > 0) {
     problems.add(['clients'], 'a lesson has no clients: expected 0');
   }
 }
@@ -266,7 +267,7 @@ function checkStops(scenario: Scenario, known: KnownNames, problems: ProblemColl
     checkQuestion(stop, path, problems);
     checkFocus(stop, path, known, problems);
     checkFigure(stop, path, known, problems);
-    if (stop.figure !== undefined && scenario.lesson !== undefined)
+    if (stop.figure !== undefined && isSmallProtocol(scenario))
       problems.add([...path, 'figure'], 'a figure shows Raft servers; remove it from this small protocol');
     if (stop.at === undefined) return;
     const atUs = msToUs(stop.at) ?? 0;

@@ -4,6 +4,7 @@ import type { Switches } from '#raft/switches.ts';
 import type { LinkFeatureRequest } from '../links/handwritten-link.ts';
 import type { LinkViewOptions } from '../links/scene-link.ts';
 import type { Scenario } from '../types.ts';
+import { isSmallProtocol } from '../types.ts';
 import { MEMBERSHIP_ACTION_NAMES } from './references.ts';
 import { isOn } from './warnings.ts';
 
@@ -196,7 +197,7 @@ type Purpose = 'play' | 'search';
 
 function findIdleBrokenRules(scenario: Scenario, purpose: Purpose): UnusedInput[] {
   // A small protocol gets one note about all its broken rules.
-  if (scenario.lesson !== undefined) return [];
+  if (isSmallProtocol(scenario)) return [];
   const features = OPTIONAL_RAFT_FEATURES.filter(({ isUsedBySearch }) => purpose === 'play' || !isUsedBySearch);
   return (scenario.broken ?? []).flatMap((rule) => {
     const missing = features.find(({ rules, isUsed }) => rules.includes(rule) && !isUsed(scenario));

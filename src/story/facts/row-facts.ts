@@ -1,4 +1,5 @@
 import { getRaftState } from '#engine/cluster/hosts.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
@@ -25,7 +26,7 @@ export function listRowFacts(row: StoryRow, timeline: Timeline): readonly StoryF
   if (cached !== undefined) return cached;
 
   const merged = mergeFacts(listUnmergedRowFacts(row, timeline));
-  const isProtocolExchange = row.kind !== 'fault' && timeline.spec.smallProtocol !== undefined;
+  const isProtocolExchange = row.kind !== 'fault' && isSmallProtocol(timeline.spec);
   const facts = isProtocolExchange ? selectProtocolFacts(merged) : merged.map(withoutRepeatedUncommittedNote);
   cache.set(row, facts);
   return facts;

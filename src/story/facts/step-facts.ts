@@ -1,6 +1,7 @@
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { isLogMismatch } from '../reasons.ts';
 import { isUserAction } from '../significance.ts';
@@ -23,8 +24,7 @@ export function listStepFacts(step: StoryStep, timeline: Timeline): readonly Sto
 }
 
 function readStep(step: StoryStep, timeline: Timeline): Statement[] {
-  const effects =
-    timeline.spec.smallProtocol === undefined ? readRaftEffects(step, timeline) : readEvents(step, isProtocolEvent);
+  const effects = isSmallProtocol(timeline.spec) ? readEvents(step, isProtocolEvent) : readRaftEffects(step, timeline);
   const envelope = getReceived(step);
   if (envelope === null) return [...readMishap(step), ...effects];
 

@@ -6,6 +6,7 @@ import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { EmphasisJson, FocusJson, StopJson } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findRecentSteps, type RecentSteps } from '../recent-steps.ts';
 import { findTrail, type MatchSearch, NO_TRAIL, type Trail } from '../trail.ts';
@@ -86,7 +87,7 @@ function findToldSteps({ timeline, step, stops, topic }: MomentViewInput): Recen
 
 function getDefaultTopic({ spec }: Timeline, { stop, isAnswer }: RecentSteps): Topic {
   if (stop !== undefined) return { kind: isAnswer === true ? 'answer' : 'stop', stop };
-  return { kind: spec.smallProtocol === undefined && spec.recorded === undefined ? 'story' : 'event' };
+  return { kind: !isSmallProtocol(spec) && spec.recorded === undefined ? 'story' : 'event' };
 }
 
 function chooseMajorities(

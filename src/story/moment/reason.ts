@@ -5,6 +5,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import type { Order } from '#raft/command.ts';
 import type { Role, Server } from '#raft/server.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { isScaffoldingStep } from '#timeline/source-map.ts';
 import { StepMark } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -58,7 +59,7 @@ const SERVER_CHANGES =
 
 export function findReason(input: ReasonInput): Reason | null {
   const { timeline, step, topic, subject } = input;
-  if (timeline.spec.smallProtocol !== undefined) return null;
+  if (isSmallProtocol(timeline.spec)) return null;
 
   // A text that singles out entries is about those, whichever event it waits for.
   const { entries, ranges, compare, event } = getEmphasis(topic);

@@ -9,6 +9,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import { sinceContactUs } from '#raft/extensions/contact.ts';
 import { mayBeReplacedByOrder } from '#raft/extensions/transfer.ts';
 import { decideBy, Turn } from '#raft/turn.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { findLastScriptedStep } from '../source-map.ts';
 import { CHECKPOINT_INTERVAL_STEPS, type Timeline } from '../timeline.ts';
 
@@ -229,7 +230,7 @@ const cacheUsesTime = createWeakCache<ClusterSpec, boolean>();
 /** Whether durations decide anything in a run, besides its timers. */
 export function dependsOnDurations(spec: ClusterSpec): boolean {
   const { raft, serverFlags = [], clockRates = [], writeLatency, actions } = spec;
-  if (spec.smallProtocol !== undefined || spec.recorded !== undefined) return false;
+  if (isSmallProtocol(spec) || spec.recorded !== undefined) return false;
   if (raft.reads !== 'log' || raft.stickiness || raft.clientRetries > 0) return true;
 
   return cacheUsesTime(

@@ -17,6 +17,7 @@ import {
   replaceBranchTimeline,
 } from '#page/api/state.ts';
 import { entriesOf } from '#raft/log.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { formatListWithAnd } from '#texts/describe/events/event-context.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
@@ -40,8 +41,8 @@ import { buildPhoneLogTable, listServerStates } from './questions.ts';
 /** The mode in which groups of students play the servers: the run pauses at each decision and follows their answers. */
 
 export function canClassPlayServers(state: AppState): boolean {
-  const { smallProtocol, recorded, broken, code } = currentTimeline(state).spec;
-  return smallProtocol === undefined && recorded === undefined && broken.length === 0 && code === undefined;
+  const { recorded, broken, code } = currentTimeline(state).spec;
+  return !isSmallProtocol(state.scenario) && recorded === undefined && broken.length === 0 && code === undefined;
 }
 
 /** Whether the scene is written for a class, with texts that stay true whatever the groups decide. */

@@ -8,6 +8,7 @@ import { parseScenario } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { crashLeaderAtRandomTime, deriveExperimentRunSeed, openExperimentRun } from './elections.ts';
 import { EXPERIMENT_MEASURES, type ExperimentMeasureName, type PreparedExperimentCluster } from './measures.ts';
 import {
@@ -52,7 +53,7 @@ export function listSettingCombinations({
   vary,
   runs,
 }: Experiment): Result<readonly SettingCombination[], ExperimentError> {
-  if (scenario.lesson !== undefined) return fail({ kind: 'noRaft' });
+  if (isSmallProtocol(scenario)) return fail({ kind: 'noRaft' });
   if (scenario.code !== undefined) return fail({ kind: 'editedCode' });
   const empty = vary.find(({ values }) => values.length === 0);
   if (empty !== undefined) return fail({ kind: 'noValues', name: empty.setting });

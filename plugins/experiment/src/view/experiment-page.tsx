@@ -3,7 +3,7 @@ import { useResultLink } from '#page/api/sharing.ts';
 import { appStore, useAppState, useFeatureTexts } from '#page/api/state.ts';
 import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '#page/api/ui.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { type Scenario, serverCount } from '#scenario/types.ts';
+import { isSmallProtocol, type Scenario, serverCount } from '#scenario/types.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { describeExperimentError, getSettingLabel } from '../describe.ts';
 import { MAX_EXPERIMENT_RUNS } from '../model/experiment.ts';
@@ -46,7 +46,7 @@ export default function ExperimentPage() {
   /** Setting a new object restarts the experiment, even if its content is equal. */
   const [submitted, setSubmitted] = useState(written);
   // The small teaching protocols have no settings to measure, so they fall back to the default scenario.
-  const own = useAppState(({ scenario }) => (scenario.lesson === undefined ? scenario : defaultScenario));
+  const own = useAppState(({ scenario }) => (isSmallProtocol(scenario) ? defaultScenario : scenario));
 
   const hasRuns = hasValidRunCount(written);
   const begin = (next: ExperimentFormState): void => {

@@ -16,6 +16,7 @@ import { appStore } from '#page/store/store.ts';
 import { formatStepPosition, useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { Breakpoint } from '#page/store/types.ts';
 import { listServerNames } from '#scenario/conditions/server-names.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { QueryHit } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findMissingEventField, parseBreakpoint } from '../model/breakpoint.ts';
@@ -79,7 +80,7 @@ export default function BreakpointsPane() {
         )
       }
     >
-      {breakpoints.length === 0 && timeline.spec.smallProtocol === undefined && <Examples />}
+      {breakpoints.length === 0 && !isSmallProtocol(timeline.spec) && <Examples />}
       <ScanProgressBar scanning={scanning} />
       {breakpoints.some(({ isOn }) => isOn) && (
         <>

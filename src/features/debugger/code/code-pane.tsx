@@ -9,6 +9,7 @@ import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 import { useCurrentEvent } from '../event/current-event.ts';
 import { EventDetails, EventHeader, EventPanel, EventSentence } from '../event/event-panel.tsx';
@@ -33,7 +34,7 @@ const ProgramEditor = lazyComponent(() => import('./editing/program-editor.tsx')
 
 /** Raft's code with the path of the current event. The small protocols have no code, and show only the event. */
 export default function CodePane() {
-  const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
+  const isRaft = useAppState(({ scenario }) => !isSmallProtocol(scenario));
   const program = useOpenProgram();
   const canEdit = useAppState(allowsEditing);
   if (canEdit && program?.isOpen === true) return <EditedCode programId={program.programId} />;

@@ -14,7 +14,7 @@ import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import { createGoalChecker } from '#scenario/conditions/goal.ts';
-import { getHostLabel } from '#scenario/types.ts';
+import { getHostLabel, isSmallProtocol } from '#scenario/types.ts';
 import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
 import {
   describeDecisiveEvent,
@@ -110,7 +110,7 @@ function Examples() {
 function ObjectiveList() {
   const { findRun: messages, brokenRules } = useFeatureTexts(getSearchTexts);
   const request = useAppState((state) => state.searchRequest);
-  const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined && scenario.code === undefined);
+  const isRaft = useAppState(({ scenario }) => !isSmallProtocol(scenario) && scenario.code === undefined);
   const hasBegun = useAppState(({ cursor }) => cursor.step > 0);
 
   const aims: readonly (readonly [string, SearchObjective])[] = [

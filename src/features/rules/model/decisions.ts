@@ -1,4 +1,5 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
@@ -7,7 +8,7 @@ const NEARBY_STEPS = 12;
 
 /** Lists the changeable rules that servers decide by around a step, the nearest first. Heartbeats do not count. */
 export function listNearbyRules(timeline: Timeline, step: number): CustomRuleName[] {
-  if (timeline.spec.smallProtocol !== undefined || timeline.spec.recorded !== undefined) return [];
+  if (isSmallProtocol(timeline.spec) || timeline.spec.recorded !== undefined) return [];
   const steps = Array.from({ length: NEARBY_STEPS }, (_, distance) => [step - distance, step + distance + 1])
     .flat()
     .filter((other) => other >= 1 && other <= timeline.steps && !isQuietStep(timeline, other));

@@ -8,6 +8,7 @@ import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
 import type { EntryFate } from '#languages/driver/model/fate-types.ts';
 import type { ServerId } from '#raft/configuration.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { ClusterView, findFinishedOperation } from '#timeline/cluster-view.ts';
 import { listCauses, type OutageCause } from './causes.ts';
 import { type EntryOutcome, followEntry } from './entry-outcome.ts';
@@ -116,7 +117,7 @@ export class WhyNotForecast {
     yield* this.findFate();
     this.isKnown = true;
     // A recording cannot be played in another way, and a small protocol has no leader that serves clients.
-    if (now.spec.recorded === undefined && now.spec.smallProtocol === undefined) {
+    if (now.spec.recorded === undefined && !isSmallProtocol(now.spec)) {
       yield* this.lookBack();
       yield* this.findCauses();
     }

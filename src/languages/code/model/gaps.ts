@@ -1,6 +1,7 @@
 import { omit } from '#base/omit.ts';
 import { type ClusterAction, type ClusterSpec, isClientOrder, type ServerProgram } from '#engine/cluster/types.ts';
 import { DEFAULT_SWITCHES, pickSwitches, SWITCH_NAMES, type Switches, type SwitchName } from '#raft/switches.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { GAP_NAMES, NAMED_GAPS } from './gap-names.ts';
 import { getListing } from './listing.ts';
 import { unpackMessage } from './runtime/messages.ts';
@@ -32,7 +33,7 @@ function listAdjustableSwitches(code: ServerProgram | undefined): readonly Switc
 
 /** Lists each gap once. A broken rule with a diff is none, since it can become part of the text. */
 export function listGaps(spec: ClusterSpec): Gap[] {
-  if (spec.smallProtocol !== undefined || spec.recorded !== undefined) return [{ kind: 'otherProgram' }];
+  if (isSmallProtocol(spec) || spec.recorded !== undefined) return [{ kind: 'otherProgram' }];
   if (spec.secret === true) return [{ kind: 'hiddenRules' }];
 
   const gaps: Gap[] = [];

@@ -3,6 +3,7 @@ import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { getCurrentNamer } from '#page/store/texts.ts';
 import type { AppState, BreakpointTrigger } from '#page/store/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { LineTarget, UncheckedSteps } from '#timeline/line-target.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { describeGaps, formatCode, getLineComment } from '../describe/code-lines.ts';
@@ -14,8 +15,8 @@ import { getListingTexts } from '../texts/listing.ts';
 
 /** Why the page shows Raft's own listing, without paths, diffs and line breakpoints. Null if it shows the run's. */
 export function findConcealment(state: AppState): 'secret' | 'question' | 'exercise' | 'otherProgram' | null {
-  const { secret, recorded, smallProtocol } = currentTimeline(state).spec;
-  if (recorded !== undefined || smallProtocol !== undefined) return 'otherProgram';
+  const { secret, recorded } = currentTimeline(state).spec;
+  if (recorded !== undefined || isSmallProtocol(state.scenario)) return 'otherProgram';
   if (secret === true) return 'secret';
   if (state.source.asksForRule === true) return 'exercise';
   return isAwaitingAnswer(state) ? 'question' : null;

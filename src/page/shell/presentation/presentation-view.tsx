@@ -1,4 +1,5 @@
 import { type PointerEvent, useEffect, useRef } from 'react';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { navigateByArrowKey } from '../../commands/arrow-keys.ts';
 import { Button } from '../../controls/button.tsx';
 import { useElementSize } from '../../hooks/use-size.ts';
@@ -29,7 +30,7 @@ export default function PresentationView() {
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
   const showsEditor = useAppState(isEditorShown);
   const showsCode = useLayout().column === 'code';
-  const offersCode = useAppState((state) => state.scenario.lesson === undefined && !isAwaitingAnswer(state));
+  const offersCode = useAppState((state) => !isSmallProtocol(state.scenario) && !isAwaitingAnswer(state));
   const isSecond = useAppState(isAudienceWindow);
   const isFrozen = useAppState((state) => state.overlay.frozen);
   const isPointerResting = usePointerRest(!isSecond);

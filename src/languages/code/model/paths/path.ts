@@ -1,6 +1,7 @@
 import { createWeakCache } from '#base/memoize.ts';
 import { type ClusterOrder, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import type { RaftConfig } from '#raft/switches.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { PathRecorder, Visit } from '../language/interpreter.ts';
 import { CodeError } from '../language/problems.ts';
@@ -41,8 +42,8 @@ export type NoPath =
 export type EventPath = { readonly handlers: readonly HandlerPath[] } | NoPath;
 
 /** A recording was made by another program, and a path would give a hidden rule away. */
-export function canHavePaths({ recorded, smallProtocol, secret }: ClusterSpec): boolean {
-  return recorded === undefined && smallProtocol === undefined && secret !== true;
+export function canHavePaths(spec: ClusterSpec): boolean {
+  return spec.recorded === undefined && !isSmallProtocol(spec) && spec.secret !== true;
 }
 
 export function findPathAt(timeline: Timeline, step: number): EventPath {

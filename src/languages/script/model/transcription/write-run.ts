@@ -8,6 +8,7 @@ import type { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import type { StoryStep } from '#story/story-step.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -192,9 +193,7 @@ function withTitle(text: string, { title = '' }: Scenario): string {
 }
 
 export function isWritableKind({ spec }: Timeline): boolean {
-  return (
-    spec.smallProtocol === undefined && spec.recorded === undefined && spec.secret !== true && spec.code === undefined
-  );
+  return !isSmallProtocol(spec) && spec.recorded === undefined && spec.secret !== true && spec.code === undefined;
 }
 
 function hasSameOutcome(run: Timeline, lastStep: number, script: Timeline): boolean {
