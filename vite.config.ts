@@ -49,8 +49,8 @@ function chunkFolder(moduleId: string): string {
 const CORE_MODULES = /[\\/](node_modules|src[\\/](base|raft))[\\/]|preload-helper/;
 
 /**
- * The chunks in load order: the engine and the picture, which a first visit needs; then what a link waits
- * for; then the other texts and the keyboard shortcuts; then the menus; then the panels.
+ * The chunks in load order: the engine, the picture and the English texts, which a first visit needs; then what a link
+ * waits for; then the keyboard shortcuts; then the menus; then the panels.
  */
 const served = {
   chunkFileNames: ({ facadeModuleId }: { readonly facadeModuleId?: string | null }): string =>
@@ -61,7 +61,6 @@ const served = {
       { name: 'core', priority: 11, tags: ['$initial' as const], test: CORE_MODULES },
       { name: 'index', priority: 10, tags: ['$initial' as const] },
       chunkGroup('links', 9, ...LINK_ENTRIES),
-      chunkGroup('texts', 8, 'texts/en/index.ts'),
       chunkGroup(
         'commands',
         8,

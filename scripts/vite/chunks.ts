@@ -13,7 +13,6 @@ export const LINK_ENTRIES: readonly string[] = [
   'page/headline/scene-controls.ts',
   'page/scene/narrator.ts',
   'features/list.ts',
-  'texts/en/link-tables.ts',
 ];
 
 /** Following the index of these libraries would put every part that any view uses into the first chunk. */

@@ -73,7 +73,12 @@ async function planStages(hash) {
 }
 
 async function preloadInStages() {
-  const stages = [...(await planStages(location.hash)), listFiles('commands')];
+  // early.js has chosen the language. The app renders nothing until it has the translation.
+  const { lang } = document.documentElement;
+  const translation = Object.hasOwn(PARTS, lang) ? listFiles(lang) : [];
+  const [first, ...later] = await planStages(location.hash);
+  const stages = [[...translation, ...first], ...later, listFiles('commands')];
+
   // The other file keeps the network busy while the next requests travel to the host.
   await Promise.race(FIRST_SCRIPTS.map(download));
 

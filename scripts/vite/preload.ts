@@ -1,25 +1,30 @@
 import { readFileSync } from 'node:fs';
 import { minifySync, type Plugin, type Rolldown } from 'vite';
+import { listLanguages } from '../../src/texts/languages.ts';
 import { isRemoved, resolveModuleId } from './chunks.ts';
 
-/** Every lazy module waits for these texts, except for those of the part `links`. */
-const TEXTS = 'src/texts/en/index.ts';
-const ROUTE_PAGE = [TEXTS, 'src/page/shell/route-page.tsx'];
+const ROUTE_PAGE = 'src/page/shell/route-page.tsx';
+
+/** What `loadTexts` imports for each language but English. The part has the name of the language. */
+const TRANSLATIONS = listLanguages()
+  .filter((language) => language !== 'en')
+  .map((language) => [language, [`src/texts/${language}/index.ts`, `virtual:sayings/${language}`]] as const);
 
 /** The lazily loaded modules of each part that preload.js can ask for. */
 const PARTS: { readonly [part: string]: readonly string[] } = {
   links: ['src/page/shell/deferred.ts'],
-  commands: [TEXTS, 'src/page/commands/key-handlers.ts'],
-  whatIf: [TEXTS, 'src/page/headline/received-changes.tsx'],
-  parser: [TEXTS, 'src/languages/script/page/open-script.ts'],
-  script: [TEXTS, 'src/languages/script/page/runtime.ts'],
+  commands: ['src/page/commands/key-handlers.ts'],
+  whatIf: ['src/page/headline/received-changes.tsx'],
+  parser: ['src/languages/script/page/open-script.ts'],
+  script: ['src/languages/script/page/runtime.ts'],
   editor: ['src/features/editor/script-pane.tsx'],
   debugger: ['src/page/shell/debugger-column.tsx', 'src/features/debugger/story/story-pane.tsx'],
-  demonstration: [...ROUTE_PAGE, 'src/features/find-run/view/demonstration-page.tsx'],
+  demonstration: [ROUTE_PAGE, 'src/features/find-run/view/demonstration-page.tsx'],
   cause: ['src/features/debugger/code/mistake-diff.tsx', 'src/features/learn/causes/code-check.tsx'],
-  '#/learn': [...ROUTE_PAGE, 'src/features/learn/learn-page.tsx'],
-  '#/teach': [...ROUTE_PAGE, 'src/features/learn/teach-page.tsx'],
-  '#/practise': [...ROUTE_PAGE, 'src/features/practise/view/practise-page.tsx'],
+  '#/learn': [ROUTE_PAGE, 'src/features/learn/learn-page.tsx'],
+  '#/teach': [ROUTE_PAGE, 'src/features/learn/teach-page.tsx'],
+  '#/practise': [ROUTE_PAGE, 'src/features/practise/view/practise-page.tsx'],
+  ...Object.fromEntries(TRANSLATIONS),
 };
 
 const FIRST_SCRIPT = /^assets\/(core|index)-.{8}\.js$/;
@@ -30,7 +35,7 @@ function listFiles(bundle: Rolldown.OutputBundle, module: string): readonly stri
   if (isRemoved(module)) return [];
 
   // The whole path must match, because a plugin has a folder `src` with files of the same names.
-  const id = resolveModuleId(module);
+  const id = module.startsWith('virtual:') ? `\0${module}` : resolveModuleId(module);
   const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && file.moduleIds.includes(id));
   if (chunk === undefined) throw new Error(`scripts/vite/preload.ts names ${module}, which is in no chunk`);
 

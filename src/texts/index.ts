@@ -1,12 +1,12 @@
 import { SCENE_TRANSLATIONS } from 'virtual:scene-translations';
-import { firstScreenTexts } from './en/first-screen.ts';
+import { en } from './en/index.ts';
 import type { Language } from './languages.ts';
 import type { Texts } from './texts.ts';
 
 export { type Language, listLanguages, matchLanguageTag } from './languages.ts';
 
-/** The tables loaded so far. English is the fallback, so the part for the first screen is always there. */
-const tables: { en: Texts; [language: string]: Texts } = { en: firstScreenTexts };
+/** The tables loaded so far. English is the fallback, so it is always there. */
+const tables: { en: Texts; [language: string]: Texts } = { en };
 
 /** Has a loader for each feature whose code has loaded (feature-texts.ts). */
 export const translationLoaders: ((language: string) => Promise<void>)[] = [];
@@ -16,18 +16,10 @@ export function getTexts(language: Language): Texts {
   return tables[language] ?? tables.en;
 }
 
-/** Loads the English texts that a link waits for. Other languages have all of theirs in one file. */
-export async function loadLinkTexts(): Promise<void> {
-  Object.assign(tables.en, await import('./en/link-tables.ts'));
-}
-
 /** Loads a language's texts for the core and the loaded features. Await this before switching to the language. */
 export async function loadTexts(language: Language): Promise<void> {
-  if (language === 'en') {
-    // Completed in place, because components that have rendered hold on to the table.
-    Object.assign(tables.en, (await import('./en/index.ts')).en);
-    return;
-  }
+  if (language === 'en') return;
+
   const [{ texts }, translations] = await Promise.all([
     // Unlike `import.meta.glob`, this also works in plain Node, where the browser tests load texts.
     import(`./${language}/index.ts`) as Promise<{ readonly texts: Texts }>,
@@ -44,9 +36,9 @@ function loadTranslations(language: string): Promise<unknown> {
   return Promise.allSettled(translationLoaders.map((load) => load(language)));
 }
 
-/** Waits for the import of a lazy module, for all English texts of the core, and for the translations that are in use. */
+/** Waits for the import of a lazy module, and for the translations that are in use. */
 export async function withTranslations<Module>(importing: Promise<Module>): Promise<Module> {
-  const [module] = await Promise.all([importing, loadTexts('en')]);
+  const module = await importing;
   await Promise.all(Object.keys(tables).map(loadTranslations));
   return module;
 }

@@ -33,6 +33,16 @@ async function switchTo(page: Page, from: typeof en, name: string): Promise<void
 test.describe('a browser that prefers Chinese', () => {
   test.use({ locale: 'zh-CN' });
 
+  test('requests the translation before the app runs', async ({ page }) => {
+    const requested: string[] = [];
+    page.on('request', (request) => requested.push(request.url()));
+    await page.route('**/assets/index-*.js', () => undefined);
+
+    await page.goto('./', { waitUntil: 'commit' });
+    await expect.poll(() => requested.join()).toContain('/assets/zh-Hans-');
+    await expect.poll(() => requested.join()).toContain('/assets/scene-translations/');
+  });
+
   test('gets Chinese from the first render', async ({ page }) => {
     const english: string[] = [];
     // Record all text that appears on the page at any time.

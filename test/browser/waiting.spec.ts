@@ -80,7 +80,7 @@ test('a link shows its moment without the commands, and keys that are pressed me
   page,
 }) => {
   const letLinksGo = await holdBack(page, '**/assets/links-*.js');
-  const letCommandsGo = await holdBack(page, '**/assets/{commands,texts}-*.js');
+  const letCommandsGo = await holdBack(page, '**/assets/commands-*.js');
   await page.goto('./#/run?do=crash-S2@300ms&at=400ms', { waitUntil: 'commit' });
   await page.locator('#root .shell').waitFor({ state: 'attached' });
 

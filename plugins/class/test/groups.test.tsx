@@ -1,11 +1,10 @@
 import { act, render } from '@testing-library/react';
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { Headline } from '#page/headline/headline.tsx';
 import { openSceneByRef } from '#page/scene/playlist.ts';
 import { advanceScene } from '#page/scene/presenting.ts';
 import { findOriginalSceneBranch } from '#page/store/current-run.ts';
 import { appStore, currentTimeline, seekToCursor } from '#page/store/store.ts';
-import { loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { getRoundPosition, NO_OPTION, YES_OPTION } from '../src/model/decisions.ts';
 import type { AnswerCounts } from '../src/model/protocol.ts';
@@ -20,8 +19,6 @@ import {
 } from '../src/state/group-decisions.ts';
 import { ClassAnswers } from '../src/view/class-slots.tsx';
 import { en } from './texts.ts';
-
-beforeAll(() => loadTexts('en'));
 
 const headline = () => getGroupDecisionHeadline(appStore.getState(), classroomStore.getState());
 

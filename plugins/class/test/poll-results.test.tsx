@@ -1,15 +1,12 @@
 import { render } from '@testing-library/react';
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { openSceneByRef } from '#page/scene/playlist.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
-import { loadTexts } from '#texts/index.ts';
 import { INITIAL_CLASSROOM_STATE } from '../src/state/class-store.ts';
 import { getCurrentPoll } from '../src/state/questions.ts';
 import { PollResults } from '../src/view/poll-results.tsx';
-
-beforeAll(() => loadTexts('en'));
 
 it.each([
   ['first-election', 'letters', 'A'],

@@ -1,8 +1,8 @@
-import { linkModule } from '../loading/lazy-module.ts';
+import { lazyModule } from '../loading/lazy-module.ts';
 import { useAppState } from '../store/hooks.ts';
 import type * as SceneControls from './scene-controls.ts';
 
-export const sceneControls = linkModule(() => import('./scene-controls.ts'));
+export const sceneControls = lazyModule(() => import('./scene-controls.ts'));
 
 /** Null until the page has started. */
 export function useSceneControls(): typeof SceneControls | null {

@@ -1,7 +1,7 @@
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { Topic } from '#story/moment/subject.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
-import { linkModule } from '../loading/lazy-module.ts';
+import { lazyModule } from '../loading/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { lateBindings } from '../store/late-bindings.ts';
 import { isPictureMoving } from '../store/playback/drawn-moment.ts';
@@ -14,7 +14,7 @@ import { isAtSceneEnd } from './presenting.ts';
 import { getDisplayedQuestion } from './quiz.ts';
 
 /** Until this has loaded, the headline describes the cluster's state, and the automatic pace is constant. */
-export const narrator = linkModule(async () => {
+export const narrator = lazyModule(async () => {
   const module = await import('./narrator.ts');
   lateBindings.getAutomaticPace = module.getAutomaticPace;
   const { describeCodeAtStart, describeCurrentFact, describeRunEvent, describeViolationDetails } = module;

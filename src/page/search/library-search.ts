@@ -34,7 +34,7 @@ const MIN_OVERALL_SHARE = 0.05;
 
 /** Indexes the scenes and the features' entries, in English and in `language`. */
 export async function loadLibrarySearch(language: Language, features: readonly Feature[]): Promise<LibrarySearch> {
-  const messages = await Promise.allSettled([loadTexts('en'), loadTexts(language)]);
+  const messages = await Promise.allSettled([loadTexts(language)]);
   const [scenes, ...others] = await Promise.allSettled([
     loadSceneEntries(language),
     ...features.flatMap(({ loadSearchEntries }) => loadSearchEntries?.(language) ?? []),

@@ -8,7 +8,7 @@ import { parseScenarioFile } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { summarizeUnusedInput } from '#texts/describe/problems.ts';
-import { getTexts, loadTexts } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { openPlaylist } from '../scene/playlist.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
 import { getFeatures } from '../store/feature.ts';
@@ -24,7 +24,6 @@ const MAX_FILE_BYTES = 8_000_000;
 /** Opens a scenario, script or playlist. Errors give their location in the file, and warnings are shown as a notice. */
 export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
   const navigation = beginNavigation();
-  await loadTexts(appStore.getState().language);
   const texts = getTexts(appStore.getState().language);
   const { links } = texts;
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };

@@ -6,7 +6,7 @@ import { deflateCompression } from '#scheduler/compression.ts';
 import { getPageSignal, onPageEnd, setPageTimeout, unlessPageEnds } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '#texts/describe/problems.ts';
-import { getTexts, loadTexts } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { isCorrectedRun } from '#timeline/older-links/corrected-run.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -493,7 +493,6 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   if (!isOpen) startFresh();
 
   const { scenario, view, notes } = appStore.getState();
-  if (outcome.kind !== 'home') await loadTexts(appStore.getState().language);
   const texts = getTexts(appStore.getState().language);
   const notices = [describeLinkProblem(outcome, texts)];
   const request = outcome.kind === 'written' ? outcome.request : null;

@@ -118,7 +118,7 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
   await commandsLoaded;
 }
 
-/** Loads the commands and the remaining texts once the picture is there, so that they do not delay it. */
+/** Loads the commands once the picture is there, so that they do not delay it. */
 async function loadKeyHandlers(): Promise<typeof findKeyHandler> {
   await waitUntilLinkIsShown();
 

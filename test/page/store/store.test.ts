@@ -1,4 +1,4 @@
-import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ClusterPlacedAction } from '#engine/cluster/types.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
@@ -13,7 +13,6 @@ import type { Breakpoint } from '#page/store/types.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
-import { loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
@@ -156,8 +155,6 @@ function at(source: string, fromHit = 1): Breakpoint {
 }
 
 describe('breakpoints', () => {
-  beforeAll(() => loadTexts('en'));
-
   /** How far the fake clock advances each time it is read. */
   let tickMs = 0;
   beforeEach(() => {

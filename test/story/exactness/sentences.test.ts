@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { chooseEntryName } from '#analysis/logs/entry-name.ts';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { at } from '#base/assert.ts';
@@ -29,7 +29,6 @@ import { describeHeadline } from '#texts/describe/story/headline.ts';
 import { describeStoryItem, toPlainText } from '#texts/describe/story/story.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { en } from '#texts/en/index.ts';
-import { loadTexts } from '#texts/index.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
 import { texts as zhHans } from '#texts/zh-Hans/index.ts';
@@ -310,8 +309,6 @@ describe('candidates whose messages are all lost', () => {
 });
 
 describe('an answer to “Why not?”', () => {
-  beforeAll(() => loadTexts('en'));
-
   function tellAnswer(more: object, atUs: number, question: Parameters<typeof diagnoseWhyNotAt>[2]): string {
     const timeline = runTimeline({ ...THREE, ...more }, { atUs });
     const finding = { ...diagnoseWhyNotAt(timeline, timeline.steps, question), outlook: null };

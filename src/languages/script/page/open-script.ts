@@ -4,7 +4,7 @@ import { chooseScriptLine, showScriptDraft } from '#page/store/script/script.ts'
 import { appStore, isEmbedded } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { getTexts, loadTexts } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { normalizeScriptText } from '../model/source-lines.ts';
 import { getDraft, prepareDraft } from './script-drafts.ts';
 
@@ -15,7 +15,6 @@ export async function openScript(
   navigation: Navigation,
 ): Promise<OpenScriptResult> {
   const { language } = appStore.getState();
-  await loadTexts(language);
   const text = normalizeScriptText(written);
   // A file or a link with only a script means plain Raft, whatever code the current run has.
   await prepareDraft(text, undefined, {});

@@ -1,6 +1,6 @@
 import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
-import { getTexts, loadTexts } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { findFirstOutdatedLine } from '#timeline/source-map.ts';
 import { getDraft, prepareDraft } from './script-drafts.ts';
@@ -17,7 +17,6 @@ export async function reportOutdatedScript(): Promise<void> {
   const { scenario, language } = appStore.getState();
   if (scenario.script === undefined) return;
 
-  await loadTexts(language);
   await prepareDraft(scenario.script.text);
   const state = appStore.getState();
   const line = state.scenario === scenario ? findOutdatedLine(state) : null;

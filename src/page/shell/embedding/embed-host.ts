@@ -10,7 +10,7 @@ import type { ScheduledActionJson } from '#scenario/types.ts';
 import { getPageSignal, onPageEnd } from '#scheduler/page-lifetime.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { getTexts, loadTexts } from '#texts/index.ts';
+import { getTexts } from '#texts/index.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
 import { openScenarioFile } from '../../sharing/open-file.ts';
 import { waitForSeekToFinish } from '../../sharing/share.ts';
@@ -114,10 +114,9 @@ async function runHostCommand({ raftlight, text, step, ms, action, shown }: Host
 }
 
 /** Returns why the last action had no effect, or null if it had one. */
-async function describeRefusal(): Promise<string | null> {
+function describeRefusal(): string | null {
   const { cursor, language, scenario } = appStore.getState();
   const refusal = currentTimeline(appStore.getState()).eventsOf(cursor.step).find(isActionRefusal);
   if (refusal === undefined) return null;
-  await loadTexts(language);
   return describeEvent(refusal, getHostNamer(scenario), getTexts(language), null).sentence;
 }
