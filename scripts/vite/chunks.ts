@@ -12,6 +12,7 @@ export const LINK_ENTRIES: readonly string[] = [
   'page/shell/deferred.ts',
   'page/headline/scene-controls.ts',
   'page/scene/narrator.ts',
+  'page/store/run-analysis-functions.ts',
   'features/list.ts',
 ];
 

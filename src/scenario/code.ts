@@ -1,5 +1,5 @@
 import { assert } from '#base/assert.ts';
-import { createPort } from '#base/port.ts';
+import { createPort } from '#base/lazy-module.ts';
 import type { Result } from '#base/result.ts';
 import type { ClusterAction, ClusterSpec, ServerProgram } from '#engine/cluster/types.ts';
 import type { ScenarioProblem } from './problem.ts';

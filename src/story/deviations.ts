@@ -1,4 +1,4 @@
-import { createPort } from '#base/port.ts';
+import { createPort } from '#base/lazy-module.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { Deviation } from './deviation-kinds.ts';

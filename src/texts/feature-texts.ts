@@ -16,7 +16,7 @@ export function selectByLanguage<T>(modules: Readonly<Record<string, T>>): (lang
 
 /**
  * Returns a getter for the texts of a feature and the core, whose result keeps its identity so that React can memoize on it.
- * `translations` is a lazy `import.meta.glob`, which `loadTexts` and `withTranslations` load from.
+ * `translations` is a lazy `import.meta.glob`, which `loadTexts` and `loadMissingTranslations` load from.
  * `getBase` replaces the core's texts, for a feature that builds on those of a language.
  */
 export function extendTexts<T extends object, Base extends Texts = Texts>(

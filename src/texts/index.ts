@@ -36,9 +36,7 @@ function loadTranslations(language: string): Promise<unknown> {
   return Promise.allSettled(translationLoaders.map((load) => load(language)));
 }
 
-/** Waits for the import of a lazy module, and for the translations that are in use. */
-export async function withTranslations<Module>(importing: Promise<Module>): Promise<Module> {
-  const module = await importing;
-  await Promise.all(Object.keys(tables).map(loadTranslations));
-  return module;
+/** Loads the translations of the code that has loaded so far, into the languages that are in use. */
+export function loadMissingTranslations(): Promise<unknown> {
+  return Promise.all(Object.keys(tables).map(loadTranslations));
 }

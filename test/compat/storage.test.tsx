@@ -6,8 +6,8 @@ import { isStepDone, listCourseSteps } from '#features/learn/course.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/view/lab-card.tsx';
 import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { persistedPanes } from '#page/store/view/pane-choice.ts';
@@ -53,7 +53,7 @@ describe.each([
     const playlist = persistedUserPlaylist.get();
     expect(playlist.map(({ id }) => id)).toEqual(['too-far-behind', 'own-1']);
 
-    await loadScriptRuntime();
+    await scriptRuntimePort.load();
     for (const scene of playlist) await openSceneByRef(scene);
 
     const stops = getRunStops(app()).filter(({ isResult }) => isResult !== true);

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { extendTexts, selectByLanguage } from '#texts/feature-texts.ts';
-import { getTexts, loadTexts, withTranslations } from '#texts/index.ts';
+import { getTexts, loadMissingTranslations, loadTexts } from '#texts/index.ts';
 
 const CHINESE = { messages: { greeting: '你好' } };
 
@@ -23,6 +23,6 @@ it('shows a feature in English if its translation fails to load, and tries again
   await loadTexts('zh-Hans');
   expect(getOwnTexts('zh-Hans').greeting).toBe('Hello');
 
-  await withTranslations(Promise.resolve());
+  await loadMissingTranslations();
   expect(getOwnTexts('zh-Hans').greeting).toBe('你好');
 });

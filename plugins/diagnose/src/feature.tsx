@@ -7,6 +7,8 @@ declare module '#page/store/types.ts' {
   }
 }
 
+const openedTrace = lazyModule(() => import('./state/opened-trace.ts'));
+const openedLogs = lazyModule(() => import('./state/opened-logs.ts'));
 const traceComponents = lazyModule(() => import('./view/trace-card.tsx'));
 
 /** Creates a lazy component that renders only while the run comes from a trace. */
@@ -36,8 +38,8 @@ export const diagnoseFeature: Feature = {
         ]
       : [],
   openFiles: async (files) => {
-    if (await (await import('./state/opened-trace.ts')).openFilesIfTraces(files)) return true;
-    const { looksLikeLogFile, openLogFiles } = await import('./state/opened-logs.ts');
+    if (await (await openedTrace.load()).openFilesIfTraces(files)) return true;
+    const { looksLikeLogFile, openLogFiles } = await openedLogs.load();
     const [file, ...more] = files;
     const isMeant = more.length > 0 || appStore.getState().route?.place === 'diagnose';
     if (file === undefined || !(isMeant || (await looksLikeLogFile(file)))) return false;

@@ -1,21 +1,22 @@
+import { type LazyModule, lazyModule } from '#base/lazy-module.ts';
 import type { Address } from '../simulation/types.ts';
 import type { ProtocolSetting, SmallProtocol } from './process.ts';
 
-/** Lazy loaders: each protocol is imported when a scenario first names it. */
-const PROTOCOLS = {
-  events: async () => (await import('./events.ts')).namedEventsProtocol,
-  bully: async () => (await import('./bully.ts')).bullyElectionProtocol,
-  ring: async () => (await import('./ring.ts')).ringElectionProtocol,
-  'drifting-clocks': async () => (await import('./clocks.ts')).driftingClocksProtocol,
-  'averaging-clocks': async () => (await import('./clocks.ts')).averagingClocksProtocol,
-  'lock-server': async () => (await import('./lock-server.ts')).lockServerProtocol,
-  accounts: async () => (await import('./accounts.ts')).accountsProtocol,
-  chord: async () => (await import('./chord.ts')).chordProtocol,
-  'file-search': async () => (await import('./file-search.ts')).fileSearchProtocol,
-  'file-parts': async () => (await import('./file-parts.ts')).bitTorrentProtocol,
-  replicas: async () => (await import('./replicas.ts')).primaryBackupProtocol,
-  paxos: async () => (await import('./paxos.ts')).paxosProtocol,
-} satisfies { readonly [name: string]: () => Promise<(setting: ProtocolSetting) => SmallProtocol> };
+/** Each protocol loads when a scenario first names it. */
+export const PROTOCOLS = {
+  events: lazyModule(async () => (await import('./events.ts')).namedEventsProtocol),
+  bully: lazyModule(async () => (await import('./bully.ts')).bullyElectionProtocol),
+  ring: lazyModule(async () => (await import('./ring.ts')).ringElectionProtocol),
+  'drifting-clocks': lazyModule(async () => (await import('./clocks.ts')).driftingClocksProtocol),
+  'averaging-clocks': lazyModule(async () => (await import('./clocks.ts')).averagingClocksProtocol),
+  'lock-server': lazyModule(async () => (await import('./lock-server.ts')).lockServerProtocol),
+  accounts: lazyModule(async () => (await import('./accounts.ts')).accountsProtocol),
+  chord: lazyModule(async () => (await import('./chord.ts')).chordProtocol),
+  'file-search': lazyModule(async () => (await import('./file-search.ts')).fileSearchProtocol),
+  'file-parts': lazyModule(async () => (await import('./file-parts.ts')).bitTorrentProtocol),
+  replicas: lazyModule(async () => (await import('./replicas.ts')).primaryBackupProtocol),
+  paxos: lazyModule(async () => (await import('./paxos.ts')).paxosProtocol),
+} satisfies { readonly [name: string]: LazyModule<(setting: ProtocolSetting) => SmallProtocol> };
 
 export type ProtocolName = keyof typeof PROTOCOLS;
 
@@ -52,15 +53,4 @@ export function resolveProtocolSetting(
     }),
     draw,
   };
-}
-
-export type ProtocolFactory = (
-  json: SmallProtocolJson,
-  names: readonly string[],
-  draw: RandomFunction,
-) => SmallProtocol;
-
-export async function importProtocol(name: ProtocolName): Promise<ProtocolFactory> {
-  const protocol = await PROTOCOLS[name]();
-  return (json, names, draw) => protocol(resolveProtocolSetting(json, names, draw));
 }

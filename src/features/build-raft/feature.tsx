@@ -1,8 +1,8 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import { EXERCISE_PROGRAM_ID } from '#features/debugger/code/editing/programs.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import { lazyModule } from '#page/loading/lazy-module.ts';
 import { buildScenarioLinkHash } from '#page/sharing/share.ts';
 import { createCommand } from '#page/store/command.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';

@@ -1,6 +1,6 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import { Button } from '#page/controls/button.tsx';
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
-import { lazyModule } from '#page/loading/lazy-module.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useTexts } from '#page/store/texts.ts';

@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
+import { lazyModule } from '#base/lazy-module.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { findActionRefusal } from '#page/commands/action-command.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import { lazyModule } from '#page/loading/lazy-module.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '#page/store/command.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';

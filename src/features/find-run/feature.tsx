@@ -1,3 +1,4 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '#page/store/command.ts';
@@ -7,16 +8,16 @@ import { useAppState } from '#page/store/hooks.ts';
 import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
-import { withTranslations } from '#texts/index.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 import { ScriptSearchSlot } from './view/script-search-slot.tsx';
 
 const loadComponents = () => import('./view/search-slots.tsx');
 const renderNothing = () => null;
-const loadStore = () => import('./state/search-store.ts');
+const searchStore = lazyModule(() => import('./state/search-store.ts'));
+const searchLinks = lazyModule(() => import('./state/from-link.ts'));
 const requestSearch = (request: SearchPageRequest): void =>
-  void loadStore().then(({ openSearchPage }) => openSearchPage(request));
+  void searchStore.load().then(({ openSearchPage }) => openSearchPage(request));
 
 const ShowFoundEventButton = lazyComponent(
   async () => ({ default: (await loadComponents()).ShowFoundEventButton }),
@@ -64,9 +65,7 @@ export const findRunFeature: Feature = {
     ...(target.kind === 'cluster' ? [createSearchPageCommand(context), ...brokenRuleCommands(context)] : []),
   ],
   openLink: async (_, request) =>
-    request?.kind === 'search'
-      ? (await withTranslations(import('./state/from-link.ts'))).openSearchLink(request.find, request.hasCluster)
-      : null,
+    request?.kind === 'search' ? (await searchLinks.load()).openSearchLink(request.find, request.hasCluster) : null,
 };
 
 function createSearchPageCommand({ store }: CommandContext): UiCommand {
@@ -102,7 +101,7 @@ function brokenRuleCommands({ texts }: CommandContext): readonly UiCommand[] {
     createCommand(
       `broken.${breaking}`,
       label,
-      () => void loadStore().then(({ openDemonstration }) => openDemonstration(breaking as BrokenRuleName)),
+      () => void searchStore.load().then(({ openDemonstration }) => openDemonstration(breaking as BrokenRuleName)),
       { palette: 'broken', keepsRoute: true },
     ),
   );

@@ -1,13 +1,15 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
 import { startTypingLogs } from '#page/script/open.ts';
 import { createCommand, createRouteCommand } from '#page/store/command.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { LIBRARY_PART, openRoute } from '#page/store/view/route.ts';
-import { withTranslations } from '#texts/index.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 import { getLearnLabels } from './texts/labels.ts';
 
+const causeEntries = lazyModule(() => import('./causes/search-entries.ts'));
+const exerciseWriting = lazyModule(() => import('./write-exercise.ts'));
 const ListPosition = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
 /** The learn feature: the course, the scene library, and the Teach page with its playlists. */
@@ -21,8 +23,7 @@ export const learnFeature: Feature = {
   headline: getCourseHeadline,
   followUp: getCourseFollowUp,
   openLink: markArticlePartRead,
-  loadSearchEntries: async (language) =>
-    (await withTranslations(import('./causes/search-entries.ts'))).listCauseEntries(language),
+  loadSearchEntries: async (language) => (await causeEntries.load()).listCauseEntries(language),
   commands: ({ kind }, { store, texts }) => {
     if (kind !== 'cluster') return [];
 
@@ -38,7 +39,7 @@ export const learnFeature: Feature = {
       createCommand(
         'writeExercise',
         labels.writeExercise,
-        () => void withTranslations(import('./write-exercise.ts')).then((module) => module.startWritingExercise()),
+        () => void exerciseWriting.load().then((module) => module.startWritingExercise()),
       ),
       createCommand('typeLogs', labels.typeLogs, startTypingLogs, {
         mainMenu: ['tools', 0],

@@ -1,5 +1,5 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
-import { lazyModule } from '#page/loading/lazy-module.ts';
 import { startScriptFromLogs } from '#page/script/open.ts';
 import { RouteCard } from '#page/shell/route-card.tsx';
 import { RouteLink } from '#page/shell/top-bar.tsx';
@@ -27,14 +27,13 @@ declare module '#page/store/types.ts' {
   }
 }
 
-const LabCard = lazyComponent(() => import('./view/lab-card.tsx'), 'story');
+const labCard = lazyModule(() => import('./view/lab-card.tsx'));
+const LabCard = lazyComponent(labCard.load, 'story');
 const taskAttempt = lazyModule(() => import('./state/task-attempt.ts'));
-const TaskCard = lazyComponent(
-  async () => (await Promise.all([import('./view/task-card.tsx'), taskAttempt.load()]))[0],
-  'story',
-);
+const taskCard = lazyModule(() => import('./view/task-card.tsx'), [taskAttempt]);
+const TaskCard = lazyComponent(taskCard.load, 'story');
 const NextQuestion = lazyComponent(() => import('./view/quiz-setup.tsx'), 'story');
-const importQuizSession = () => import('./state/quiz-session.ts');
+const quizSession = lazyModule(() => import('./state/quiz-session.ts'));
 
 /**
  * Whether the run is part of a quiz session, so that another question follows. The session sets `isPractised` on the
@@ -72,10 +71,10 @@ export const practiseFeature: Feature = {
     open: async (name) => (await taskAttempt.load()).openTaskByName(name),
     solved: bestMoveCountByTask,
   }),
-  next: (source) => (source.kind === 'random' ? async () => (await importQuizSession()).openNextQuizQuestion() : null),
+  next: (source) => (source.kind === 'random' ? async () => (await quizSession.load()).openNextQuizQuestion() : null),
   onAnswered: (source, isRight) => {
     if (isQuizQuestion(source))
-      void importQuizSession().then(({ recordQuizAnswer }) => recordQuizAnswer(source, isRight));
+      void quizSession.load().then(({ recordQuizAnswer }) => recordQuizAnswer(source, isRight));
   },
 };
 
@@ -111,7 +110,7 @@ function commands({ kind }: MenuTarget, { store, texts }: CommandContext): reado
     createCommand(
       'lab',
       labels.lab,
-      () => void import('./view/lab-card.tsx').then(({ openNextLabExercise }) => openNextLabExercise()),
+      () => void labCard.load().then(({ openNextLabExercise }) => openNextLabExercise()),
     ),
     createCommand('drawnLogs', labels.drawnLogs, startScriptFromLogs),
   ];

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
+import { lazyModule } from '#base/lazy-module.ts';
 import { allowsRuleChanges } from '#engine/cluster/run-traits.ts';
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import { Button } from '#page/controls/button.tsx';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import { lazyModule } from '#page/loading/lazy-module.ts';
 import { leaveCourse } from '#page/scene/playlist.ts';
 import { buildScenarioLinkHash } from '#page/sharing/share.ts';
 import { createCommand } from '#page/store/command.ts';
@@ -24,7 +24,8 @@ declare module '#page/store/types.ts' {
 }
 
 const editor = lazyModule(() => import('./state/editor.ts'));
-const RulePane = lazyComponent(async () => (await Promise.all([import('./view/rule-pane.tsx'), editor.load()]))[0]);
+const rulePane = lazyModule(() => import('./view/rule-pane.tsx'), [editor]);
+const RulePane = lazyComponent(rulePane.load);
 const LectureButtons = lazyComponent(
   () => import('./view/lecture-buttons.tsx'),
   'component',

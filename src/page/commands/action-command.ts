@@ -1,8 +1,8 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { getTexts } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
-import { lazyModule } from '../loading/lazy-module.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { findCodeRefusal } from '../store/code-refusals.ts';
 import type { CommandOptions } from '../store/command.ts';

@@ -1,5 +1,5 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import { getTexts } from '#texts/index.ts';
-import { lazyModule } from '../loading/lazy-module.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findStopAtOrBeforeCursor, isAtSceneEnd, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';

@@ -1,4 +1,5 @@
 import { detectStallAt, getLeadershipStatus } from '#analysis/preconditions/stall.ts';
+import { lazyModule } from '#base/lazy-module.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { returnToOriginal } from '../commands/arrow-keys.ts';
@@ -7,7 +8,6 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { askWhyNot, isPaneInView, openPane } from '../layout/panes.ts';
 import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent } from '../loading/lazy-component.ts';
-import { lazyModule } from '../loading/lazy-module.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { compareWith, getBesideBranch } from '../store/branches/comparison.ts';
 import {

@@ -1,6 +1,7 @@
 import { detectStallAt } from '#analysis/preconditions/stall.ts';
 import type { QuestionGuess, RunStop } from '#analysis/questions/answer.ts';
 import { isGuessCorrect } from '#analysis/questions/guess.ts';
+import { lazyModule } from '#base/lazy-module.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
@@ -14,7 +15,6 @@ import type { HostNamer, TextContext } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
-import { lazyModule } from '../loading/lazy-module.ts';
 import { FIRST_MOMENT_US } from '../scene/first-run.ts';
 import { computeHomeworkScore, type HomeworkScore } from '../scene/homework-score.ts';
 import { isEventRequested, isNarrated, isStepping, narrator } from '../scene/narration.ts';

@@ -1,4 +1,4 @@
-import { lazyModule } from '../loading/lazy-module.ts';
+import { lazyModule } from '#base/lazy-module.ts';
 import { useAppState } from '../store/hooks.ts';
 import type * as SceneControls from './scene-controls.ts';
 

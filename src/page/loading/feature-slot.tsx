@@ -20,7 +20,7 @@ export function FeatureSlot<P extends keyof FeatureSlotProps>({
 /** Loads a slot's lazy components, so that they appear in its first render. Failed loads are retried on render. */
 export async function preloadSlot(at: keyof FeatureSlotProps): Promise<void> {
   const components = getFeatures().map(({ slots }): object | undefined => slots?.[at]);
-  await Promise.allSettled(components.filter(isLazy).map(({ load }) => load()));
+  await Promise.allSettled(components.filter(isLazy).map(({ code }) => code.preload()));
 }
 
 /** Renders the pane `id` of the feature that owns it, and a placeholder until the features have loaded. */

@@ -1,13 +1,13 @@
-import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
+import { type ComponentType, createElement, type FunctionComponent, useEffect, useSyncExternalStore } from 'react';
+import { type LazyModule, lazyModule, subscribeToLoads } from '#base/lazy-module.ts';
 import { whenIdle } from '#scheduler/busy.ts';
 import { pageState, unlessPageEnds } from '#scheduler/page-lifetime.ts';
-import { withTranslations } from '#texts/index.ts';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../store/resource-loading.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boundary.tsx';
 
 /**
- * Creates a component that loads its code on first render, along with the texts that the first script lacks. If
- * loading fails, a 'component' shows the error inline; for other resources, src/page/shell/shell.tsx reports it.
+ * Creates a component that loads its code on first render. If loading fails, a 'component' shows the error inline; for
+ * other resources, src/page/shell/shell.tsx reports it.
  *
  * React's `lazy` is not used because `Suspense` delays already loaded content by 300 ms.
  */
@@ -16,43 +16,39 @@ export function lazyComponent<P extends object>(
   resource: LoadableResource = 'component',
   Fallback: ComponentType = LoadingPlaceholder,
 ): LazyComponent<P> {
-  let Loaded: ComponentType<P> | null = null;
-  const loadAll = async (): Promise<void> => {
-    Loaded = (await withTranslations(load())).default;
-  };
-  const loadOnce = pageState(() => loadWithRetry(resource, loadAll));
+  const code = lazyModule(load);
+  const loadOnce = pageState(() => loadWithRetry(resource, code.load));
 
   const isInline = resource === 'component';
-  const Loading = ({ onLoaded }: { readonly onLoaded: () => void }) => {
+  const Loading = () => {
     useEffect(() => {
       const loading = loadOnce();
-      void (isInline || resource === 'dialog' ? withProgressBar(loading) : loading).then(onLoaded);
-    }, [onLoaded]);
-    const missing = useLoadFailures(({ resources }) => resources.get(loadAll));
+      if (isInline || resource === 'dialog') void withProgressBar(loading);
+    }, []);
+    const missing = useLoadFailures(({ resources }) => resources.get(code.load));
     return isInline && missing !== undefined ? createElement(LoadErrorNotice, missing) : createElement(Fallback);
   };
 
   const Lazy = (props: P) => {
-    const [, setLoaded] = useState(false);
-    const [onLoaded] = useState(() => () => setLoaded(true));
-    const content = Loaded === null ? createElement(Loading, { onLoaded }) : createElement(Loaded, props);
+    const loaded = useSyncExternalStore(subscribeToLoads, code.peek);
+    const content = loaded === null ? createElement(Loading) : createElement(loaded.default, props);
     return createElement(ErrorBoundary, { isInline }, content);
   };
 
-  return Object.assign(Lazy, { load: loadAll });
+  return Object.assign(Lazy, { code });
 }
 
-type LazyComponent<P> = FunctionComponent<P> & { readonly load: () => Promise<void> };
+type LazyComponent<P> = FunctionComponent<P> & { readonly code: LazyModule<unknown> };
 
 export function isLazy(component: object | undefined): component is LazyComponent<never> {
-  return component !== undefined && 'load' in component;
+  return component !== undefined && 'code' in component;
 }
 
-const preloaders: (() => Promise<void>)[] = [];
+const preloaded: LazyModule<unknown>[] = [];
 
 /** Registers a frequently used lazy component for `preloadAll`. */
 export function preload<P>(component: LazyComponent<P>): LazyComponent<P> {
-  preloaders.push(component.load);
+  preloaded.push(component.code);
   return component;
 }
 
@@ -61,8 +57,8 @@ export function preload<P>(component: LazyComponent<P>): LazyComponent<P> {
  * ignored; loading is retried on first use.
  */
 export async function preloadAll(): Promise<void> {
-  for (const load of preloaders) {
+  for (const code of preloaded) {
     await whenIdle();
-    await unlessPageEnds(load()).catch(() => undefined);
+    await unlessPageEnds(code.preload()).catch(() => undefined);
   }
 }

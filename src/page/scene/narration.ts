@@ -1,9 +1,8 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { Topic } from '#story/moment/subject.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
-import { lazyModule } from '../loading/lazy-module.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
-import { lateBindings } from '../store/late-bindings.ts';
 import { isPictureMoving } from '../store/playback/drawn-moment.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
@@ -13,23 +12,8 @@ import { FIRST_MOMENT_US } from './first-run.ts';
 import { isAtSceneEnd } from './presenting.ts';
 import { getDisplayedQuestion } from './quiz.ts';
 
-/** Until this has loaded, the headline describes the cluster's state, and the automatic pace is constant. */
-export const narrator = lazyModule(async () => {
-  const module = await import('./narrator.ts');
-  lateBindings.getAutomaticPace = module.getAutomaticPace;
-  const { describeCodeAtStart, describeCurrentFact, describeRunEvent, describeViolationDetails } = module;
-  const { countSceneTallyColumns, getRingLayer, getTableLayers, describeWhatIf } = module;
-  return {
-    describeCodeAtStart,
-    describeCurrentFact,
-    describeRunEvent,
-    describeViolationDetails,
-    countSceneTallyColumns,
-    getRingLayer,
-    getTableLayers,
-    describeWhatIf,
-  };
-});
+/** Until this has loaded, the headline describes the cluster's state. */
+export const narrator = lazyModule(() => import('./narrator.ts'));
 
 /** Above this speed, facts follow each other too fast to be read. */
 const MAX_NARRATED_SPEED = 0.05;

@@ -1,17 +1,14 @@
 import { listLogs } from '#analysis/logs/entry-name.ts';
-import { createWeakCache, weakMemoize } from '#base/memoize.ts';
+import { createWeakCache } from '#base/memoize.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { findNarratedFact } from '#story/narrated-fact.ts';
-import { Pacer } from '#story/pace.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { describeHeadline, type HeadlineText } from '#texts/describe/story/headline.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
-import type { Pace } from '#timeline/playback/speed-limits.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
-import type { RunCursor } from '../store/types.ts';
 
 /** The story, the tallies, the trail and the sentences about events. They are large, so narration.ts loads them after the first render. */
 
@@ -48,10 +45,4 @@ export function describeCurrentFact(
     ...describeHeadline(headline.fact, { timeline, name, texts, logsInSight }),
     kind: headline.fact.kind,
   }));
-}
-
-const getPacer = weakMemoize((timeline: Timeline) => new Pacer(timeline));
-
-export function getAutomaticPace(timeline: Timeline, { step, atUs }: RunCursor): Pace {
-  return getPacer(timeline).getPace(step, atUs);
 }

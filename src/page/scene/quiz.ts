@@ -1,6 +1,5 @@
 import type { CorrectAnswer, RunStop } from '#analysis/questions/answer.ts';
 import { isGuessCorrect } from '#analysis/questions/guess.ts';
-import { assert } from '#base/assert.ts';
 import { runToCompletion } from '#base/work.ts';
 import { type Scenario, withStops } from '#scenario/types.ts';
 import { compareCursors, type SceneStop } from '#timeline/stop-finder.ts';
@@ -8,7 +7,7 @@ import { getBranchScenario } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
 import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
-import { lateBindings } from '../store/late-bindings.ts';
+import { runAnalysis } from '../store/run-analysis.ts';
 import { schedulePause, storeGuess, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { findStopList } from '../store/scene/stop-list.ts';
@@ -134,8 +133,7 @@ export function computeCorrectAnswer(state: AppState, stopIndex: number): Correc
   const asked = findStopByIndex(getStopFinder(state), stopIndex);
   if (json === undefined || asked === null || resolved === null) return null;
 
-  assert(lateBindings.evaluateStop !== undefined, 'the page must have started before it opens a scene');
-  return lateBindings.evaluateStop(currentTimeline(state), json, asked.step, resolved.step);
+  return runAnalysis.get().evaluateStop(currentTimeline(state), json, asked.step, resolved.step);
 }
 
 /**

@@ -1,5 +1,4 @@
 import type { Scenario } from '#scenario/types.ts';
-import { whileBusy } from '#scheduler/busy.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { watchStore } from '../store/page-store.ts';
@@ -7,27 +6,16 @@ import { type EditorRequest, type ScriptRuntime, scriptRuntimePort } from '../st
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
 import { isEditorShown } from '../store/script/script.ts';
 import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
-import { refreshViews } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { followPlayback } from './playback.ts';
 
 /** The ways into a script. The runtime, which needs the parser, loads on demand. */
 
-/** Selectors read the runtime, so they run again once it has loaded. */
-export async function loadScriptRuntime(): Promise<ScriptRuntime> {
-  const loaded = scriptRuntimePort.peek();
-  if (loaded !== null) return loaded;
-
-  const runtime = await whileBusy(scriptRuntimePort.load());
-  refreshViews();
-  return runtime;
-}
-
 /** Resolves once the stops of this scenario are known, without blocking the page for a long script. */
 export async function loadScriptStops(scenario: Scenario): Promise<void> {
   const { script } = scenario;
   if (script === undefined) return;
-  const runtime = await loadWithRetry('rest', loadScriptRuntime);
+  const runtime = await loadWithRetry('rest', scriptRuntimePort.load);
   await runtime.prepareDraft(script.text, undefined, scenario);
 }
 
@@ -46,7 +34,7 @@ export function withScriptRuntime(handle: (runtime: ScriptRuntime) => void): voi
 async function handleWaitingInputs(): Promise<void> {
   appStore.getState().pause();
   const { editId, cursor } = appStore.getState();
-  const runtime = await withProgressBar(loadWithRetry('rest', loadScriptRuntime));
+  const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntimePort.load));
   const inputs = waitingInputs().splice(0);
 
   // The inputs belong to the run and the moment in which they were made.
@@ -56,7 +44,7 @@ async function handleWaitingInputs(): Promise<void> {
 }
 
 async function prepareScript(isNewlyOpened: boolean): Promise<void> {
-  const runtime = await loadWithRetry('rest', loadScriptRuntime);
+  const runtime = await loadWithRetry('rest', scriptRuntimePort.load);
   if (isNewlyOpened) await loadWithRetry('rest', runtime.reportOutdatedScript);
 }
 
@@ -69,7 +57,7 @@ watchStore(appStore, (state, before) => {
 export async function openScriptEditor(request: EditorRequest): Promise<void> {
   appStore.getState().pause();
   const navigation = beginNavigation();
-  const runtime = await withProgressBar(loadWithRetry('rest', loadScriptRuntime));
+  const runtime = await withProgressBar(loadWithRetry('rest', scriptRuntimePort.load));
   const open = await runtime.prepareEditor(request);
   if (navigation.isSuperseded()) return;
 

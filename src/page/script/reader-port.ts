@@ -1,4 +1,4 @@
-import { createPort } from '#base/port.ts';
+import { createPort } from '#base/lazy-module.ts';
 import type { Navigation } from '../store/navigation.ts';
 import type { ScenarioOrigin } from '../store/types.ts';
 

@@ -1,5 +1,5 @@
+import { lazyModule } from '#base/lazy-module.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
-import { withTranslations } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { serializeQueries } from '../store/breakpoints/debug-queries.ts';
 import { lineBreakpointsPort } from '../store/ports.ts';
@@ -31,14 +31,12 @@ export function getSharedDebug(state: AppState): LinkDebug | undefined {
   return toLinkDebug(getLayout(state).isDebugging ? state : { followedServers: [], ...selectQueries(state, 'linked') });
 }
 
+const queryRestorer = lazyModule(() => import('./restore-debug-queries.ts'));
+
 /** A line breakpoint needs the listing, for which other links should not wait. */
-export function loadQueryRestorer() {
-  return loadWithRetry('rest', async () => {
-    const lineBreakpoints = lineBreakpointsPort.isProvided() ? lineBreakpointsPort.load() : undefined;
-    const [{ restoreDebugQueries, restoreLinkDebug }] = await Promise.all([
-      withTranslations(import('./restore-debug-queries.ts')),
-      lineBreakpoints,
-    ]);
-    return { restoreDebugQueries, restoreLinkDebug };
-  });
+export async function loadQueryRestorer() {
+  const load = () =>
+    Promise.all([queryRestorer.load(), lineBreakpointsPort.isProvided() && lineBreakpointsPort.load()]);
+  const [restorer] = await loadWithRetry('rest', load);
+  return restorer;
 }

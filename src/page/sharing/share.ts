@@ -33,7 +33,7 @@ import { finalServerCount, getStops, type Scenario, withStops } from '#scenario/
 import { deflateCompression } from '#scheduler/compression.ts';
 import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { getTexts, matchLanguageTag, withTranslations } from '#texts/index.ts';
+import { getTexts, matchLanguageTag } from '#texts/index.ts';
 import { listLanguages } from '#texts/languages.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { resolveLinkVariant } from '#timeline/older-links/former-run.ts';
@@ -140,7 +140,7 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
 }
 
 function loadComparisonLinks() {
-  return loadWithRetry('rest', () => withTranslations(import('./link-beside.ts')));
+  return loadWithRetry('rest', () => import('./link-beside.ts'));
 }
 
 async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCursor, view: LinkViewOptions) {
@@ -461,7 +461,7 @@ export async function* validateQuestions(scenario: Scenario): AsyncWork<string |
   for (const [index, stop] of getStops(scenario).entries()) {
     const [found] = listQuestionParseErrors(withStops(scenario, [stop]), servers);
     if (found !== undefined) {
-      const { describeQueryError } = await withTranslations(import('#texts/describe/query-problems.ts'));
+      const { describeQueryError } = await import('#texts/describe/query-problems.ts');
       const texts = getTexts(appStore.getState().language);
       return `beats[${index}].${found.member}, “${found.source}”: ${describeQueryError(found.problem, texts)}`;
     }

@@ -15,10 +15,9 @@ import { getPlaylistLinkView } from '../scene/playlist.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../store/breakpoints/debug-queries.ts';
 import { isShownToOthers } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
-import { lateBindings } from '../store/late-bindings.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { getStorageKey } from '../store/persisted.ts';
-import { loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
+import { BEFORE_RELOAD_EVENT, loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
 import { appStore, currentTimeline, isEmbedded, isRunLong, selectQueries } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
@@ -170,10 +169,10 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   };
   addEventListener('pagehide', onPageHide, { signal });
 
-  lateBindings.saveBeforeReload = () => {
+  const onBeforeReload = (): void => {
     if (entry.opening === null) writeHistoryEntry(false, getEntryState(), location.href);
   };
-  onPageEnd(() => delete lateBindings.saveBeforeReload);
+  addEventListener(BEFORE_RELOAD_EVENT, onBeforeReload, { signal });
 
   // Show the linked run as soon as it is there, since seeking to its moment can take long.
   const stopWaiting = appStore.subscribe(({ branches }, before) => {

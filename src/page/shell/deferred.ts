@@ -8,8 +8,6 @@ import { reloadStoredView, showInLanguage } from '../store/view/page-actions.ts'
 
 /** The code that opening a link needs. It loads as one chunk after the first render. */
 
-export { evaluateStop } from '#analysis/questions/answer.ts';
-export { scenarioToSpec } from '#scenario/spec.ts';
 export { submitFormsByScript } from '../input/form-submission.ts';
 export { registerServiceWorker } from '../sharing/offline.ts';
 export { startUrlSync } from '../sharing/url-sync.ts';

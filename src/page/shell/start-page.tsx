@@ -1,8 +1,9 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { lazyModule, subscribeToLoads } from '#base/lazy-module.ts';
 import { whileBusy } from '#scheduler/busy.ts';
 import { beginPageLifetime, getPageSignal, onPageEnd } from '#scheduler/page-lifetime.ts';
-import { loadTexts } from '#texts/index.ts';
+import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { rowStepping } from '../commands/arrow-keys.ts';
 import type { findKeyHandler } from '../commands/key-handlers.ts';
 import { installKeyboardShortcuts } from '../commands/keyboard-shortcuts.ts';
@@ -16,10 +17,10 @@ import { preloadAll } from '../loading/lazy-component.ts';
 import { openFirstVisitRun } from '../scene/first-run.ts';
 import { narrator } from '../scene/narration.ts';
 import { type Feature, registerFeatures } from '../store/feature.ts';
-import { lateBindings } from '../store/late-bindings.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
+import { runAnalysis } from '../store/run-analysis.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
-import { followUrlRoute, showInLanguage, startOpeningLink } from '../store/view/page-actions.ts';
+import { followUrlRoute, refreshViews, showInLanguage, startOpeningLink } from '../store/view/page-actions.ts';
 import { parseRouteHash } from '../store/view/route.ts';
 import { startBusySignal } from './busy-signal.ts';
 import type * as Deferred from './deferred.ts';
@@ -59,6 +60,9 @@ export function startPage(options: PageOptions): RunningPage {
   applyPreferencesToDocument();
   measureViewport();
 
+  // Selectors peek at lazy modules, so they run again when one has loaded.
+  onPageEnd(subscribeToLoads(refreshViews));
+
   const signal = getPageSignal();
   addEventListener('resize', measureViewport, { signal });
   addEventListener('pointerdown', dismissPopovers, { capture: true, signal });
@@ -77,7 +81,7 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
   const provideKeyHandlers = installKeyboardShortcuts();
 
   const { language } = appStore.getState();
-  if (language !== 'en') await whileBusy(loadTexts(language)).catch(fallBackToEnglish);
+  if (language !== 'en') await whileBusy(loadTextsForLanguage(language)).catch(fallBackToEnglish);
 
   const startFirstVisit = (): void => {
     openFirstVisitRun();
@@ -118,14 +122,13 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
   await commandsLoaded;
 }
 
+/** With the rows loaded, queued keys take effect in the order in which they were pressed. */
+const keyHandlers = lazyModule(() => import('../commands/key-handlers.ts'), [rowStepping]);
+
 /** Loads the commands once the picture is there, so that they do not delay it. */
 async function loadKeyHandlers(): Promise<typeof findKeyHandler> {
   await waitUntilLinkIsShown();
-
-  // With the rows loaded, queued keys take effect in the order in which they were pressed.
-  const load = () => Promise.all([import('../commands/key-handlers.ts'), rowStepping.load()]);
-  const [handlers] = await loadWithRetry('rest', load);
-  return handlers.findKeyHandler;
+  return (await loadWithRetry('rest', keyHandlers.load)).findKeyHandler;
 }
 
 function waitUntilLinkIsShown(): Promise<void> {
@@ -144,7 +147,7 @@ function waitUntilLinkIsShown(): Promise<void> {
 function fallBackToEnglish(): void {
   const { language } = appStore.getState();
   showInLanguage('en');
-  void loadWithRetry('language', () => loadTexts(language)).then(() => showInLanguage(language));
+  void loadWithRetry('language', () => loadTextsForLanguage(language)).then(() => showInLanguage(language));
 }
 
 function renderApp(container: HTMLElement): void {
@@ -170,12 +173,11 @@ async function startDeferredModules(loadFeatures: PageOptions['loadFeatures']): 
   const [deferred, features] = await Promise.all([
     loadWithRetry('rest', () => import('./deferred.ts')),
     loadWithRetry('rest', loadFeatures),
+    loadWithRetry('rest', runAnalysis.load),
     loadWithRetry('rest', narrator.load),
     loadWithRetry('rest', sceneControls.load),
   ]);
 
-  lateBindings.scenarioToSpec = deferred.scenarioToSpec;
-  lateBindings.evaluateStop = deferred.evaluateStop;
   registerFeatures(features);
   if (isInFrame()) deferred.submitFormsByScript();
   deferred.listenToFileDrops();

@@ -1,5 +1,5 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
-import { createPort } from '#base/port.ts';
+import { createPort } from '#base/lazy-module.ts';
 import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { getTexts, type Language } from '#texts/index.ts';

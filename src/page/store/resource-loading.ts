@@ -1,9 +1,13 @@
 import { useStore } from 'zustand';
+import { setLoadHooks } from '#base/lazy-module.ts';
 import { whileBusy } from '#scheduler/busy.ts';
 import { getPageSignal, pageState, setPageTimeout, unlessPageEnds } from '#scheduler/page-lifetime.ts';
+import { loadMissingTranslations } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
-import { lateBindings } from './late-bindings.ts';
 import { createPageStore } from './page-store.ts';
+
+// On the page, a lazy module comes with its translations, and the page is busy while somebody waits for it.
+setLoadHooks({ afterImport: loadMissingTranslations, track: whileBusy });
 
 /** The kinds of resource for which the page can report a load failure. */
 export type LoadableResource = keyof Texts['missing']['things'];
@@ -92,9 +96,12 @@ async function isPageReachable(): Promise<boolean> {
   }
 }
 
+/** Dispatched on the window just before the page reloads itself. */
+export const BEFORE_RELOAD_EVENT = 'raftlight:beforereload';
+
 /** Saves the session and reloads the page, which then resumes at the same moment. */
 export function reloadPage(): void {
-  lateBindings.saveBeforeReload?.();
+  dispatchEvent(new Event(BEFORE_RELOAD_EVENT));
   location.reload();
 }
 

@@ -1,5 +1,4 @@
 import type { StoreApi } from 'zustand/vanilla';
-import { assert } from '#base/assert.ts';
 import { clamp } from '#base/clamp.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
@@ -26,10 +25,10 @@ import {
 } from './branches/branching.ts';
 import { findCodeRefusal } from './code-refusals.ts';
 import { getCurrentRun, getRunRules, getSnapshotBranch, isRunUnderDiscussion } from './current-run.ts';
-import { lateBindings } from './late-bindings.ts';
 import { createPageStore, watchStore } from './page-store.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
 import { precomputeStepData } from './playback/step-data.ts';
+import { runAnalysis } from './run-analysis.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
 import type { AppActions, AppState, AppStore, Branch, RunCursor, ScenarioOrigin, UndoSnapshot } from './types.ts';
 import { PLAIN_PICTURE } from './view/pane-choice.ts';
@@ -229,10 +228,7 @@ function createInitialState(): AppState {
 
 /** The compiler of custom rules loads with the code that opens links and files, and so before any scenario that has some. */
 export function createTimeline(scenario: Scenario): Timeline {
-  if (scenario.rules === undefined) return Timeline.of(buildSpec(scenario));
-
-  assert(lateBindings.scenarioToSpec !== undefined, 'the page must have started before it opens custom rules');
-  return Timeline.of(lateBindings.scenarioToSpec(scenario));
+  return Timeline.of(scenario.rules === undefined ? buildSpec(scenario) : runAnalysis.get().scenarioToSpec(scenario));
 }
 
 export function createInitialSnapshot(

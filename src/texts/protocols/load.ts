@@ -1,7 +1,7 @@
 import { SCENE_TRANSLATIONS } from 'virtual:scene-translations';
 import type { ProtocolTexts } from '../en/protocols/index.ts';
 import { getTexts, type Language, loadTexts } from '../index.ts';
-import { loadProtocolFormatters } from './formatters.ts';
+import { protocolFormatters } from './formatters.ts';
 
 let isNeeded = false;
 
@@ -11,7 +11,7 @@ export async function loadProtocolTexts(language: Language): Promise<void> {
   const [own, translations] = await Promise.all([
     import(`../${language}/protocols/index.ts`) as Promise<{ readonly protocolTexts: ProtocolTexts }>,
     SCENE_TRANSLATIONS[language]?.protocols(),
-    loadProtocolFormatters(),
+    protocolFormatters.load(),
     loadTexts(language),
   ]);
   const { protocolTexts, sayings } = getTexts(language);
@@ -21,5 +21,6 @@ export async function loadProtocolTexts(language: Language): Promise<void> {
 
 /** Loads all texts that the page has needed so far, in the language that it is about to switch to. */
 export async function loadTextsForLanguage(language: Language): Promise<void> {
-  await (isNeeded ? loadProtocolTexts(language) : loadTexts(language));
+  await loadTexts(language);
+  if (isNeeded) await loadProtocolTexts(language);
 }

@@ -10,11 +10,11 @@ import { withScriptVersion } from '#languages/script/page/versions.ts';
 import { HeadlineActions, WhatIfActions } from '#page/headline/headline-actions.tsx';
 import { askWhyNot, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { getScreen } from '#page/sharing/link-screen.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { compareWith, getComparedBranches } from '#page/store/branches/comparison.ts';
 import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import { appendLinkScreen } from '#scenario/links/link.ts';
@@ -270,7 +270,7 @@ describe('what was changed', () => {
   });
 
   it('quotes the lines in which two versions of a script differ', async () => {
-    await loadScriptRuntime();
+    await scriptRuntimePort.load();
     openText('servers: A B C\nA wins\nA crashes');
     const { scenario } = getDraft('servers: A B C\nA wins\nB crashes');
     appStore.setState(withScriptVersion(app(), scenario, String));

@@ -9,10 +9,10 @@ import { runCode } from '#features/debugger/code/editing/run-code.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { LogsView } from '#page/logs/logs-view.tsx';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { NotRaftWarning } from '#page/shell/not-raft.tsx';
 import { hasStops } from '#page/store/current-run.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { appStore } from '#page/store/store.ts';
 import { formatStepPosition, getCurrentNamer } from '#page/store/texts.ts';
 import { en } from '../../english.ts';
@@ -61,7 +61,7 @@ it('shows the column of the disks while a vote is unsaved', async () => {
 });
 
 it('calls a script’s lines steps beside the code, and shows its recipient no stops', async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   openText('S1 wins\nS1 commits k=1');
   await runCode(UNSAVED_VOTE);
   seekStep(timeline().spec.script?.lines[0]?.lastStep ?? 0);

@@ -7,7 +7,7 @@ import { goToStep } from '#features/debugger/story/story-controls.tsx';
 import { openText } from '#languages/script/page/editing.ts';
 import { HistoryList } from '#page/cards/history-list.tsx';
 import { stepOut } from '#page/commands/stepping.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import {
   app,
   factTypesAtCursor,
@@ -39,7 +39,7 @@ it('a click in the story shows that event, and not the entry that was selected',
 });
 
 it('a script’s history has lines for times', async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   act(() => openText('servers: A B C\nA wins\nC wins'));
   seekStep(timeline().steps);
   render(<HistoryList subject={{ server: 2, field: 'votedFor' }} />);

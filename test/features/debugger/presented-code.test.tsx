@@ -12,10 +12,10 @@ import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { restoreLinkDebug } from '#page/sharing/restore-debug-queries.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { getCurrentRun } from '#page/store/current-run.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { enterViewMode, leaveViewMode } from '#page/store/view/page-actions.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { en } from '../../english.ts';
@@ -25,7 +25,7 @@ const LECTURE = 'servers: A B C\nA wins\nA commits k=1 with B\nA crashes\nC trie
 const REFUSAL_STOP = 3;
 
 async function present(stopIndex: number): Promise<void> {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   app().openScenario(getDraft(LECTURE).scenario, { kind: 'custom' });
   enterViewMode('presentation');
   seekToStop(stopIndex);
@@ -89,7 +89,7 @@ it.each([
   ['free play', null],
   ['a script that the code has no lines for', 'with: reads=readIndex\nS1 wins'],
 ])('returns with one press from an edit and its example to %s', async (_, script) => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   const lecture = script === null ? defaultScenario : getDraft(script).scenario;
   app().openScenario(lecture, { kind: 'custom' });
   enterViewMode('presentation');

@@ -7,11 +7,11 @@ import { useNotes } from '#features/editor/use-notes.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { finishPendingEdit } from '#languages/script/page/typing.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { app } from '../../page/page.tsx';
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
 });
 
 function listMistakes(text: string) {

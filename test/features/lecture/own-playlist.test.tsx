@@ -9,9 +9,9 @@ import { editScript, openText } from '#languages/script/page/editing.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { exitPresentationMode, togglePresentationMode } from '#page/scene/presenting.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { buildPlaylistHash, openUrlHash } from '#page/sharing/share.ts';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, timeline } from '../../page/page.tsx';
@@ -24,7 +24,7 @@ const edit = (): Promise<void> => editPlaylistScene(persistedUserPlaylist.get(),
 const getSavedScene = () => at(persistedUserPlaylist.get(), 0);
 
 beforeAll(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
 });
 
 async function changeSavedScript(): Promise<void> {

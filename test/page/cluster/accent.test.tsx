@@ -9,7 +9,7 @@ import { openText } from '#languages/script/page/editing.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { LogsView } from '#page/logs/logs-view.tsx';
 import { findAllSceneStops, getActiveQuestion } from '#page/scene/quiz.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { storeGuess, withdrawGuess } from '#page/store/scene/scene-actions.ts';
 import { findRevealByIndex, getRunStops } from '#page/store/scene/scene-stops.ts';
 import { seekToCursor } from '#page/store/store.ts';
@@ -33,7 +33,7 @@ afterAll(() =>
 );
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   openDefaultRun();
   render(
     <>

@@ -9,7 +9,7 @@ import { ActionBar } from '#page/menus/action-bar.tsx';
 import { getRequestedView } from '#page/scene/focus.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { revealAnswerWithoutGuess } from '#page/scene/quiz.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { app, openDefaultRun, openSceneAt, playUntilPaused, seekStep, seekToMs } from '../page.tsx';
@@ -18,7 +18,7 @@ import { stubElementSize } from '../stub-element-size.ts';
 stubElementSize(330, 400);
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   openDefaultRun();
   render(
     <>

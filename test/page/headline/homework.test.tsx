@@ -3,8 +3,8 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { advanceScene, isAtSceneEnd, seekToStop } from '#page/scene/presenting.ts';
 import { REVEALED_WITHOUT_GUESS, resetQuestion, submitGuess } from '#page/scene/quiz.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
@@ -20,7 +20,7 @@ const NO = 1;
 const headline = () => screen.getByRole('region', { name: en.narration.region });
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
 });
 
 function openHomework(script: string): void {

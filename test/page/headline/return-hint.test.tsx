@@ -4,14 +4,14 @@ import { openText } from '#languages/script/page/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { navigateByArrowKey } from '#page/commands/arrow-keys.ts';
 import { WhatIfActions } from '#page/headline/headline-actions.tsx';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { app, mountLazyComponents } from '../page.tsx';
 
 it('says that → returns at the last row of a presented what-if, and only there', async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   openText('S1 wins\nS1 commits k=1');
   enterViewMode('presentation');
   performActions({ do: 'crash', server: 1 });

@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { applyEdit } from '#languages/script/page/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getStepAfterLine } from '#page/store/script/script.ts';
@@ -29,7 +28,7 @@ async function play(...inputs: readonly Input[]): Promise<void> {
 }
 
 beforeEach(async () => {
-  await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
+  await Promise.all([scriptRuntimePort.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 beforeEach(() => {
   tab = new Tab();

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { loadScriptRuntime } from '#page/script/open.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { appStore } from '#page/store/store.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { allowMotion, app } from '../page.tsx';
@@ -20,7 +20,7 @@ interface TimedInput {
 
 beforeAll(async () => {
   // Modules stay loaded, so without this a sequence would play differently the first time.
-  await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
+  await Promise.all([scriptRuntimePort.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 
 it('reaches the same moments and links whether or not its steps have time to finish', { timeout: 0 }, async () => {

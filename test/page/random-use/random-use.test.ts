@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { narrator } from '#page/scene/narration.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { Tab } from '../tab.ts';
 import { FIRST_ADDRESS, INPUTS, type Input } from './inputs.ts';
@@ -80,7 +80,7 @@ class InputCommand implements fc.AsyncCommand<Model, Tab> {
 
 beforeEach(async () => {
   // Modules stay loaded, so without this a sequence would play differently the first time.
-  await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
+  await Promise.all([scriptRuntimePort.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 
 it(`keeps its five rules through ${SEQUENCES} random sequences of inputs`, { timeout: 0 }, async () => {

@@ -1,8 +1,8 @@
 import { act, cleanup, fireEvent, render } from '@testing-library/react';
 import fc from 'fast-check';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { AppShell } from '#page/shell/shell.tsx';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { imitateTranslation } from '../../imitate-translation.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { app } from '../page.tsx';
@@ -65,7 +65,7 @@ function listBareTexts(page: HTMLElement): string[] {
 
 beforeEach(async () => {
   // Modules stay loaded, so without this a sequence would play differently the first time.
-  await Promise.all([loadScriptRuntime(), import('#features/practise/state/task-attempt.ts')]);
+  await Promise.all([scriptRuntimePort.load(), import('#features/practise/state/task-attempt.ts')]);
 });
 
 it.each([THROUGH_LISTING, ...SEQUENCES])(

@@ -10,8 +10,8 @@ import { Headline } from '#page/headline/headline.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { playNextEvent } from '#page/scene/played-step.ts';
 import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { storeGuess } from '#page/store/scene/scene-actions.ts';
 import { appStore } from '#page/store/store.ts';
 import type { AnimationFrameState } from '#page/store/types.ts';
@@ -27,7 +27,7 @@ const FRAME_MS = 20;
 const { playhead } = appStore;
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   openDefaultRun({ actions: [{ at: 900, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' }] });
   playhead.reducedMotion = () => false;
   playhead.stoppedMs = -Infinity;

@@ -3,7 +3,7 @@ import { buildHeadline, type HeadlineContent, outcomeNarrator } from '#page/head
 import { narrator } from '#page/scene/narration.ts';
 import { findAllSceneStops } from '#page/scene/quiz.ts';
 import { advanceWhatIf } from '#page/scene/row-stepping.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { seekToCursor } from '#page/store/store.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { getTexts } from '#texts/index.ts';
@@ -12,7 +12,7 @@ import { app, openSceneAt, timeline } from '../page.tsx';
 /** Helpers that present a scene, and go through a what-if as a lecturer would. */
 
 export async function presentScene(id: string, stopNumber = 1): Promise<void> {
-  await Promise.all([narrator.load(), outcomeNarrator.load(), loadScriptRuntime()]);
+  await Promise.all([narrator.load(), outcomeNarrator.load(), scriptRuntimePort.load()]);
   await openSceneAt(id);
   enterViewMode('presentation');
   const stop = findAllSceneStops(app())[stopNumber - 1];

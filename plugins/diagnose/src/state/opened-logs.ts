@@ -6,7 +6,6 @@ import { parseLenientJsonFile } from '#scenario/json/json-text.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { startBackgroundJob } from '#scheduler/background-job.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { loadTexts } from '#texts/index.ts';
 import { parseLogFormatWithMessages } from '../describe/custom-format.ts';
 import type { CustomLogFormat } from '../model/formats/custom-format.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
@@ -152,7 +151,6 @@ async function classifyFiles(files: readonly File[]): Promise<Result<ClassifiedF
       continue;
     }
     const { language } = appStore.getState();
-    await loadTexts(language);
     const texts = getDiagnoseTexts(language);
     const read = parseLenientJsonFile(bytes, (json) => parseLogFormatWithMessages(json, texts));
     if (!read.ok) return fail(`${file.name}: ${read.error.map(formatScenarioProblem).join(' ')}`);

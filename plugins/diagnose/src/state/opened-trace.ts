@@ -1,7 +1,6 @@
 import { type AsyncWork, mapProgress, type Work } from '#base/work.ts';
 import { type AppState, appStore, closeRoute, currentTimeline, openPane, showStoryAbout } from '#page/api/state.ts';
 import { delay } from '#scheduler/run-work.ts';
-import { loadTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { formatTracedServerName } from '../describe/own-raft.ts';
@@ -68,7 +67,6 @@ export async function openFilesIfTraces(files: readonly File[]): Promise<boolean
   });
   if (found === null || found.others.length === files.length) return found === null;
 
-  await loadTexts(language);
   const { clusters, others, cutOff } = found;
   const named = clusters.find(({ place, lines }) => place.nth <= linked && linked < place.nth + lines);
   const cluster = named ?? clusters.toSorted(compareResultsBySeverity)[0];

@@ -1,10 +1,10 @@
 import './mistake-diff.css';
 import { type CSSProperties, Fragment } from 'react';
+import { lazyModule } from '#base/lazy-module.ts';
 import { isChangedLine } from '#languages/code/model/language/lines.ts';
 import { getListing } from '#languages/code/model/listing.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
-import { lazyModule } from '#page/loading/lazy-module.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';

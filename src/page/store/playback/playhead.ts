@@ -9,7 +9,7 @@ import type { Pace } from '#timeline/playback/speed-limits.ts';
 import { toCursor } from '#timeline/stop-finder.ts';
 import type { SimulationLimit, Timeline } from '#timeline/timeline.ts';
 import { getCurrentRun, hasStops } from '../current-run.ts';
-import { lateBindings } from '../late-bindings.ts';
+import { runAnalysis } from '../run-analysis.ts';
 import { getStopFinder } from '../scene/scene-stops.ts';
 import type { AppState, AppStore, FrameMotion, RunCursor } from '../types.ts';
 import { notifyFrameListeners } from './frame.ts';
@@ -353,7 +353,8 @@ export class Playhead {
   private getPace(): Pace {
     const speed = getFixedSpeed(this.api.getState());
     if (speed !== null) return toConstantPace(speed);
-    return lateBindings.getAutomaticPace?.(this.timeline(), this.position()) ?? toConstantPace(DEFAULT_SPEED);
+    const { step, atUs } = this.position();
+    return runAnalysis.peek()?.getPacer(this.timeline()).getPace(step, atUs) ?? toConstantPace(DEFAULT_SPEED);
   }
 
   private getFrameGoalUs(ms: number): number {

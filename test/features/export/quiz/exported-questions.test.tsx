@@ -9,8 +9,8 @@ import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { applyLinkLanguage, openUrlHash } from '#page/sharing/share.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
@@ -21,7 +21,7 @@ import { app, openSceneAt } from '../../../page/page.tsx';
 import { importGift } from './moodle.ts';
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
 });
 
 function exportOpenRun(language: Language = 'en') {

@@ -1,10 +1,10 @@
 import { beforeEach, expect, it } from 'vitest';
 import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { buildLinkHash, buildScenarioFile, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { app, openDefaultRun, openRun, world } from '../../../page/page.tsx';
@@ -14,7 +14,7 @@ const code = editCode({ 'vote.persist': null });
 const openScript = (text: string) => openRun(getDraft(text, 'en', { code }).scenario);
 
 beforeEach(async () => {
-  await Promise.all([interpreterPort.load(), loadScriptRuntime()]);
+  await Promise.all([interpreterPort.load(), scriptRuntimePort.load()]);
 });
 
 it('keeps the code in the link of a script that would otherwise shrink to its text', async () => {

@@ -7,9 +7,9 @@ import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { goToLine } from '#languages/script/page/stepping.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { listEditCommands } from '#page/commands/edit-commands.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { closeScriptEditor, getScriptLine, getStepAfterLine } from '#page/store/script/script.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
@@ -24,7 +24,7 @@ const getText = (): string => getState().scenario.script?.text ?? '';
 const listSteps = (): string => getText().split('\n').slice(1).join(' / ');
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   openRun({ raftlight: 1, servers: 5 });
   openText(STALE);
 });

@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { moveToLine, openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { en } from '#languages/script/texts/english.ts';
-import { loadScriptRuntime } from '#page/script/open.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
@@ -14,7 +14,7 @@ const { getState } = appStore;
 const { outdated } = en.scriptTexts.stops;
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   openRun({ raftlight: 1, servers: 3 });
 });
 

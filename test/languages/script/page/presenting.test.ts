@@ -12,10 +12,11 @@ import { buildHeadline } from '#page/headline/headline-content.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { isAtSceneEnd } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
-import { loadScriptRuntime, toggleScriptEditor } from '#page/script/open.ts';
+import { toggleScriptEditor } from '#page/script/open.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { countScriptLines, isEditorShown } from '#page/store/script/script.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
@@ -28,7 +29,7 @@ import { startTestPage } from '../../../page/test-page.ts';
 const { getState } = appStore;
 
 beforeEach(async () => {
-  await loadScriptRuntime();
+  await scriptRuntimePort.load();
   openRun({ raftlight: 1, servers: 5 });
 });
 

@@ -1,0 +1,4 @@
+import { lazyModule } from '#base/lazy-module.ts';
+
+/** The page loads this before it opens a link or a file. A first visit does not wait for it. */
+export const runAnalysis = lazyModule(() => import('./run-analysis-functions.ts'));
