@@ -145,6 +145,12 @@ export default defineConfig(({ mode }) => ({
       output: mode === 'single' ? { codeSplitting: false } : served,
       treeshake: { moduleSideEffects: [{ test: PAGE_API, sideEffects: false }] },
       checks: { bundlerTimings: false }, // rendering the first frame is expected to take a few seconds
+      onLog(level, log, print) {
+        // The pattern by which `loadTexts` imports a translation also matches English, which is in the first script.
+        const isExpected =
+          log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' && log.message.includes('src/texts/en/index.ts is');
+        if (!isExpected) print(level, log);
+      },
     },
   },
   // In a frame with an opaque origin, every request of the page is cross-origin (docs/guides/embedding.md).
