@@ -13,11 +13,11 @@ async function findSendButton(page) {
   return () => page.mouse.click(x + height / 2, y + height / 2);
 }
 
-/** `opens` is the key of a pane. Each visit is a fresh page, and takes `perVisit` inputs. */
+/** `opens` is the key of a pane, and `pane` its selector. Each visit is a fresh page, and takes `perVisit` inputs. */
 const INPUTS = {
   step: { what: '→ in free play', hash: RUN, perVisit: 20 },
-  story: { what: '→ with Story', hash: RUN, opens: 'p', perVisit: 20 },
-  code: { what: '→ with Code', hash: RUN, opens: 's', perVisit: 20 },
+  story: { what: '→ with Story', hash: RUN, opens: 'p', pane: '.region-story', perVisit: 20 },
+  code: { what: '→ with Code', hash: RUN, opens: 's', pane: '.region-code', perVisit: 20 },
   scene: { what: '→ in a scene', hash: '#/scene/old-term-trap', perVisit: 10 },
   debugger: { what: 'opening or closing the debugger', hash: RUN, act: press('p'), perVisit: 20 },
   command: { what: 'Send command', hash: '#/run?at=400ms', findAct: findSendButton, perVisit: 10 },
@@ -44,6 +44,39 @@ function watchInputs(durationThreshold) {
   for (const type of ['keydown', 'click']) addEventListener(type, watchEffect, { capture: true });
 }
 
+/**
+ * Runs in the page. Event Timing knows only an input's first frame, so this times the frame in which a pane first
+ * changes, up to the end of its work on the main thread. The screen has it a little later.
+ */
+function watchPane(selector) {
+  const timeChange = ({ timeStamp }) => {
+    let hasChanged = false;
+    const changes = new MutationObserver(() => (hasChanged = true));
+    changes.observe(document.querySelector(selector), { subtree: true, childList: true, attributes: true });
+
+    const checkFrame = (frame) => {
+      if (hasChanged) {
+        const record = () => Object.assign(window.input, { paneMs: performance.now() - timeStamp, paneFrame: frame });
+        scheduler.postTask(record, { priority: 'user-blocking' });
+      }
+      if (hasChanged || frame === 10) changes.disconnect();
+      else beforePaint(() => checkFrame(frame + 1));
+    };
+    beforePaint(() => checkFrame(1));
+  };
+
+  // A new ResizeObserver is called after all animation callbacks of the next frame.
+  const beforePaint = (callback) =>
+    requestAnimationFrame(() => {
+      const observer = new ResizeObserver(() => {
+        observer.disconnect();
+        callback();
+      });
+      observer.observe(document.documentElement);
+    });
+  addEventListener('keydown', timeChange, { capture: true });
+}
+
 export async function openForInputs(browser, url, hasMotion) {
   const reducedMotion = hasMotion ? 'no-preference' : 'reduce';
   const page = await browser.newPage({
@@ -59,28 +92,43 @@ export async function openForInputs(browser, url, hasMotion) {
 
 /** Waits for what follows an input, such as a glide and the update of the address. */
 export async function timeInput(page, act, restMs = 400) {
-  await page.evaluate((durationMs) => Object.assign(window.input, { durationMs, hasEffect: false }), MIN_DURATION_MS);
+  await page.evaluate((durationMs) => (window.input = { durationMs, hasEffect: false }), MIN_DURATION_MS);
   await act(page);
   await rest(restMs);
   return page.evaluate(() => window.input);
 }
 
+function median(values) {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = sorted.length / 2;
+  return (sorted[Math.floor(middle)] + sorted[Math.ceil(middle) - 1]) / 2;
+}
+
+function describePane(inputs) {
+  const timed = inputs.filter(({ paneMs }) => paneMs !== undefined);
+  if (timed.length === 0) return '';
+
+  const medianMs = Math.round(median(timed.map(({ paneMs }) => paneMs)));
+  return `, pane after ${medianMs} ms and by frame ${Math.max(...timed.map(({ paneFrame }) => paneFrame))}`;
+}
+
 export function summarize(inputs) {
-  const durations = inputs.map(({ durationMs }) => durationMs).sort((a, b) => a - b);
-  const middle = durations.length / 2;
-  const medianMs = (durations[Math.floor(middle)] + durations[Math.ceil(middle) - 1]) / 2;
+  const durations = inputs.map(({ durationMs }) => durationMs);
+  const medianMs = median(durations);
 
   const late = inputs.filter(({ hasEffect }) => !hasEffect).length;
   const remark = late === 0 ? '' : ` (${late} without an effect in that paint)`;
-  return { medianMs, text: `median ${medianMs}, worst ${durations.at(-1)} ms${remark}` };
+  return { medianMs, text: `median ${medianMs}, worst ${Math.max(...durations)} ms${remark}${describePane(inputs)}` };
 }
 
 /** The builds take turns at each input, so that a change in the machine's load affects them alike. */
-async function timeVisit(browser, urls, { hash, opens, act = press('ArrowRight'), findAct, perVisit }, hasMotion) {
+async function timeVisit(browser, urls, input, hasMotion) {
+  const { hash, opens, pane, act = press('ArrowRight'), findAct, perVisit } = input;
   const visits = [];
   for (const url of urls) {
     const page = await openForInputs(browser, url + hash, hasMotion);
     if (opens !== undefined) await page.keyboard.press(opens);
+    if (pane !== undefined) await page.evaluate(watchPane, pane);
     visits.push({ page, act: (await findAct?.(page)) ?? act, inputs: [] });
   }
   await rest(2000);

@@ -3,7 +3,7 @@
 // By default it times six inputs up to their paint. `page-speed code scene` selects among them (../lib/time-inputs.mjs),
 // and `motion` turns reduced motion off. `page-speed hold` holds → down, and `page-speed long` steps through a run at
 // event 1,000 and at event 100,000. BASELINE=FOLDER names a built checkout of another version, which takes turns with
-// this one.
+// this one. With *Story* and *Code* it also prints when the pane is painted, and in which frame after the input.
 //
 // `page-speed diagram` measures the main thread's time per frame while the space-time diagram of 100,000 events is
 // panned and zoomed, with `--profile` by kind of work.

@@ -1,9 +1,10 @@
 import { useDeferredValue, useMemo, useSyncExternalStore } from 'react';
 import type { World } from '#engine/cluster/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { useAppState } from '../store/hooks.ts';
+import { type StoreReader, useAppState, useStoreReader } from '../store/hooks.ts';
+import { arePanesCatchingUp } from '../store/pane-store.ts';
 import { getDrawnCursor } from '../store/playback/drawn-moment.ts';
-import { appStore, currentTimeline, isRunLong } from '../store/store.ts';
+import { currentTimeline, isRunLong } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
 export interface TimelineStep {
@@ -37,16 +38,18 @@ type ViewKind = keyof typeof PLAYBACK_INTERVAL_MS;
  *
  * - During playback, the view is throttled to the interval of its kind.
  * - In a paused run, it follows at once. If the run is long, each text view waits for a task of its own.
+ * - In a pane of the debugger, it waits for a step's picture instead (`paneStore`).
  * - While a step is animated, the picture follows the animation, and all other views show the step's end.
  * - Another timeline is always shown at once, because the old step means nothing in it.
  */
 export function useDisplayedStep(kind: ViewKind = 'text'): DisplayedStep {
-  const { subscribe, getSnapshot } = useMemo(() => createStepStore(kind), [kind]);
+  const store = useStoreReader();
+  const { subscribe, getSnapshot } = useMemo(() => createStepStore(store, kind), [store, kind]);
   return useSyncExternalStore(subscribe, getSnapshot);
 }
 
 /** Creates an external store for React, whose snapshot is the step that one view displays. */
-function createStepStore(kind: ViewKind) {
+function createStepStore(store: StoreReader, kind: ViewKind) {
   const readStep = (state: AppState): number => (kind === 'picture' ? getDrawnCursor(state) : state.cursor).step;
   const readCursor = (state: AppState): DisplayedStep => {
     const timeline = currentTimeline(state);
@@ -54,7 +57,7 @@ function createStepStore(kind: ViewKind) {
     return { timeline, step, steps: timeline.steps, world: timeline.worldAt(step) };
   };
 
-  let displayed = readCursor(appStore.getState());
+  let displayed = readCursor(store.getState());
   const hasMoved = (state: AppState): boolean =>
     currentTimeline(state) !== displayed.timeline || readStep(state) !== displayed.step;
   // New steps in the timeline also need a render, but during a long-running task that waits until the task ends.
@@ -67,12 +70,12 @@ function createStepStore(kind: ViewKind) {
     if (state.playing) return PLAYBACK_INTERVAL_MS[kind];
 
     const isText = PLAYBACK_INTERVAL_MS[kind] !== IMMEDIATELY;
-    return isText && isRunLong(state) ? 0 : IMMEDIATELY;
+    return isText && isRunLong(state) && !arePanesCatchingUp() ? 0 : IMMEDIATELY;
   };
 
   // React may render for another reason before the subscription has seen a move.
   const getSnapshot = (): DisplayedStep => {
-    const state = appStore.getState();
+    const state = store.getState();
     if (hasMoved(state) && getDelayMs(state) === IMMEDIATELY) displayed = readCursor(state);
     return displayed;
   };
@@ -81,11 +84,12 @@ function createStepStore(kind: ViewKind) {
     let scheduled: { readonly delayMs: number; readonly timer: ReturnType<typeof setTimeout> } | undefined;
     const update = (): void => {
       scheduled = undefined;
-      if (isOutdated(appStore.getState())) displayed = readCursor(appStore.getState());
+      if (isOutdated(store.getState())) displayed = readCursor(store.getState());
       onChange();
     };
 
-    const schedule = (state: AppState): void => {
+    const schedule = (): void => {
+      const state = store.getState();
       const delayMs = getDelayMs(state);
       // A pending update keeps its timer, or steady changes would postpone it for ever.
       if (scheduled?.delayMs === delayMs) return;
@@ -97,8 +101,8 @@ function createStepStore(kind: ViewKind) {
     };
 
     // The cursor may have moved between rendering and subscribing.
-    schedule(appStore.getState());
-    const unsubscribe = appStore.subscribe(schedule);
+    schedule();
+    const unsubscribe = store.subscribe(schedule);
     return () => {
       unsubscribe();
       clearTimeout(scheduled?.timer);

@@ -1,4 +1,5 @@
 import { compareCursors } from '#timeline/stop-finder.ts';
+import { paintPictureFirst } from '../store/pane-store.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { isAwaitingAnswer } from './quiz.ts';
 
@@ -10,7 +11,7 @@ export function playStep(move: () => void): void {
   const from = appStore.playhead.settle();
   const timeline = currentTimeline(appStore.getState());
 
-  appStore.playhead.withoutFrames(() => {
+  const moveAndGlide = (): void => {
     move();
 
     const state = appStore.getState();
@@ -18,7 +19,8 @@ export function playStep(move: () => void): void {
     // The way back to an open question leads through its answer.
     const wouldSpoil = compareCursors(state.cursor, from) < 0 && isAwaitingAnswer(state);
     if (isOnSameRun && !wouldSpoil) appStore.playhead.glideFrom(from);
-  });
+  };
+  paintPictureFirst(() => appStore.playhead.withoutFrames(moveAndGlide));
 }
 
 export function playNextEvent(): void {

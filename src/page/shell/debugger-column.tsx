@@ -1,5 +1,5 @@
 import './debugger-column.css';
-import { Activity, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { Activity, memo, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Icon } from '#picture/svg/icons.tsx';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { getQueryScopeAt } from '#timeline/query-scan.ts';
@@ -13,7 +13,8 @@ import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane } from '../loading/feature-slot.tsx';
 import { isEventRequested } from '../scene/narration.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
-import { useAppState } from '../store/hooks.ts';
+import { StoreContext, useAppState } from '../store/hooks.ts';
+import { paneStore, releasePanes } from '../store/pane-store.ts';
 import { useTexts } from '../store/texts.ts';
 import { type PaneId, STRIP_PANES } from '../store/view/pane-choice.ts';
 import { NoticeArea } from './notice-area.tsx';
@@ -21,6 +22,9 @@ import { createFixedSlot, PaneRegion, usePaneTitles } from './panels.tsx';
 
 const PANEL_ID = 'debugger-panel';
 const TABS_WITH_SUMMARY: readonly PaneId[] = ['spaceTime', 'details'];
+
+/** An input in a pane acts on the current moment, and a step that it takes shows there at once. */
+const PANE_INPUT_HANDLERS = { onKeyDownCapture: releasePanes, onKeyDown: releasePanes, onClick: releasePanes };
 
 interface Props {
   readonly layout: Layout;
@@ -37,7 +41,6 @@ export default function DebuggerColumn({ layout, tabs, picture, children }: Prop
   const { panes, active } = tabs;
   const { shell } = useTexts();
   const titles = usePaneTitles();
-  const comparison = isComparison ? <FeaturePane id="comparison" /> : undefined;
   const { lists, open } = useStripLists();
   useReturnFromDetails(tabs);
 
@@ -65,15 +68,21 @@ export default function DebuggerColumn({ layout, tabs, picture, children }: Prop
           onSelect={selectDebuggerTab}
         />
         {isDebugging && <FixedPart id="stepping" />}
-        <div className="workbench-panel" id={PANEL_ID} role="tabpanel">
+        <div className="workbench-panel" id={PANEL_ID} role="tabpanel" {...PANE_INPUT_HANDLERS}>
           {/* The story keeps its search and its open rows while another tab is in front. */}
           <Activity mode={active === 'story' ? 'visible' : 'hidden'}>
             <PaneToolsContext value={storyTools}>
-              <PaneRegion slot={createFixedSlot('story')} isMain content={comparison} />
+              {isComparison ? (
+                <PaneRegion slot={createFixedSlot('story')} isMain content={<FeaturePane id="comparison" />} />
+              ) : (
+                <TrailingPane id="story" />
+              )}
             </PaneToolsContext>
           </Activity>
           {active === 'cluster' && picture}
-          {active !== 'story' && active !== 'cluster' && <PaneRegion slot={createFixedSlot(active)} isMain />}
+          {/* The frame loop moves the diagram's cursor and window, so the rest of it must keep up. */}
+          {active === 'spaceTime' && <PaneRegion slot={createFixedSlot(active)} isMain />}
+          {active !== 'story' && active !== 'cluster' && active !== 'spaceTime' && <TrailingPane id={active} />}
         </div>
         {isDebugging && TABS_WITH_SUMMARY.includes(active) && <FixedPart id="summary" />}
         <div className="workbench-strip">
@@ -82,11 +91,20 @@ export default function DebuggerColumn({ layout, tabs, picture, children }: Prop
           <div ref={setToolbar} className="workbench-tools" hidden={active !== 'story'} />
           {isDebugging && <ListButtons lists={lists} open={open} />}
         </div>
-        {openList !== undefined && <PaneRegion slot={createFixedSlot(openList)} isMain />}
+        {openList !== undefined && <TrailingPane id={openList} />}
       </div>
     </div>
   );
 }
+
+/** Shows a step two frames after the picture. Memoized, because a render from above would end the wait. */
+const TrailingPane = memo(function TrailingPane({ id }: { readonly id: PaneId }) {
+  return (
+    <StoreContext value={paneStore}>
+      <PaneRegion slot={createFixedSlot(id)} isMain />
+    </StoreContext>
+  );
+});
 
 /** Has its place in the grid before its content has loaded. */
 function FixedPart({ id }: { readonly id: 'stepping' | 'summary' }) {

@@ -17,6 +17,7 @@ import { preloadAll } from '../loading/lazy-component.ts';
 import { openFirstVisitRun } from '../scene/first-run.ts';
 import { narrator } from '../scene/narration.ts';
 import { type Feature, registerFeatures } from '../store/feature.ts';
+import { enablePictureFirst } from '../store/pane-store.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { runAnalysis } from '../store/run-analysis.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
@@ -152,6 +153,7 @@ function fallBackToEnglish(): void {
 
 function renderApp(container: HTMLElement): void {
   startFrameLoop();
+  enablePictureFirst();
   removeOpeningNoticeWhenReady(container);
 
   const root = createRoot(container);

@@ -1,4 +1,5 @@
-import { useStore } from 'zustand';
+import { createContext, use } from 'react';
+import { type StoreApi, useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { World } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
@@ -6,13 +7,23 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { appStore, currentTimeline } from './store.ts';
 import type { AppState, AppStore } from './types.ts';
 
+export type StoreReader = Pick<StoreApi<AppStore>, 'getState' | 'getInitialState' | 'subscribe'>;
+
+/** Provides `paneStore` to the debugger's panes. */
+export const StoreContext = createContext<StoreReader | null>(null);
+
+/** Returns the store that a component must read and subscribe to while it renders. */
+export function useStoreReader(): StoreReader {
+  return use(StoreContext) ?? appStore;
+}
+
 export function useAppState<T>(selector: (state: AppStore) => T): T {
-  return useStore(appStore, selector);
+  return useStore(useStoreReader(), selector);
 }
 
 /** Like `useAppState`, but compares results shallowly. Use it for selectors that create a new object on each call. */
 export function useAppStateShallow<T>(selector: (state: AppStore) => T): T {
-  return useStore(appStore, useShallow(selector));
+  return useStore(useStoreReader(), useShallow(selector));
 }
 
 export function useCurrentTimeline(): Timeline {
