@@ -1,9 +1,9 @@
-import { useEffect, useState } from 'react';
+import { useMemo } from 'react';
 import { isFlawless } from '#features/find-run/model/code/judge.ts';
 import { useCodeVerdict } from '#features/find-run/state/code-verdict-store.ts';
+import { useWork } from '#page/hooks/use-work.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import type { CodeExercise } from '#page/store/types.ts';
-import { runWork } from '#scheduler/run-work.ts';
 import { scoreProgram } from '../model/score.ts';
 import { LAST_STEP } from '../model/step-numbers.ts';
 import { usePassedStep } from '../state/progress.ts';
@@ -13,24 +13,16 @@ export function useScore({ step, isReceived }: CodeExercise): number | null {
   const ownPassedStep = usePassedStep();
   const code = useAppState(({ scenario }) => scenario.code);
   const verdict = useCodeVerdict();
-  const [score, setScore] = useState<{ readonly code: string; readonly passedStep: number } | null>(null);
 
   // The last step's verdict searches in a worker, and a pass makes the scoring needless.
   const isLastStep = step === LAST_STEP;
   const passesAll = isLastStep && verdict !== null && isFlawless(verdict);
   const needsScoring = isReceived && !passesAll && (!isLastStep || verdict?.phase === 'done');
 
-  useEffect(() => {
-    if (!needsScoring || code === undefined) return;
-
-    const controller = new AbortController();
-    void runWork(scoreProgram(code, LAST_STEP), controller).then((result) => {
-      if (result !== undefined && !controller.signal.aborted) setScore({ code, passedStep: result.passedStep });
-    });
-    return () => controller.abort();
-  }, [needsScoring, code]);
+  const scoreCode = useMemo(() => (code === undefined ? null : () => scoreProgram(code, LAST_STEP)), [code]);
+  const score = useWork(scoreCode, { isPaused: !needsScoring, renderSliceMs: 0, isUrgent: true });
 
   if (!isReceived) return ownPassedStep;
   if (passesAll) return LAST_STEP;
-  return score !== null && score.code === code ? score.passedStep : null;
+  return score?.passedStep ?? null;
 }

@@ -1,8 +1,8 @@
-import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useEffectEvent, useLayoutEffect } from 'react';
 import { Button } from '#page/controls/button.tsx';
+import { useWork } from '#page/hooks/use-work.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { runWork } from '#scheduler/run-work.ts';
 import { explainCounterexample } from '../describe/scripted-counterexample.ts';
 import { describeExhaustiveCoverage, getFoundRunBranchName } from '../describe/search.ts';
 import type { PlayedCounterexample } from '../model/played-counterexample.ts';
@@ -44,19 +44,14 @@ export default function ScriptSearch(props: Props) {
 }
 
 function useScriptSearch(text: string): ScriptSearchPlan | null {
-  const [plan, setPlan] = useState<ScriptSearchPlan | null>(null);
+  const startPlanning = useCallback(() => planScriptSearch(text), [text]);
+  const plan = useWork(startPlanning, { renderSliceMs: 0, isUrgent: true });
 
-  useEffect(() => {
-    const controller = new AbortController();
-    void runWork(planScriptSearch(text), { signal: controller.signal }).then((planned) => {
-      if (planned?.kind === 'search') beginSearch(planned.task, getDefaultTimeLimit(planned.task));
-      setPlan(planned ?? null);
-    });
-    return () => {
-      controller.abort();
-      clearSearch();
-    };
-  }, [text]);
+  // Before the paint, so that the plan is never shown with the session of another search.
+  useLayoutEffect(() => {
+    if (plan?.kind === 'search') beginSearch(plan.task, getDefaultTimeLimit(plan.task));
+    return clearSearch;
+  }, [plan]);
   return plan;
 }
 
