@@ -75,6 +75,21 @@ import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
 import { chooseTimestamps } from '../store/view/view-actions.ts';
 import { CausalConeArea, ClaimRows, DiagramHighlights, TimeCursor, TimeoutMark } from './overlays.tsx';
 
+/*
+ * The diagram draws a window of the run, which can reach beyond the cursor. Three things decide what it shows:
+ *
+ * - The window follows the cursor, and the user pans and zooms it (`useTimeWindow`). At a pause it also moves to its
+ *   subject: the bars of a scene, or else a recent election.
+ * - The future is what lies right of the cursor. It is normally drawn, and dimmed by an overlay, the veil. Where it
+ *   would give something away (`hidesFuture`), a paused drawing ends at the cursor. During playback the veil turns
+ *   opaque instead, because it can move in every frame without a redraw.
+ * - Bars are the durations along a lane, such as timeouts and leases. A scene about them (`isAboutBars`) needs their
+ *   ends, which lie in the future. So its paused diagram has no veil, and draws nothing else there.
+ *
+ * The drawing is memoized, and does not depend on the cursor during playback. What does, such as the highlights, the
+ * veil and the cursor's line, is drawn over it.
+ */
+
 /** A click within this many px of a message or event hits it. */
 const HIT_RADIUS = 9;
 const ZOOM_STEP = 1.6;
@@ -97,7 +112,7 @@ export default function SpaceTimeView() {
   return <Diagram key={`${resetKey} ${scriptLength}`} />;
 }
 
-/** Whether a scene shows the diagram for its bars. */
+/** Whether a scene asks for the diagram, in a run that depends on durations. In the debugger it shows the whole run. */
 function isAboutBars(state: AppState): boolean {
   const isRequested = getRequestedView(state) === 'spacetime';
   return isRequested && !getLayout(state).isDebugging && dependsOnDurations(currentTimeline(state).spec);
@@ -109,7 +124,10 @@ function fadesOtherMessages(state: AppState): boolean {
   return isAboutBars(state) || (namesMessages && !getLayout(state).isDebugging);
 }
 
-/** The share of the window that lies ahead of the cursor. The least leaves space for the last bar's label. */
+/**
+ * The share of the window that lies ahead of the cursor is what the bars need plus `margin`, between `min` and `max`.
+ * `min` leaves space for the last bar's label, and `max` keeps some of the past in view.
+ */
 const SHARE_AHEAD = { min: 0.25, max: 0.62, margin: 0.04 };
 
 /** Where a scene about bars pauses, moves the window so that their ends are in view. */
@@ -152,7 +170,7 @@ function useWindowAroundElection(suggest: (window: TimeWindow | null) => void): 
   }, [timeline, electionStep, suggest]);
 }
 
-/** Bars show when they will end, which a veil would dim. Nothing else is drawn ahead of the cursor then. */
+/** 1 hides the future and 0 shows the ends of bars. Otherwise the future is only dimmed. */
 function getVeilOpacity(state: AppState): number {
   if (state.playing && hidesFuture(state)) return 1;
   return isAboutBars(state) ? 0 : 0.62;
@@ -160,19 +178,20 @@ function getVeilOpacity(state: AppState): number {
 
 const FUTURE_HIDDEN: HiddenValues = { ...NOTHING_HIDDEN, outcomes: true };
 
+/** Whether the events after the cursor must not be seen: by an audience, before an answer, or among the ends of bars. */
 function hidesFuture(state: AppState): boolean {
   // The labels of a small protocol's later events would lie among those that an answer compares.
   if (isSmallProtocol(state.scenario) && getDisplayedQuestion(state) !== null) return true;
   return isPresentationMode(state) || isAwaitingAnswer(state) || isQuestionAhead(state) || isAboutBars(state);
 }
 
+/** Lays out and draws the window. `timeline`, `step`, `frame` and `picture` always belong together, and may lag. */
 function useDiagram(size: Size, showsIdle: boolean) {
   const texts = useTexts();
   const name = useHostNamer();
   const stamps = useAppState(getTimestampMode);
   const paced = useDisplayedStep();
-  // The time at which the drawing ends, or null to draw the whole run. During playback it is null and an overlay hides
-  // the future, because an overlay can move on every frame without a redraw.
+  // The time at which the drawing ends, or null to draw the whole run.
   const nowUs = useAppState((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
   const svg = useRef<SVGSVGElement>(null);
 
@@ -196,7 +215,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
 
   const { isDebugging } = useLayout();
   const hidesIdle = !showsIdle && isDebugging;
-  // Paused only: during playback, a drawing that depended on the cursor would be redone at every step.
+  // The step whose message is drawn even if it is idle, or -1. Playback has none, or each step would need a redraw.
   const keptStep = useAppState((state) => (hidesIdle && !state.playing ? step : -1));
   const focus = useAppStateShallow((state) => ({
     hidden: state.playing && hidesFuture(state) ? FUTURE_HIDDEN : getHiddenValues(state),

@@ -51,9 +51,11 @@ export interface CommandRow {
 
 /** All that has happened to a command up to a step. It depends on no later step. */
 export interface CommandHistory {
+  /** Its `sentStep` is at most the history's last step. Rows before it are context. */
   readonly command: SentCommand;
   /** In strictly ascending order of their steps. */
   readonly rows: readonly CommandRow[];
+  /** What has become of the command by the last step. It is judged from the tracker's record, not from the rows. */
   readonly fate: CommandFate;
   /**
    * Either the one obstacle that holds the command up now (`isCurrent`), or else those that did. After a success the

@@ -20,15 +20,28 @@ import {
   type WhyNotCondition,
 } from './condition.ts';
 
-/** What must happen before a server becomes leader. */
+/*
+ * A server's way to leadership is a chain: it runs, it may stand, its timer expires, it wins the pre-vote if there is
+ * one, it stores its own vote, and a majority votes for it. Each link is a condition that holds or is still missing.
+ *
+ * The chain is followed on a copy of the server, with the engine's own steps, so that broken and custom rules apply. The
+ * copy is given whatever is missing: a restart, an expired timer, completed writes, and the cheapest votes that would be
+ * enough. The other servers stay as they are, so no rival moves in the meantime.
+ *
+ * A server can have two elections to offer: the ongoing one, whose timer has already expired, and the one after its next
+ * timeout. The ongoing one counts for as long as it can be won.
+ */
+
+/** What must happen before a server becomes leader. Both lists have the conditions that hold as well as the others. */
 export interface ElectionProspect {
   readonly id: ServerId;
-  /** The conditions for starting an election. */
+  /** The conditions for becoming a candidate, in the order of the chain. They end with `mayStand` if that fails. */
   readonly starting: readonly WhyNotCondition[];
-  /** The conditions for winning it as a candidate. */
+  /** The conditions for winning as a candidate. Empty if it cannot become one, or if its own vote is a majority. */
   readonly winning: readonly WhyNotCondition[];
-  /** The server's hypothetical state as leader, or null if it cannot win at present. */
+  /** Its state after that win, with all writes completed. Null if it cannot stand, or no votes in reach are enough. */
   readonly leader: Leader | null;
+  /** How much is missing, for ranking prospects. It has no unit, and is `IMPOSSIBLE_EFFORT` if `leader` is null. */
   readonly effort: number;
 }
 
@@ -66,19 +79,27 @@ function evaluateOngoingElection(view: ClusterView, server: Server): ElectionPro
   return going.leader === null ? null : going;
 }
 
-/** Evaluates the next election, which starts when the timer expires. `isOpen`: the current one can still be won. */
+/**
+ * Evaluates the election that starts when the timer next expires. `isOpen` says that the ongoing one can still be won,
+ * and changes only the wording.
+ */
 function evaluateNewElection(view: ClusterView, server: Server, isOpen = false): ElectionProspect {
   const base = startConditions(view, server);
   const { id } = server;
   if (base.some(({ claim, holds }) => claim.key === 'mayStand' && !holds)) return createProspect(id, base, [], null);
   const fired = dryRunRaftStep(view, server, { type: 'ElectionTimerFired' }).server;
   const pre = fired.role === 'pre-candidate' ? [analyzeVoteMajority(view, fired).majority] : [];
+  // A timeout gives a candidate a new term. If it does not, a broken rule has made this election its last.
   const isLast = fired.role === 'candidate' && fired.currentTerm === server.currentTerm;
   const outlook = { ...(isOpen && { isOpen }), ...(isLast && { isLast }) };
   const starting = [...base, timerExpiredCondition(view, server, false, outlook), ...pre];
   return evaluateCandidacy(view, server, starting, simulateBecomingCandidate(view, server));
 }
 
+/**
+ * Adds the second half of the chain. `server` is the present state, and `contender` the state in which it asks for
+ * votes: the same for an ongoing candidacy, and otherwise a dry run's result.
+ */
 function evaluateCandidacy(
   view: ClusterView,
   server: Server,
@@ -90,6 +111,7 @@ function evaluateCandidacy(
   if (isLeader(withOwnVote)) return createProspect(id, starting, [], withOwnVote);
   if (withOwnVote.role !== 'candidate' || contender.role !== 'candidate') return createProspect(id, starting, [], null);
   const poll = analyzeVoteMajority(view, withOwnVote);
+  // Only an ongoing candidacy has a write of its own vote that can be pending.
   const own =
     server.role === 'candidate' && server.currentTerm === contender.currentTerm
       ? ownVotePersistedConditions(view, server)
@@ -98,7 +120,8 @@ function evaluateCandidacy(
 }
 
 /**
- * Returns the candidate's state as leader, or null. If a voter has a newer term, it must win in the term after that.
+ * Returns the candidate's state after the chosen voters have elected it, or null. A voter with a newer term refuses
+ * this election, but its refusal tells the candidate that term. The win then comes in the term after the newest.
  */
 function simulateWinningElection(view: ClusterView, candidate: Candidate, poll: VoteMajorityAnalysis): Leader | null {
   if (poll.chosen === null) return null;
@@ -156,7 +179,10 @@ function applyGrantedVotes(view: ClusterView, candidate: Candidate, chosen: read
   return isLeader(leader) ? leader : null;
 }
 
-/** The condition that the election timer has expired. For a candidate that has lost, it must expire again. */
+/**
+ * The condition that the election timer has expired. It holds exactly if the election in question is the ongoing one
+ * (`isCandidate`). For the next election, a server that has already stood needs its timer to expire `again`.
+ */
 function timerExpiredCondition(
   view: ClusterView,
   server: Server,
@@ -177,7 +203,10 @@ function timerExpiredCondition(
   return createCondition(claim, rule, isCandidate, { next });
 }
 
-/** An election can also fail because no request arrives, or because of the candidate's log. That is no split vote. */
+/**
+ * Whether the vote is split: a voter has refused because it voted for another server in this term. A lost request or an
+ * outdated log also fails an election, but involves no rival.
+ */
 function hasLostVoteToRival(view: ClusterView, server: Server): boolean {
   if (server.role !== 'candidate') return false;
   return server.votesRefused.some((id) => {
