@@ -25,6 +25,8 @@ test('in random states, an answer reports exactly what is missing', () => {
   const tried = inReach.flatMap(({ without }) => (without === null ? [] : [without]));
   const needed = tried.filter((without) => !without.happened);
   expect(happened.length).toBeGreaterThanOrEqual(SHARE * inReach.length);
+  // Most answers have a condition that can be left out. Without such trials, the next check would hold vacuously.
+  expect(tried.length).toBeGreaterThanOrEqual(inReach.length / 2);
   expect(needed.length).toBeGreaterThanOrEqual(SHARE * tried.length);
   // An outcome declared unreachable must not happen when all other conditions are fulfilled.
   expect(trials.filter((trial) => !trial.inReach && trial.happened)).toEqual([]);
