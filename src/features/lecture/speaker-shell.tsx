@@ -1,4 +1,5 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
+import { sessionValue } from '#page/store/session-value.ts';
 import './speaker.css';
 import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAction } from '#engine/cluster/types.ts';
@@ -149,18 +150,16 @@ function StopList({ stops, index: current }: StopProps) {
 }
 
 const SECOND_MS = 1000;
-const START_TIME_KEY = 'raftlight.lecture';
+const storedStartMs = sessionValue<number>('raftlight.lecture');
 
 /** Returns the lecture's start time, which is kept in session storage so that a reload does not reset it. */
 function loadOrInitStartTime(): number {
-  try {
-    const stored = Number(sessionStorage.getItem(START_TIME_KEY));
-    if (stored > 0) return stored;
-    sessionStorage.setItem(START_TIME_KEY, String(Date.now()));
-  } catch {
-    // Without storage, the lecture starts when the window opens.
-  }
-  return Date.now();
+  const stored = Number(storedStartMs.get());
+  if (stored > 0) return stored;
+
+  const nowMs = Date.now();
+  storedStartMs.set(nowMs);
+  return nowMs;
 }
 
 /** Shows the time of day and the elapsed lecture time. */
@@ -175,11 +174,7 @@ function SpeakerClock() {
   }, []);
 
   const restart = (): void => {
-    try {
-      sessionStorage.removeItem(START_TIME_KEY);
-    } catch {
-      // Storage is unavailable, so there is nothing to remove.
-    }
+    storedStartMs.set(null);
     setStart(loadOrInitStartTime());
   };
 

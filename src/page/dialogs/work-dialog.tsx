@@ -6,7 +6,15 @@ import { openScriptEditor } from '../script/open.ts';
 import { downloadFile } from '../sharing/save-file.ts';
 import { getFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
-import { hasUnsavedWork, type SavedPiece, savedPrograms, savedScenes, savedScripts } from '../store/saved-work.ts';
+import {
+  deleteEarlierVersion,
+  hasUnsavedWork,
+  MAX_EARLIER_VERSIONS,
+  type SavedPiece,
+  savedPrograms,
+  savedScenes,
+  savedScripts,
+} from '../store/saved-work.ts';
 import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 
@@ -31,14 +39,6 @@ function deletePiece(kind: WorkKind, piece: ListedPiece): void {
     const list = kind === 'programs' ? savedPrograms : savedScenes;
     list.update((pieces) => pieces.filter((other) => getPieceKey(other) !== getPieceKey(piece)));
   }
-}
-
-function deleteVersion({ id }: ListedPiece, text: string): void {
-  const withoutVersion = ({ earlier = [], ...piece }: SavedPiece): SavedPiece => ({
-    ...piece,
-    earlier: earlier.filter((version) => version.text !== text),
-  });
-  savedPrograms.update((pieces) => pieces.map((piece) => (piece.id === id ? withoutVersion(piece) : piece)));
 }
 
 /** A script is named by its first and its last line. */
@@ -97,6 +97,9 @@ function EarlierVersions({ kind, piece }: PieceProps) {
   return (
     <details>
       <summary>{work.earlier(earlier.length)}</summary>
+      {earlier.length >= MAX_EARLIER_VERSIONS && (
+        <p className="window-note">{work.versionLimit(MAX_EARLIER_VERSIONS)}</p>
+      )}
       {earlier.map((version) => (
         <VersionRow key={version.text} kind={kind} piece={piece} version={version} />
       ))}
@@ -114,7 +117,7 @@ function VersionRow({ kind, piece, version }: PieceProps & { readonly version: L
   const remove = (): void => {
     if (!isConfirming) setIsConfirming(true);
     else if (version === piece) deletePiece(kind, piece);
-    else deleteVersion(piece, text);
+    else deleteEarlierVersion(piece.id, text);
   };
 
   return (

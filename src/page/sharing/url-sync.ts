@@ -19,6 +19,7 @@ import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { BEFORE_RELOAD_EVENT, loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
+import { sessionValue } from '../store/session-value.ts';
 import { appStore, currentTimeline, isEmbedded, isRunLong, selectQueries } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
@@ -394,7 +395,7 @@ function redirectToResult(hash: string): string {
   return result;
 }
 
-const UNLOAD_STATE_KEY = getStorageKey('left');
+const unloadState = sessionValue<UnloadState>(getStorageKey('left'));
 
 interface UnloadState extends EntryState {
   /** The tab's history position at the time of unloading. */
@@ -405,11 +406,8 @@ interface UnloadState extends EntryState {
 function saveUnloadState(entry: EntryState, { persisted }: PageTransitionEvent): void {
   // A page that enters the back/forward cache is being left, not reloaded.
   const saved: UnloadState = { ...entry, ...(!persisted && { from: getHistoryPosition() }) };
-  try {
-    sessionStorage.setItem(UNLOAD_STATE_KEY, JSON.stringify(saved));
-  } catch {
-    // Storage is full or blocked. The history entry still holds the last synced state.
-  }
+  // If this fails, the history entry still holds the last synced state.
+  unloadState.set(saved);
 }
 
 /**
@@ -417,13 +415,11 @@ function saveUnloadState(entry: EntryState, { persisted }: PageTransitionEvent):
  * compares the history position, because a reload via the browser's offline page is not reported as a reload.
  */
 function loadUnloadState(): EntryState | null {
-  try {
-    const saved = JSON.parse(sessionStorage.getItem(UNLOAD_STATE_KEY) ?? 'null') as UnloadState | null;
-    const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-    return navigation?.type === 'reload' || saved?.from === getHistoryPosition() ? saved : null;
-  } catch {
-    return null;
-  }
+  const saved = unloadState.get();
+  if (saved === null) return null;
+
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return navigation?.type === 'reload' || saved.from === getHistoryPosition() ? saved : null;
 }
 
 /**
@@ -443,11 +439,7 @@ function getHistoryPosition(): string {
 
 /** If the saved session is being restored, call this only afterwards, since another reload may be needed until then. */
 function clearUnloadState(): void {
-  try {
-    sessionStorage.removeItem(UNLOAD_STATE_KEY);
-  } catch {
-    // Storage is blocked, so nothing was saved.
-  }
+  unloadState.set(null);
 }
 
 /**

@@ -5,12 +5,15 @@ import { appStore } from './store.ts';
 import { openDialog } from './view/open-dialog.ts';
 
 /**
- * "Your work": what the user has written, valid or not, the latest first. Only the user deletes any. A script or a scene
- * has no ID: an edit replaces the text that it started from, so two tabs that edit the same one end up with one each.
+ * "Your work": what the user has written, valid or not, the latest first. Only the user deletes a piece. A script or a
+ * scene has no ID: an edit replaces the text that it started from, so two tabs that edit the same one end up with one each.
  */
 
 /** An edit that replaces more characters than this keeps the earlier text too. */
 const MAX_FORGOTTEN_LENGTH = { script: 20, piece: 200 };
+
+/** Each keystroke writes all programs with all their versions, so beyond this many a new one displaces the oldest. */
+export const MAX_EARLIER_VERSIONS = 20;
 
 export interface SavedPiece {
   readonly text: string;
@@ -22,7 +25,7 @@ export interface SavedPiece {
   readonly earlier?: readonly SavedPiece[];
 }
 
-function isSavedPiece(value: Partial<SavedPiece> | null): value is SavedPiece {
+export function isSavedPiece(value: Partial<SavedPiece> | null): value is SavedPiece {
   return typeof value?.text === 'string' && typeof value.title === 'string' && typeof value.savedAtMs === 'number';
 }
 
@@ -89,6 +92,14 @@ export function savePiece(
     return [{ text, title, savedAtMs }, ...saved.filter((other) => !outdated.includes(other.text))];
   });
   reportUnsavedWork();
+}
+
+export function deleteEarlierVersion(programId: string | undefined, text: string): void {
+  const withoutVersion = ({ earlier = [], ...piece }: SavedPiece): SavedPiece => ({
+    ...piece,
+    earlier: earlier.filter((version) => version.text !== text),
+  });
+  savedPrograms.update((pieces) => pieces.map((piece) => (piece.id === programId ? withoutVersion(piece) : piece)));
 }
 
 export function hasUnsavedWork(): boolean {

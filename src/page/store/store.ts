@@ -243,11 +243,21 @@ export function createInitialSnapshot(
   return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor, notes: [], ...progress };
 }
 
+function keepIfSticky(notice: AppState['notice']): AppState['notice'] {
+  return notice?.isSticky === true ? notice : null;
+}
+
 function navigationActions() {
   const timeline = (): Timeline => currentTimeline(appStore.getState());
   const moveTo = (cursor: RunCursor, hasStepped = false): void => {
     appStore.playhead.settle();
-    appStore.setState((state) => ({ cursor, hasStepped, playing: false, notice: null, revision: state.revision + 1 }));
+    appStore.setState((state) => ({
+      cursor,
+      hasStepped,
+      playing: false,
+      notice: keepIfSticky(state.notice),
+      revision: state.revision + 1,
+    }));
   };
 
   const seekStep = (step: number): void => {
@@ -413,13 +423,13 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   // The story, the timeline and the editor's warnings show the whole script, wherever the cursor is.
   const scriptEnd = run !== undefined && next.scenario.script !== undefined ? findLastScriptedStep(run.spec) : 0;
   run?.extendTo({ steps: Math.max(next.cursor.step, scriptEnd) });
-  appStore.setState(({ revision, editId, firstVisit }) => ({
+  appStore.setState(({ revision, editId, firstVisit, notice }) => ({
     firstVisit: firstVisit && next.source.kind === 'first',
     ...next,
     editId: editId + 1,
     revision: revision + 1,
     hasStepped: false,
-    notice: null,
+    notice: keepIfSticky(notice),
     ...overrides,
   }));
   appStore.playhead.refresh();

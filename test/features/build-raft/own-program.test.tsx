@@ -1,7 +1,7 @@
 import { undo } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
 import { act, render, screen, within } from '@testing-library/react';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import { buildProgress } from '#features/build-raft/state/progress.ts';
 import { openOwnWork, replaceLabProgram } from '#features/build-raft/state/session.ts';
@@ -13,7 +13,7 @@ import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editin
 import { getProgramTitle } from '#features/debugger/model/text-edits.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { getCodeExercise } from '#page/store/current-run.ts';
-import { savedPrograms } from '#page/store/saved-work.ts';
+import { MAX_EARLIER_VERSIONS, savedPrograms } from '#page/store/saved-work.ts';
 import { setCodeEditorOpen } from '#page/store/view/view-actions.ts';
 import { en } from '../../english.ts';
 import { editCode, RAFT_CODE } from '../../languages/code/programs.ts';
@@ -137,6 +137,51 @@ it('is one piece in Your work, with its earlier versions below it', async () => 
 
   await perform(() => piece.getByText('Build Raft, step 1').click());
   expect(listLabVersions()).toEqual([FIRST, getSolution(2)]);
+});
+
+describe('the limit on earlier versions', () => {
+  const { oldestDeleted, versionLimit, saveOldest } = en.dialogs.work;
+
+  /** Stores the lab's program as any release has, and returns the texts of its earlier versions. */
+  async function storeVersions(count: number): Promise<string[]> {
+    const earlier = Array.from({ length: count }, (_, age) => ({ text: `# ${age}`, title: '', savedAtMs: 99 - age }));
+    const program = { id: EXERCISE_PROGRAM_ID, text: FIRST, title: '', savedAtMs: 100, earlier };
+    localStorage.setItem(KEY, JSON.stringify([program]));
+    await perform(() => dispatchEvent(new StorageEvent('storage', { key: KEY })));
+    return earlier.map(({ text }) => text);
+  }
+
+  it('deletes nothing up to the limit', async () => {
+    const texts = await storeVersions(MAX_EARLIER_VERSIONS - 1);
+    await perform(() => replaceLabProgram(getSolution(2), 2));
+    expect(listLabVersions()).toEqual([getSolution(2), FIRST, ...texts]);
+  });
+
+  it.each([
+    ['typed', () => typeIntoDraft(`# ${'x'.repeat(300)}\n${getSolution(0)}\n# end`, 1)],
+    ['loaded', () => replaceLabProgram(getSolution(2), 2)],
+  ])('deletes the oldest for a %s text, says so and offers it as a file', async (_, replace) => {
+    const texts = await storeVersions(MAX_EARLIER_VERSIONS);
+    await perform(replace);
+    await expect.poll(() => listLabVersions().slice(1)).toEqual([FIRST, ...texts.slice(0, -1)]);
+
+    await expect.poll(() => app().scenario.code).toBe(getLab()?.text);
+    expect(app().notice).toMatchObject({
+      text: expect.stringContaining(oldestDeleted(getLab()?.title ?? '')),
+      action: { label: saveOldest },
+    });
+    render(<WorkDialog />);
+    expect(screen.getByText(versionLimit(MAX_EARLIER_VERSIONS))).toBeInTheDocument();
+  });
+
+  it('keeps a longer list whole while the user types, and then loses one for each new one', async () => {
+    const texts = await storeVersions(MAX_EARLIER_VERSIONS + 10);
+    await type(SECOND);
+    expect(listLabVersions()).toEqual([SECOND, ...texts]);
+
+    await perform(() => replaceLabProgram(getSolution(2), 2));
+    await expect.poll(listLabVersions).toEqual([getSolution(2), SECOND, ...texts.slice(0, -1)]);
+  });
 });
 
 it('names a fenced program after its code', () => {

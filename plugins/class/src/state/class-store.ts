@@ -6,6 +6,7 @@ import {
   type Feature,
   getStorageKey,
   type RunCursor,
+  sessionValue,
   watchStore,
 } from '#page/api/state.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
@@ -90,28 +91,15 @@ export const INITIAL_CLASSROOM_STATE: ClassroomState = {
 };
 
 const STORAGE_KEY = getStorageKey('class');
+const storedState = sessionValue<Partial<ClassroomState>>(STORAGE_KEY);
 
-function loadState(): ClassroomState {
-  try {
-    return {
-      ...INITIAL_CLASSROOM_STATE,
-      ...(JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '{}') as Partial<ClassroomState>),
-    };
-  } catch {
-    return INITIAL_CLASSROOM_STATE;
-  }
-}
+export const classroomStore = createPageStore<ClassroomState>(() => ({
+  ...INITIAL_CLASSROOM_STATE,
+  ...storedState.get(),
+}));
 
-export const classroomStore = createPageStore<ClassroomState>(loadState);
-
-watchStore(classroomStore, (state) => {
-  try {
-    if (state.salt === null) sessionStorage.removeItem(STORAGE_KEY);
-    else sessionStorage.setItem(STORAGE_KEY, JSON.stringify(state));
-  } catch {
-    // Without storage, a reload ends the class for this window.
-  }
-});
+// Without storage, a reload ends the class for this window.
+watchStore(classroomStore, (state) => storedState.set(state.salt === null ? null : state));
 
 export function useClassroomStore<T>(selector: (state: ClassroomState) => T): T {
   return useStore(classroomStore, selector);

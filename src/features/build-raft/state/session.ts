@@ -157,8 +157,10 @@ export async function replaceLabProgram(text: string, step = getLastOpenedStep()
 
   await openOwnWork(step);
 
-  const { language, setNotice } = appStore.getState();
-  if (losesText && !hasUnsavedWork()) setNotice({ kind: 'info', text: getBuildTexts(language).build.replaced });
+  // That work is not saved, or that an old version has been deleted, matters more.
+  const { language, notice, setNotice } = appStore.getState();
+  if (losesText && !hasUnsavedWork() && notice?.isSticky !== true)
+    setNotice({ kind: 'info', text: getBuildTexts(language).build.replaced });
 }
 
 /** Leaves the lab for free play, in which the servers run the user's code. */

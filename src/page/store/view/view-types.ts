@@ -21,6 +21,8 @@ export interface Notice {
   readonly text: string;
   /** Whether the text is still true. The notice goes once it is not. */
   readonly holds?: () => boolean;
+  /** Whether it stays when the cursor moves or the run is replaced, because it is about neither. */
+  readonly isSticky?: boolean;
   /** A button that offers the obvious next step. */
   readonly action?: { readonly label: string; readonly run: () => void };
 }

@@ -9,6 +9,7 @@ import { useAppState } from '#page/store/hooks.ts';
 import { createPageStore } from '#page/store/page-store.ts';
 import { getStorageKey } from '#page/store/persisted.ts';
 import { savedPrograms } from '#page/store/saved-work.ts';
+import { sessionValue } from '#page/store/session-value.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState, CodeExercise } from '#page/store/types.ts';
 import { onPageStart } from '#scheduler/page-lifetime.ts';
@@ -54,13 +55,13 @@ interface EditState {
   readonly lastEdit: LastEdit | null;
 }
 
-const DRAFT_KEY = 'codeDraft';
+const storedDraft = sessionValue<Partial<CodeDraft>>(getStorageKey('codeDraft'));
 
 export const editStore = createPageStore<EditState>(() => ({ program: null, wantsFocus: false, lastEdit: null }));
 
 /** Older releases stored the text in place of an ID, and version 0.10 had no `isOpen`. */
 function restoreOpenProgram(): void {
-  const { programId, text, running, row = 1, isOpen = true } = loadOpenProgram();
+  const { programId, text, running, row = 1, isOpen = true } = storedDraft.get() ?? {};
   if (typeof running !== 'string') return;
 
   const isExercise = findProgram(EXERCISE_PROGRAM_ID)?.text === (text ?? running);
@@ -72,22 +73,10 @@ function restoreOpenProgram(): void {
 
 onPageStart(restoreOpenProgram);
 
-function loadOpenProgram(): Partial<CodeDraft> {
-  try {
-    return { ...(JSON.parse(sessionStorage.getItem(getStorageKey(DRAFT_KEY)) ?? '{}') as Partial<CodeDraft>) };
-  } catch {
-    return {};
-  }
-}
-
 export function setOpenProgram({ programId, row, running, isOpen }: OpenProgram): void {
   const program = { programId, row, running, isOpen };
   editStore.setState({ program });
-  try {
-    sessionStorage.setItem(getStorageKey(DRAFT_KEY), JSON.stringify(program));
-  } catch {
-    // After a reload, the program is in "Your work".
-  }
+  storedDraft.set(program);
 }
 
 export function setWantsFocus(wantsFocus: boolean): void {

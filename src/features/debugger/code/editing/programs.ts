@@ -1,6 +1,18 @@
 import { getStorageKey } from '#page/store/persisted.ts';
-import { listSupersededTexts, reportUnsavedWork, type SavedPiece, savedPrograms } from '#page/store/saved-work.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
+import {
+  deleteEarlierVersion,
+  isSavedPiece,
+  listSupersededTexts,
+  MAX_EARLIER_VERSIONS,
+  reportUnsavedWork,
+  type SavedPiece,
+  savedPrograms,
+} from '#page/store/saved-work.ts';
+import { sessionValue } from '#page/store/session-value.ts';
+import { appStore } from '#page/store/store.ts';
 import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
+import { getTexts } from '#texts/index.ts';
 
 /**
  * The one owner of each program's text: its record in "Your work". Editors and runs, in any tab, follow the record, and
@@ -10,7 +22,7 @@ import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
 /** The program that the user writes in the exercise. */
 export const EXERCISE_PROGRAM_ID = 'exercise';
 
-const UNWRITTEN_KEY = 'unwrittenPrograms';
+const backup = sessionValue<ProgramRecord[]>(getStorageKey('unwrittenPrograms'));
 
 export interface ProgramRecord extends SavedPiece {
   /** The code that was running at the last edit. An exercise reopens with it if the text is invalid. */
@@ -51,7 +63,39 @@ export function identifyProgram(text: string): string {
 export function editProgram(id: string, { before, ...edit }: ProgramEdit): void {
   // An edit is later than the text that its author saw, even if the clock was set back.
   const savedAtMs = Math.max(Date.now(), (findProgram(id)?.savedAtMs ?? 0) + 1);
+  const versionsBefore = countEarlierVersions(id);
   addVersions(id, [{ ...edit, savedAtMs }], before === undefined ? [] : listSupersededTexts(edit.text, before));
+
+  // One version goes for each new one, so a program that is stored with more than the limit keeps that many.
+  if (countEarlierVersions(id) > Math.max(versionsBefore, MAX_EARLIER_VERSIONS)) deleteOldestVersion(id, edit.title);
+}
+
+function countEarlierVersions(id: string): number {
+  return findProgram(id)?.earlier?.length ?? 0;
+}
+
+/** Tells the user, who can still save the version as a file. */
+function deleteOldestVersion(id: string, title: string): void {
+  const oldest = findProgram(id)?.earlier?.at(-1);
+  if (oldest === undefined) return;
+  deleteEarlierVersion(id, oldest.text);
+
+  const { language, setNotice } = appStore.getState();
+  const { dialogs, betweenSentences } = getTexts(language);
+  const { oldestDeleted, versionLimit, saveOldest, untitled } = dialogs.work;
+  const save = async (): Promise<void> => {
+    const { downloadFile } = await loadWithRetry('rest', () => import('#page/sharing/save-file.ts'));
+    downloadFile('raft.py', oldest.text);
+  };
+  setNotice({
+    kind: 'info',
+    isSticky: true,
+    text: oldestDeleted(title || untitled) + betweenSentences + versionLimit(MAX_EARLIER_VERSIONS),
+    action: { label: saveOldest, run: () => void save() },
+  });
+
+  // Work that is not saved matters more.
+  reportUnsavedWork();
 }
 
 /**
@@ -93,21 +137,16 @@ function backUpUnwritten(): void {
   if (savedPrograms.isStored()) unwrittenIds().clear();
 
   const records = [...unwrittenIds()].flatMap((id) => findProgram(id) ?? []);
-  try {
-    sessionStorage.removeItem(getStorageKey(UNWRITTEN_KEY));
-    if (records.length > 0) sessionStorage.setItem(getStorageKey(UNWRITTEN_KEY), JSON.stringify(records));
-  } catch {
-    // The user has been told that the work is not saved.
-  }
+  // If this write fails too, an outdated backup must not stay. The user has been told that the work is not saved.
+  backup.set(null);
+  if (records.length > 0) backup.set(records);
 }
 
 function restoreUnwritten(): void {
-  try {
-    const records = JSON.parse(sessionStorage.getItem(getStorageKey(UNWRITTEN_KEY)) ?? '[]') as ProgramRecord[];
-    for (const record of records) if (record.id !== undefined) addVersions(record.id, listVersions(record));
-  } catch {
-    // The storage is blocked, so it has no backup.
-  }
+  const records = backup.get();
+  if (!Array.isArray(records)) return;
+  for (const record of records.filter(isSavedPiece))
+    if (record.id !== undefined) addVersions(record.id, listVersions(record));
 }
 
 onPageStart(() => {
