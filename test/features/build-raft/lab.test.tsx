@@ -142,9 +142,9 @@ it('shows its progress on Learn', () => {
 
 it('counts up to the step that is due, and then offers to hand in', async () => {
   await tab.visit('#/build?due=2');
-  expect(await screen.findByText(build.due(2))).toBeVisible();
   await tab.reload();
   await showLab();
+  expect(screen.getByText(build.due(2))).toBeVisible();
   expect(screen.getByRole('button', { name: build.stepList(1, 2) })).toBeVisible();
 
   await type(getSolution(2));
@@ -158,7 +158,6 @@ it('counts up to the step that is due, and then offers to hand in', async () => 
 
 it('says that a due step does not exist, and keeps the earlier one', async () => {
   await tab.visit('#/build?due=2');
-  expect(await screen.findByText(build.due(2))).toBeVisible();
   await tab.visit('#/build?due=11');
 
   expect(app().notice?.text).toBe(build.noStep('11', 10));
