@@ -166,10 +166,8 @@ describe('the limit on earlier versions', () => {
     await expect.poll(() => listLabVersions().slice(1)).toEqual([FIRST, ...texts.slice(0, -1)]);
 
     await expect.poll(() => app().scenario.code).toBe(getLab()?.text);
-    expect(app().notice).toMatchObject({
-      text: expect.stringContaining(oldestDeleted(getLab()?.title ?? '')),
-      action: { label: saveOldest },
-    });
+    expect(app().notice?.text).toContain(oldestDeleted(getLab()?.title ?? ''));
+    expect(app().notice?.action?.label).toBe(saveOldest);
     render(<WorkDialog />);
     expect(screen.getByText(versionLimit(MAX_EARLIER_VERSIONS))).toBeInTheDocument();
   });

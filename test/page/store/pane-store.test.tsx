@@ -26,8 +26,10 @@ function DisplayedStep() {
 
 /** The step of the picture, and those of the pane's two parts. */
 const readSteps = () => screen.getAllByRole('status').map(({ textContent }) => Number(textContent));
-const nextFrame = () => act(() => vi.advanceTimersToNextFrame());
-const step = () => act(async () => playNextEvent());
+const nextFrame = () => act(() => void vi.advanceTimersToNextFrame());
+/** Also runs the microtasks, which a browser does before it paints. */
+const perform = (action: () => unknown) => act(() => Promise.resolve(action()));
+const step = () => perform(playNextEvent);
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['requestAnimationFrame', 'cancelAnimationFrame'] });
@@ -51,7 +53,7 @@ it('keeps a pane as it is for two frames of a step, even while the picture glide
   await step();
   nextFrame();
   nextFrame();
-  await act(async () => appStore.playhead.settle());
+  await perform(() => appStore.playhead.settle());
   expect(readSteps()).toEqual([11, 10, 10]);
 
   nextFrame();
@@ -80,7 +82,7 @@ it('follows a held key in every third frame', async () => {
 
 it('brings the whole pane up to date if a part of it renders', async () => {
   await step();
-  await act(async () => fireEvent.click(screen.getAllByRole('status')[1] as HTMLElement));
+  await perform(() => fireEvent.click(screen.getAllByRole('status')[1] as HTMLElement));
   expect(readSteps()).toEqual([11, 11, 11]);
 });
 
