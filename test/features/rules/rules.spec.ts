@@ -57,7 +57,7 @@ test('an exercise breaks the naive rule, and keeps the solution, whose link show
   await expect(pane.getByText(rules.verdicts.sameAsRaft)).toBeVisible();
 
   await getButton(page, rules.share).click();
-  const linkField = page.getByRole('dialog').getByRole('textbox').first();
+  const linkField = page.getByRole('textbox', { name: en.dialogs.share.link });
   await expect(linkField).toHaveValue(/#\/run\//);
   const reader = await page.context().newPage();
   await reader.goto(await linkField.inputValue());
