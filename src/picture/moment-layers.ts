@@ -4,10 +4,10 @@ import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
-import { isClaimChoice, isSmallProtocol } from '#scenario/types.ts';
+import { isClaimChoice, isSmallProtocol, type TableColumn } from '#scenario/types.ts';
 import { completesCount } from '#story/moment/deciding-messages.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
-import { getAnswerFocus, getSubjectIndex, isRefusedForLeader } from '#story/moment/subject.ts';
+import { getAnswerFocus, getSubjectIndex, isAboutNoMessage, isRefusedForLeader } from '#story/moment/subject.ts';
 import { isCut } from '#story/network.ts';
 import type { Trail } from '#story/trail.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
@@ -44,6 +44,7 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
 
   // Only a scene's text says which messages matter. Elsewhere, all of them stay legible.
   const isStopOrAnswer = 'stop' in topic;
+  const isRaftText = isStopOrAnswer && !isSmallProtocol(view.timeline.spec);
   const isRaftStop = topic.kind === 'stop' && !isSmallProtocol(view.timeline.spec);
   // What a server sends once it has won or committed belongs to the next stop.
   const omitsEffects =
@@ -58,13 +59,18 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
   // Its cross and its name would pile onto the accented arrow and the sign of the cut, which says the same.
   const isStoppedReply = (envelope: ClusterEnvelope): boolean =>
     isRaftStop && envelope.doomed && isReplyToSender(envelope) && isCut(world, envelope.from, envelope.to);
+  const hasOwnList = view.inFlight.length > 0 || isAboutNoMessage(view.emphasis);
+  const isListed = (envelope: ClusterEnvelope): boolean =>
+    view.inFlight.some((other) => isSameMessage(other, envelope));
   const isSubject = (envelope: ClusterEnvelope): boolean => {
+    if (hasOwnList) return isListed(envelope);
     if (isRaftStop && isNamed(envelope)) return true;
     if (isProtocolAnswer || omitsEffects || isStoppedReply(envelope) || envelope.sentStep !== subject?.step)
       return false;
     return !hasAnswerFocus || isReplyToSender(envelope);
   };
   const isAside = (envelope: ClusterEnvelope): boolean => {
+    if (hasOwnList) return !isListed(envelope) && !envelope.held;
     if (isProtocolAnswer) return !messages.some((other) => isSameBroadcast(other, envelope));
     if (hasAnswerFocus) return !isSubject(envelope);
     if (!isStopOrAnswer || isSubject(envelope) || envelope.held) return false;
@@ -89,10 +95,11 @@ export function createRingLayer(momentView: MomentView): RingLayer | undefined {
     asideClients: hasAnswerFocus ? listAsideClients(view) : [],
     asideServers: hasAnswerFocus ? listAsideServers(view) : [],
     subjectStep: subject?.step,
+    subjectServers: view.servers,
     isAnswer,
     isStop: isRaftStop,
     frozenSubject: reason?.kind === 'fault' && reason.type === 'Paused' ? reason.server : null,
-    namesOnlySubject: (hasAnswerFocus || messages.length > 0) && isStopOrAnswer && !isSmallProtocol(view.timeline.spec),
+    namesOnlySubject: hasOwnList || (isRaftText && (hasAnswerFocus || messages.length > 0)),
     addMarks: (annotations, moment, context) => {
       const lines = [...addSubjectMarks(annotations, view, context), ...addTrail(annotations, moment, context)];
       // Scenes omit the counts, which could give away the answer to a question.
@@ -172,7 +179,15 @@ export function createTableLayers(view: MomentView, options: TableLayerOptions):
   );
 
   return {
-    tallies: createTallyLayer(view.majorities, { name, texts, hidden, reserved: reservedColumns, isLimited }),
+    tallies: createTallyLayer(view.majorities, {
+      name,
+      texts,
+      hidden,
+      reserved: reservedColumns,
+      isLimited,
+      isAccented: areTalliesSubject(view),
+    }),
+    subjectColumns: listSubjectColumns(view),
     history,
     comparison: createComparisonLayer(comparison),
     ranges,
@@ -186,6 +201,23 @@ export function createTableLayers(view: MomentView, options: TableLayerOptions):
     violatedIndex: findViolatedIndex(view),
     broken: timeline.violations.filter((violation) => violation.step === step),
   };
+}
+
+/** Tallies are the subject where a scene asks for them, where two form an argument, or where its text has nothing else with the accent. */
+function areTalliesSubject({ topic, isMoving, hidden, emphasis, messages, reason, majorities }: MomentView): boolean {
+  if (!('stop' in topic) || isMoving || hidden.outcomes) return false;
+
+  if (emphasis.tally !== undefined || majorities.pair !== null) return true;
+
+  const otherMark = reason ?? emphasis.ranges ?? emphasis.compare ?? emphasis.majorities;
+  return messages.length === 0 && otherMark === undefined;
+}
+
+/** A stop asks for a column of its own because its text is about those values. */
+function listSubjectColumns({ topic, isMoving, hidden }: MomentView): readonly TableColumn[] {
+  // An answer with a focus of its own has listed all that it is about.
+  if (!('stop' in topic) || isMoving || hidden.outcomes || getAnswerFocus(topic) !== undefined) return [];
+  return topic.stop.focus?.columns ?? [];
 }
 
 /**

@@ -64,7 +64,8 @@ describe('a timer that has run out', () => {
     const input = stopAt({ when: { type: 'RoleChanged', server: 'S2', to: 'candidate' } }, CRASH);
     const { reason } = deriveMomentView(input);
     const frame = createSpaceTimeFrame({ width: 800, height: 300 }, [1, 2, 3], { fromUs: 0, spanUs: 500_000 });
-    const [arrow, tick, label] = reason?.kind === 'timeout' ? drawTimeout(frame, reason, input) : [];
+    const timeouts = reason?.kind === 'timeout' ? reason.timeouts : [];
+    const [arrow, tick, label] = timeouts.flatMap((each) => drawTimeout(frame, each, input));
 
     expect(arrow).toMatchObject({ points: [{ x: timeToX(frame, input.atUs - 200_000) }, {}] });
     expect(tick).toMatchObject({ points: [{ x: timeToX(frame, input.atUs) }, {}] });

@@ -95,7 +95,8 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
 export function TimeoutMark({ frame }: Pick<FrameProps, 'frame'>) {
   const context = { name: useHostNamer(), texts: useTexts() };
   const reason = useAppState((state) => getReason(state, getTopic(state)));
-  return reason?.kind === 'timeout' && <SvgMarks marks={drawTimeout(frame, reason, context)} />;
+  const timeouts = reason?.kind === 'timeout' ? reason.timeouts : [];
+  return <SvgMarks marks={timeouts.flatMap((timeout) => drawTimeout(frame, timeout, context))} />;
 }
 
 /** Draws the cursor line and the shade over the future. Both move by CSS transform, without repainting. */

@@ -220,6 +220,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const focus = useAppStateShallow((state) => ({
     hidden: state.playing && hidesFuture(state) ? FUTURE_HIDDEN : getHiddenValues(state),
     keptMessages: fadesOtherMessages(state) ? getStopFocus(state).messages : undefined,
+    focusedServers: isAboutBars(state) ? getStopFocus(state).servers : undefined,
   }));
   const drawn = useMemo(() => {
     const range = getVisibleStepRange(timeline, shown.lastStep, frame);

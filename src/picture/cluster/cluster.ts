@@ -53,6 +53,7 @@ export type ClusterOverlay = (
 export interface RingLayer extends Required<MessageEmphasis> {
   readonly addMarks: ClusterOverlay;
   readonly subjectStep: number | undefined;
+  readonly subjectServers: readonly Address[];
   readonly isAnswer: boolean;
   readonly isStop: boolean;
   /** The frozen server that the subject's own label names as such. */
@@ -152,7 +153,7 @@ function layOutAnnotations(
   for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(annotations, raft, context);
 
   // Timers are not labelled in a script, at the answer to a question, or at a stop that is about messages.
-  const isAboutMessages = (layer?.accented.length ?? 0) > 0;
+  const isAboutMessages = layer !== undefined && (layer.accented.length > 0 || layer.namesOnlySubject);
   const hasOtherSubject = layer !== undefined && (layer.isAnswer || (layer.isStop && isAboutMessages));
   const labelsTimers = !isWithinScript(spec, world.step) && !hasOtherSubject;
   addHostWords(annotations, world, context, { labelsTimers, frozenSubject: layer?.frozenSubject });

@@ -1,6 +1,6 @@
 import { formatMs } from '#base/time.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import type { Reason, TimeoutReason, ValueChange } from '#story/moment/reason.ts';
+import type { Reason, Timeout, ValueChange } from '#story/moment/reason.ts';
 import { getShortActionLabel } from '#texts/describe/actions.ts';
 import { describeServerOrder } from '#texts/describe/phrases.ts';
 import type { TextContext } from '#texts/types.ts';
@@ -11,6 +11,7 @@ import type { Meaning } from '../marks/meaning.ts';
 import { type Annotation, toTag } from '../marks/tags.ts';
 import { formatTravelledPath, getPointOnPath } from '../messages/message-path.ts';
 import { getHostPosition, getPathBetweenHosts } from './cluster-layout.ts';
+import { drawCutHighlights, drawHostHighlight } from './highlights.ts';
 import { type ClusterDrawContext, TIMER_ARC_RADIUS } from './hosts.ts';
 import { addSubjectLabel } from './outcome-label.ts';
 import { drawTimerArrow, drawTimerTick } from './timer-marks.ts';
@@ -34,7 +35,11 @@ export function addReasonMarks(
   const { texts } = context;
   switch (reason.kind) {
     case 'timeout':
-      return addTimeout(annotations, reason, hasOwnLabel, context);
+      return reason.timeouts.flatMap((timeout) => addTimeout(annotations, timeout, hasOwnLabel, context));
+    case 'crash':
+      return reason.servers.map((server) => drawHostHighlight(server, context));
+    case 'cut':
+      return drawCutHighlights(reason.links, context);
     case 'change':
       return hasOwnLabel ? [] : addChange(annotations, reason.server, reason.changes, context);
     case 'fault':
@@ -54,7 +59,7 @@ export function addReasonMarks(
   }
 }
 
-export function describeTimeout({ setAtUs, atUs }: TimeoutReason, { texts }: TextContext): string {
+export function describeTimeout({ setAtUs, atUs }: Timeout, { texts }: TextContext): string {
   if (setAtUs === null) return texts.reasonLabels.timedOut;
   return texts.reasonLabels.timedOutAfter(formatMs(Math.round((atUs - setAtUs) / 1000) * 1000));
 }
@@ -62,12 +67,12 @@ export function describeTimeout({ setAtUs, atUs }: TimeoutReason, { texts }: Tex
 /** The arrow runs the way that the timer's arc has shrunk, from its full length to the top. */
 function addTimeout(
   annotations: AnnotationLayout,
-  reason: TimeoutReason,
+  timeout: Timeout,
   hasOwnLabel: boolean,
   context: ClusterDrawContext,
 ): FigureMark[] {
   const { layout, spec } = context;
-  const { server, atUs, setAtUs } = reason;
+  const { server, atUs, setAtUs } = timeout;
   const centre = getHostPosition(layout, server);
   const radius = TIMER_ARC_RADIUS * layout.ring.scale;
   const { min, max, end } = TIMEOUT_SHARES;
@@ -78,7 +83,7 @@ function addTimeout(
   if (hasOwnLabel) return marks;
 
   const { timedOut } = context.texts.reasonLabels;
-  const forms = [describeTimeout(reason, context), timedOut]
+  const forms = [describeTimeout(timeout, context), timedOut]
     .flatMap((label) => buildTextAnnotationVariants(label, annotations.noteStyle))
     .filter((form) => form.marks.length <= MAX_LABEL_LINES)
     .map((form) => toTag(form));

@@ -1,12 +1,10 @@
 import { findRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
-import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
-import { expandBox } from '../layout/point.ts';
 import { findSubjectRange } from '../logs/evidence.ts';
 import { formatStateMachine } from '../logs/log-facts.ts';
 import type { AnnotationLayout } from '../marks/annotations.ts';
@@ -14,15 +12,12 @@ import type { FigureMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import { getMessageName } from '../messages/message-appearance.ts';
 import { addMessageTrail } from '../messages/message-trail.ts';
-import { getHostPosition } from './cluster-layout.ts';
-import { drawLostMessage, PARTITION_LINE_STYLE } from './connections.ts';
+import { drawLostMessage } from './connections.ts';
+import { drawHostHighlight, drawInFlightHighlight, drawPartitionHighlight } from './highlights.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import { addOutcomeLabel } from './outcome-label.ts';
-import { buildPartitionLines } from './partition-shapes.ts';
-import { clientBox, OUTER_RADIUS } from './ring.ts';
 import { addReasonMarks } from './ring-reason.ts';
 
-const HIGHLIGHT_MARGIN = 5;
 /** A longer state is left to the table. */
 const MAX_STATE_LENGTH = 12;
 const REASON_ARROW = { thickness: 2.6 };
@@ -36,7 +31,11 @@ export function addSubjectMarks(
   context: ClusterDrawContext,
 ): FigureMark[] {
   const { timeline, step, subject, reason, trail } = view;
-  if (subject === null) return reason === null ? [] : addReasonMarks(annotations, reason, false, context);
+  // The backdrop keeps the heads of the processes' pointers in sight.
+  annotations.backdrop.push(...view.servers.map((server) => drawHostHighlight(server, context)));
+  const highlights = view.inFlight.flatMap((envelope) => drawInFlightHighlight(envelope, context));
+  if (subject === null)
+    return reason === null ? highlights : [...highlights, ...addReasonMarks(annotations, reason, false, context)];
 
   const { message, outcome } = describeDecision(view, context);
   const pointer =
@@ -58,8 +57,8 @@ export function addSubjectMarks(
   const losses =
     subject.step === step ? events.flatMap((event) => drawLostMessage(event, annotations, context, timeline)) : [];
   return [
-    ...highlightHost(view, context),
-    ...highlightPartition(view, context),
+    ...highlightStoryFact(view, context),
+    ...highlights,
     ...losses,
     ...pointer,
     ...reasonMarks,
@@ -76,22 +75,11 @@ function withState(outcome: string, { timeline, subject }: MomentView, { texts }
   return state === '' || state.length > MAX_STATE_LENGTH ? outcome : outcome + texts.common.signs.colon + state;
 }
 
-/** Only where no arrow points at it, as after a crash. A stop has its focus for that. */
-function highlightHost({ subject, messages, reason }: MomentView, { layout }: ClusterDrawContext): FigureMark[] {
+/** Only where no arrow points at it, as after a crash. A stop has its reason for that. */
+function highlightStoryFact({ subject, messages, reason }: MomentView, context: ClusterDrawContext): FigureMark[] {
+  if (subject?.fact?.kind === 'partition') return drawPartitionHighlight(context);
   if (subject?.fact === undefined || subject.host === null || messages.length > 0) return [];
-  if (reason?.kind === 'timeout') return [];
-
-  const centre = getHostPosition(layout, subject.host);
-  const style = { fill: 'lit', stroke: 'accent', className: 'subject-host', meaning: { kind: 'subject' } } as const;
-  if (!isClient(subject.host))
-    return [{ kind: 'circle', ...centre, radius: OUTER_RADIUS * layout.ring.scale + 2, ...style }];
-  return [{ kind: 'rect', ...expandBox(clientBox(centre, layout.ring), HIGHLIGHT_MARGIN), radius: 10, ...style }];
-}
-
-function highlightPartition({ subject }: MomentView, { layout }: ClusterDrawContext): FigureMark[] {
-  if (subject?.fact?.kind !== 'partition') return [];
-  const style = { ...PARTITION_LINE_STYLE, stroke: 'accent', thickness: 2.5 } as const;
-  return buildPartitionLines(layout).map(({ points }) => ({ kind: 'line', points, ...style }));
+  return reason?.kind === 'timeout' || reason?.kind === 'crash' ? [] : [drawHostHighlight(subject.host, context)];
 }
 
 /** The trail and the small protocols have arrows of their own. */

@@ -29,6 +29,9 @@ import type { ColumnChoices, LogsDrawing, LogViewOptions, TableContext } from '.
 /** With a lower header, there is room only for the indexes, and not for a title above them. */
 const TITLED_HEADER_HEIGHT = 30;
 
+/** A column's highlight reaches this far above the first row, to include its heading. */
+const BAND_HEADING_HEIGHT = 19;
+
 /** Draws the server table: a row for each server, with the logs aligned by index. Reads only the indexes that fit. */
 export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const { timeline, world, texts, hidden } = options;
@@ -83,7 +86,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
     lastIndex: requirements.lastIndex,
     counts,
     tallies,
-    backdrop: [...drawSelectionBand(table), alignWith('entries', drawFocusBands(table))],
+    backdrop: [...drawSelectionBand(table), alignWith('entries', drawFocusBands(table)), ...drawColumnBands(table)],
     rows: drawnRows.map((row) => (givesUpReplaced(row) ? withoutReplacedEntries(row) : row)),
     marks: layers,
     pointers: hasCommitBars ? rows.flatMap(({ member }, row) => drawCommitBar(grid, row, member.raft)) : [],
@@ -166,7 +169,7 @@ function drawFocusBands({
   ranges = [],
 }: TableContext): FigureMark[] {
   const { first, last, top, bottom } = grid;
-  const y = Math.max(0, top - 19);
+  const y = Math.max(0, top - BAND_HEADING_HEIGHT);
   const focused = focus?.entries.map(({ index }) => index) ?? [];
   return (focused.length > 0 ? focused : [violatedIndex ?? tallyDrawing?.index ?? subjectIndex ?? 0])
     .filter((index) => index >= first && index <= last)
@@ -183,6 +186,16 @@ function drawFocusBands({
         meaning: { kind: 'subject', index },
       };
     });
+}
+
+/** Highlights the columns beside the logs that a stop is about. */
+function drawColumnBands({ grid, subjectColumns = [] }: TableContext): FigureMark[] {
+  const ids = subjectColumns.flatMap((column) => (column === 'progress' ? ['nextIndex', 'matchIndex'] : column));
+  const y = Math.max(0, grid.top - BAND_HEADING_HEIGHT);
+  const style = { radius: 5, fill: 'lit', className: 'focused-column', meaning: { kind: 'subject' } } as const;
+  return grid.sideColumns
+    .filter(({ id }) => ids.includes(id))
+    .map(({ x, width }) => ({ kind: 'rect', x, y, width, height: grid.bottom - y, ...style }));
 }
 
 function drawPositionedLogCell(cell: LogCell): FigureMark {

@@ -51,6 +51,8 @@ export interface TableLayers {
   readonly subjectIndex?: number | undefined;
   /** The indexes of the single entries that a paused moment is about, the most important first. */
   readonly subjectIndexes?: readonly number[];
+  /** The columns beside the logs whose values a stop is about. */
+  readonly subjectColumns?: readonly TableColumn[];
   /** The log index of the violation that the headline reports. */
   readonly violatedIndex?: number | undefined;
   /** The invariants that the current step violates. */

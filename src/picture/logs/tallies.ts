@@ -41,6 +41,8 @@ interface TallyOptions extends Pick<FigureInput, 'name' | 'texts' | 'hidden'> {
   readonly reserved: number;
   /** Whether the tallies must make do with that space. */
   readonly isLimited: boolean;
+  /** Whether the tallies are what the text is about. */
+  readonly isAccented?: boolean;
 }
 
 interface Context extends TallyOptions {
@@ -99,6 +101,7 @@ function drawTallies(majorities: Majorities, grid: LogGrid, options: TallyOption
   const byTally = tallies.map((tally) => columns.filter((column) => column.tally === tally));
 
   const marks = [
+    ...drawHighlight(area.x, columns.length * columnWidth, context),
     ...columns.flatMap((column) => drawTracks(column, context)),
     ...drawTies(byTally, context),
     ...byTally.map((own, position) => drawTally(own, position, context)),
@@ -118,6 +121,16 @@ function drawTallies(majorities: Majorities, grid: LogGrid, options: TallyOption
       groupAt(ORIGIN, line.marks, { className: 'tally-pair', attributes, meaning: { kind: 'remark' } }),
     ],
   };
+}
+
+function drawHighlight(x: number, width: number, { grid, isAccented }: Context): FigureMark[] {
+  if (isAccented !== true) return [];
+
+  const headingLines = hasTwoLineHeader(grid) ? 2 : 1;
+  const y = Math.max(1, grid.top - headingLines * LINE_HEIGHT - TRACK_PADDING);
+  const height = getFooterY(grid, 1.6) - y;
+  const style = { radius: 5, fill: 'lit', className: 'focused-tally', meaning: { kind: 'subject' } } as const;
+  return [{ kind: 'rect', x, y, width, height, ...style }];
 }
 
 function getSeatY(grid: LogGrid, id: ServerId): number {
@@ -214,7 +227,12 @@ function drawSeats(column: Column, position: number, context: Context): FigureMa
 }
 
 const STRONG = { anchor: 'middle', ink: 'text', isStrong: true } as const;
+const ACCENTED = { ...STRONG, ink: 'accent-text' } as const;
 const RED = { ...STRONG, ink: 'violation' } as const;
+
+function getStrongStyle({ isAccented }: Context): typeof STRONG | typeof ACCENTED {
+  return isAccented === true ? ACCENTED : STRONG;
+}
 
 function drawHeading(tally: ShownTally, x: number, { grid, columnWidth, name, texts }: Context): TextMark[] {
   const heading = describeTallyHeading(tally, { name, texts });
@@ -241,7 +259,7 @@ function drawTally(columns: readonly Column[], position: number, context: Contex
   const { tally } = at(columns, 0);
   const middle = columns.reduce((sum, { x }) => sum + x, 0) / columns.length;
 
-  const countStyle = pair?.kind === 'noMajority' && pair.tally === tally ? RED : STRONG;
+  const countStyle = pair?.kind === 'noMajority' && pair.tally === tally ? RED : getStrongStyle(context);
   const counts = columns.map(({ side, counted, voters, x }) => {
     const count = texts.table.counts[side](hidden.outcomes ? '?' : counted.length, voters.length);
     return captionAt(x, getFooterY(grid, 0), count, countStyle);
@@ -275,8 +293,9 @@ function drawTally(columns: readonly Column[], position: number, context: Contex
 }
 
 /** The line stands below the pair if there is a caption line for it, and otherwise to the left of its counts. */
-function drawPairLine(sentence: string, areaX: number, { grid, pair }: Context): Omit<TallyDrawing, 'index'> {
-  const style = { ...(pair?.isBroken === true ? RED : STRONG), anchor: 'end' } as const;
+function drawPairLine(sentence: string, areaX: number, context: Context): Omit<TallyDrawing, 'index'> {
+  const { grid, pair } = context;
+  const style = { ...(pair?.isBroken === true ? RED : getStrongStyle(context)), anchor: 'end' } as const;
   const width = estimateTextWidth(sentence, FontSize.label);
   const firstCaptionY = grid.bottom + COUNT_LINE_HEIGHT + CAPTION_LINE_HEIGHT / 2;
 

@@ -67,6 +67,10 @@ export function addChordMarks(
     return arrows.map((mark) => ({ ...mark, meaning: { kind: 'processReason' } }));
   }
 
+  const subjectNodes = moment.layer?.subjectServers ?? [];
+  for (const node of subjectNodes) addRange(annotations, moment.world, node - 1, context);
+  if (subjectNodes.length > 0) return [];
+
   const lookup = findLookup(events);
   if (lookup === undefined) return addSubjectArrows(annotations, moment, context);
 

@@ -34,6 +34,7 @@ const ROW_HEIGHT = { min: 38, max: 60 };
 const MAX_SEAT_RADIUS = 12;
 const TRACK_PADDING = 5;
 const TIE_THICKNESS = 3;
+const MAX_HIGHLIGHT_WIDTH = 96;
 /** A pair and the acceptances that follow it, so that the columns keep their width as these appear. */
 const MIN_COLUMNS = 3;
 
@@ -74,11 +75,12 @@ export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
   const bottom = top + servers.length * rowHeight;
   const context = { ...input, ...majorities, servers, rowHeight, columnWidth, radius, top, bottom };
 
+  const reason = hidden.outcomes ? '' : describeReason(context);
   const marks = [
+    ...(hidden.outcomes || reason !== '' ? [] : highlightLatestMajority(context)),
     ...drawRows(context, size),
     ...majorities.tallies.map((tally, index) => drawTally(tally, index, context)),
   ];
-  const reason = hidden.outcomes ? '' : describeReason(context);
   if (!hidden.outcomes) marks.push(...headingLines, ...majorities.shared.map((server) => drawTie(server, context)));
   if (reason !== '') {
     const middle = { x: width / 2, y: bottom + 3.6 * LINE_HEIGHT };
@@ -109,6 +111,17 @@ function getSeatY(address: Address, { top, rowHeight }: Context): number {
 
 function getColumnX(column: number, { columnWidth }: Context): number {
   return NAME_WIDTH + (column + 0.5) * columnWidth;
+}
+
+function highlightLatestMajority(context: Context): FigureMark[] {
+  const { tallies, majority, columnWidth, top, bottom } = context;
+  const column = tallies.findLastIndex(({ attempt, phase }) => attempt.counted[phase].size >= majority);
+  if (column < 0) return [];
+
+  const width = Math.min(columnWidth, MAX_HIGHLIGHT_WIDTH);
+  const y = top - 2.3 * LINE_HEIGHT;
+  const box = { x: getColumnX(column, context) - width / 2, y, width, height: bottom + 2.6 * LINE_HEIGHT - y };
+  return [{ kind: 'rect', ...box, radius: 5, fill: 'lit', className: 'focused-tally', meaning: { kind: 'subject' } }];
 }
 
 function shortenValue(value: string): string {

@@ -37,8 +37,12 @@ const LABEL_HEIGHT = 14;
 const LABEL_PADDING = 4;
 const TICK_LENGTH = 6;
 const MIN_TICK_GAP = 3;
+const SUBJECT_OUTLINE = { stroke: 'accent', thickness: 3 } as const;
 
-export type TimeBarsInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'texts' | 'hidden'>;
+export type TimeBarsInput = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'texts' | 'hidden'> & {
+  /** The servers whose leases, writes, timeouts and clocks a stop is about. */
+  readonly focusedServers?: readonly number[] | undefined;
+};
 
 export interface TimeBars {
   /** Drawn below the lanes. */
@@ -108,6 +112,11 @@ class BarPainter implements TimeBars {
       MIN_BAR_HEIGHT,
       MAX_BAR_HEIGHT,
     );
+  }
+
+  private isSubject(address: number): boolean {
+    const { hidden, focusedServers = [] } = this.source;
+    return !hidden.outcomes && focusedServers.includes(address);
   }
 
   /** Returns the visible part of a bar, or null. How long it will last may be the answer to an open question. */
@@ -192,7 +201,8 @@ class BarPainter implements TimeBars {
     else if (isEndKnown)
       labels.unshift(...labels.map((label) => texts.bars.lasts(label, formatRoundedMs(untilUs - countedFromUs))));
     const meaning: BarMeaning = { kind: `${kind}Bar`, server: address, value: labels[0] ?? title };
-    this.addBar(box, getBarStyle(kind, term), meaning);
+    const isSubject = kind !== 'promise' && this.isSubject(address);
+    this.addBar(box, { ...getBarStyle(kind, term), ...(isSubject && SUBJECT_OUTLINE) }, meaning);
     if (!hidden.outcomes && untilUs > windowEndUs) this.bars.push({ ...drawOpenEnd(box), meaning });
 
     const uncovered = this.getBox(address, labelFromUs, untilUs, isBelow);
@@ -312,7 +322,8 @@ class BarPainter implements TimeBars {
       const attributes = { role: 'img', 'aria-label': name(address) + texts.common.signs.colon + label };
       const labelX = timeToX(frame, untilUs) - measureLabel(label);
       const meaning: BarMeaning = { kind: 'clockBar', server: address, value: label };
-      const style = { isStrong: true, hasHalo: true, meaning };
+      const ink = this.isSubject(address) ? 'accent-text' : 'text';
+      const style = { isStrong: true, hasHalo: true, ink, meaning } as const;
       const isLabelled = labelX >= timeToX(frame, fromUs) && this.addLabel(labelX, y, label, style);
 
       const ticks = listClockTicks(frame, { ...setting, fromUs }, untilUs).filter((x) => !isLabelled || x < labelX);

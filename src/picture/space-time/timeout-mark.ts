@@ -1,4 +1,4 @@
-import type { TimeoutReason } from '#story/moment/reason.ts';
+import type { Timeout } from '#story/moment/reason.ts';
 import type { TextContext } from '#texts/types.ts';
 import { describeTimeout } from '../cluster/ring-reason.ts';
 import { captionAt, verticalLine } from '../figure-input.ts';
@@ -17,8 +17,8 @@ const LABEL_GAP = 10;
 const MIN_ARROW_LENGTH = 18;
 
 /** Draws the timer that has run out as an arrow below its server's lane, from when it was set to the timeout. */
-export function drawTimeout(frame: SpaceTimeFrame, reason: TimeoutReason, context: TextContext): FigureMark[] {
-  const { server, setAtUs, atUs } = reason;
+export function drawTimeout(frame: SpaceTimeFrame, timeout: Timeout, context: TextContext): FigureMark[] {
+  const { server, setAtUs, atUs } = timeout;
   const endX = timeToX(frame, atUs);
   if (!frame.addresses.includes(server) || endX <= frame.left || endX > frame.right) return [];
 
@@ -32,7 +32,7 @@ export function drawTimeout(frame: SpaceTimeFrame, reason: TimeoutReason, contex
   ];
 
   // The label ends before the timeout, where the vote requests leave.
-  const labels = [describeTimeout(reason, context), context.texts.reasonLabels.timedOut];
+  const labels = [describeTimeout(timeout, context), context.texts.reasonLabels.timedOut];
   const label = labels.find((each) => endX - LABEL_GAP - estimateTextWidth(each, FontSize.caption) >= frame.left);
   const labelY = frame.laneGap >= LABEL_OFFSET + ARROW_OFFSET ? laneY + LABEL_OFFSET : y;
   if (label !== undefined)

@@ -1,18 +1,28 @@
 import { findMajorities, NO_MAJORITIES } from '#analysis/majorities/majorities.ts';
 import type { Majorities } from '#analysis/majorities/types.ts';
 import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
-import { parseAddressOrThrow } from '#engine/cluster/names.ts';
+import { parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { EmphasisJson, FocusJson, StopJson } from '#scenario/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { isCut } from '../network.ts';
 import { findRecentSteps, type RecentSteps } from '../recent-steps.ts';
 import { findTrail, type MatchSearch, NO_TRAIL, type Trail } from '../trail.ts';
 import { listDecidingMessages, listDelivered } from './deciding-messages.ts';
-import { findReason, type Reason } from './reason.ts';
-import { findSubject, findSubjectCandidate, getAnswerFocus, getEmphasis, type Subject, type Topic } from './subject.ts';
+import { findLastActionStep, findReason, type Reason } from './reason.ts';
+import {
+  findSubject,
+  findSubjectCandidate,
+  getAnswerFocus,
+  getEmphasis,
+  isAboutNoMessage,
+  type Subject,
+  type Topic,
+} from './subject.ts';
 
 /** A moment of a run, and the way in which it is being read. */
 export interface MomentViewInput {
@@ -42,6 +52,10 @@ export interface MomentView extends Pick<MomentViewInput, 'timeline' | 'step' | 
   readonly subject: Subject | null;
   /** The delivered messages that have decided the subject, its event's own first. */
   readonly messages: readonly ClusterEnvelope[];
+  /** The messages in flight that a stop or an answer is about, where no delivered one has decided it. */
+  readonly inFlight: readonly ClusterEnvelope[];
+  /** The servers that a stop singles out, if it is about no message and no entry. */
+  readonly servers: readonly Address[];
   /** Null while the picture moves, and while a question is open. */
   readonly reason: Reason | null;
   readonly majorities: Majorities;
@@ -65,17 +79,49 @@ export function deriveMomentView(input: MomentViewInput): MomentView {
     emphasis: hidden.outcomes ? {} : getEmphasis(topic),
     majorities: chooseMajorities(input, recent, topic, subject),
   };
-  if (isMoving || hidden.outcomes) return { ...view, messages: [], reason: null, trail: NO_TRAIL };
+  if (isMoving || hidden.outcomes)
+    return { ...view, messages: [], inFlight: [], servers: [], reason: null, trail: NO_TRAIL };
 
   let messages: ClusterEnvelope[] = [];
   if (topic.kind === 'event') messages = listDelivered(timeline, step);
-  else if (subject !== null) messages = listDecidingMessages(timeline, subject, step);
+  else if (subject !== null && !isAboutNoMessage(view.emphasis))
+    messages = listDecidingMessages(timeline, subject, step);
 
   // A named event may lie before the previous stop.
   const sinceStep = subject?.namedFact === undefined ? recent.sinceStep : Math.min(recent.sinceStep, subject.step - 1);
   const trail = findTrail(timeline, topic.kind === 'event' ? step - 1 : sinceStep, step);
   const keptTrail = topic.kind === 'run' ? trail : keepTrailOfSubject(trail, { ...view, messages });
-  return { ...view, messages, reason: findReason(view), trail: keptTrail };
+  const inFlight = messages.length === 0 ? listToldInFlight(view) : [];
+  const servers = listToldServers(view.emphasis);
+  // A stop at a given time that singles out servers is not about whichever action came last.
+  const reason = subject === null && servers.length > 0 ? null : findReason(view);
+  return { ...view, messages, inFlight, servers, reason, trail: keptTrail };
+}
+
+function listToldServers(emphasis: EmphasisJson): Address[] {
+  const { servers = [], entries, ranges, compare, majorities } = emphasis;
+  if (!isAboutNoMessage(emphasis) || (entries ?? ranges ?? compare ?? majorities) !== undefined) return [];
+  return servers.map(parseAddressOrThrow);
+}
+
+/** Lists the messages that a scene names. In a small protocol, the default is what the stop's event or action has sent. */
+function listToldInFlight(
+  view: Omit<MomentView, 'messages' | 'inFlight' | 'servers' | 'reason' | 'trail'>,
+): ClusterEnvelope[] {
+  const { timeline, step, topic, subject, emphasis } = view;
+  const world = timeline.worldAt(step);
+  // A message that a cut will stop has no arrow beyond the cut.
+  const underWay = messagesInFlight(world).filter(({ from, to }) => !isCut(world, from, to));
+
+  if (emphasis.messages !== undefined) {
+    const named = emphasis.messages.flatMap((name) => parseMessageRef(name) ?? []);
+    return underWay.filter((envelope) => named.some((other) => isSameMessage(other, envelope)));
+  }
+
+  if (topic.kind !== 'stop' || !isSmallProtocol(timeline.spec)) return [];
+  const sentStep = subject?.step ?? findLastActionStep(view);
+  if (sentStep === undefined) return [];
+  return underWay.filter(({ sentAtUs }) => sentAtUs === timeline.index.atUs(sentStep));
 }
 
 function findToldSteps({ timeline, step, stops, topic }: MomentViewInput): RecentSteps {

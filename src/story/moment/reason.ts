@@ -1,7 +1,6 @@
-import { at } from '#base/assert.ts';
 import { findRaftState, listServerHosts } from '#engine/cluster/hosts.ts';
-import { ELECTION_TIMER, type Fact, isClientOrder, isEditOrder } from '#engine/cluster/types.ts';
-import type { Address } from '#engine/simulation/types.ts';
+import { ELECTION_TIMER, type Fact, isClientOrder, isEditOrder, type World } from '#engine/cluster/types.ts';
+import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { Order } from '#raft/command.ts';
 import type { Role, Server } from '#raft/server.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
@@ -13,18 +12,20 @@ import type { StoryFact } from '../facts/types.ts';
 import { isCut } from '../network.ts';
 import { getEmphasis, type Subject, type Topic } from './subject.ts';
 
-/** What has brought a moment's subject about, where no message shows it and the state has no trace of it. */
+/** What has brought a moment's subject about, where no message shows it. */
 export type Reason =
-  | TimeoutReason
+  /** The election timers that have run out at one instant. */
+  | { readonly kind: 'timeout'; readonly timeouts: readonly Timeout[] }
   | { readonly kind: 'change'; readonly server: Address; readonly changes: readonly ValueChange[] }
   | { readonly kind: 'fault'; readonly server: Address; readonly type: 'Paused' | 'Resumed' | 'Restarted' }
   | { readonly kind: 'order'; readonly server: Address; readonly order: Order }
-  | { readonly kind: 'restored'; readonly links: readonly (readonly [Address, Address])[] }
+  /** The servers that have crashed at one instant, and are still down. */
+  | { readonly kind: 'crash'; readonly servers: readonly Address[] }
+  | { readonly kind: 'cut' | 'restored'; readonly links: readonly (readonly [Address, Address])[] }
   /** The server has opened, expired or consulted a session. */
   | { readonly kind: 'sessions'; readonly server: Address };
 
-export interface TimeoutReason {
-  readonly kind: 'timeout';
+export interface Timeout {
   readonly server: Address;
   /** When the election timer was last set. Null if an action has fired it early. */
   readonly setAtUs: number | null;
@@ -59,7 +60,7 @@ const SERVER_CHANGES =
 
 export function findReason(input: ReasonInput): Reason | null {
   const { timeline, step, topic, subject } = input;
-  if (isSmallProtocol(timeline.spec)) return null;
+  if (isSmallProtocol(timeline.spec)) return findActionInProtocol(input);
 
   // A text that singles out entries is about those, whichever event it waits for.
   const { entries, ranges, compare, event } = getEmphasis(topic);
@@ -72,42 +73,78 @@ export function findReason(input: ReasonInput): Reason | null {
 
   // An answer explains what follows from an action, and its question has told of the action itself.
   const action = topic.kind === 'answer' ? null : readAction(timeline, subject.step, step);
+  // Outside a scene, the story's fact highlights its own server or partition.
+  const fault = 'stop' in topic ? readFault(timeline, subject.step, step) : null;
   const value = findChangedValue(topic, subject);
   // A timeout changes the role too, and is the reason for that.
   const timeout = value === 'term' ? null : readTimeout(timeline, subject);
-  return action ?? timeout ?? readChange(input, subject, value);
+  if (timeout === null) return action ?? fault ?? readChange(input, subject, value);
+
+  // A stop after the last of several timeouts tells of them all.
+  const simultaneous = topic.kind === 'stop' ? listTimeoutsAt(input, timeout.atUs) : [];
+  return action ?? { kind: 'timeout', timeouts: simultaneous.length > 1 ? simultaneous : [timeout] };
 }
 
-/**
- * A stop at a given time has no event of its own. It is about the one server that times out at that time, or else
- * about the last action, unless a server has changed since.
- */
-function findReasonAtTime({ timeline, step, sinceStep, topic }: ReasonInput): Reason | null {
+/** A small protocol draws its other reasons itself. */
+function findActionInProtocol(input: ReasonInput): Reason | null {
+  const { timeline, step, topic, subject } = input;
+  if (topic.kind !== 'stop') return null;
+
+  const actionStep = subject?.step ?? findLastActionStep(input);
+  if (actionStep === undefined) return null;
+  return readAction(timeline, actionStep, step) ?? readFault(timeline, actionStep, step);
+}
+
+/** A stop at a given time has no event of its own. It is about the timeouts at that time, or else about the last action. */
+function findReasonAtTime(input: ReasonInput): Reason | null {
+  const { timeline, step, topic } = input;
   if (topic.kind !== 'stop' || topic.stop.at === undefined) return null;
 
   const trigger = triggerFromJson(topic.stop);
-  const timeouts = timeline.laneChanges
-    .filter((change) => change.step <= step && 'atUs' in trigger && change.atUs === trigger.atUs)
-    .flatMap((change) => readTimeout(timeline, { step: change.step, host: change.address }) ?? []);
-  if (timeouts.length > 0) return timeouts.length === 1 ? at(timeouts, 0) : null;
+  const timeouts = 'atUs' in trigger ? listTimeoutsAt(input, trigger.atUs) : [];
+  if (timeouts.length > 0) return { kind: 'timeout', timeouts };
 
-  const lastChange = timeline.index.nearest(step + 1, SERVER_CHANGES, -1) ?? 0;
-  const actions = timeline.appliedActions.filter(
-    (action) => action.step > sinceStep && action.step >= lastChange && action.step <= step,
-  );
-  const latest = actions.at(-1);
-  return latest === undefined ? null : readAction(timeline, latest.step, step);
+  const actionStep = findLastActionStep(input);
+  if (actionStep === undefined) return null;
+  return readAction(timeline, actionStep, step) ?? readFault(timeline, actionStep, step);
 }
 
-/** Returns the action of a step, for as long as its effect lasts. Crashes and cuts show in the state. */
+/** Returns the step of the last action before a stop at a given time, unless a server has changed since. */
+export function findLastActionStep({ timeline, step, sinceStep, topic }: ReasonInput): number | undefined {
+  if (topic.kind !== 'stop' || topic.stop.at === undefined) return undefined;
+
+  const lastChange = timeline.index.nearest(step + 1, SERVER_CHANGES, -1) ?? 0;
+  return timeline.appliedActions.findLast(
+    (action) => action.step > sinceStep && action.step >= lastChange && action.step <= step,
+  )?.step;
+}
+
+/** Returns the crashes or cuts of a step's instant, as far as they last. */
+function readFault(timeline: Timeline, actionStep: number, shownStep: number): Reason | null {
+  const types = timeline.eventsOf(actionStep).map(({ fact }) => fact.type);
+  if (types.includes('LinkCut') || types.includes('Partitioned'))
+    return readChangedLinks('cut', timeline, actionStep, shownStep);
+  if (!types.includes('Crashed')) return null;
+
+  const [before, after, now] = listWorldsAround(timeline, actionStep, shownStep);
+  const isUp = ({ hosts }: World, server: Address): boolean =>
+    hosts.some(({ address, up }) => address === server && up);
+  const servers = before.hosts
+    .map(({ address }) => address)
+    .filter((server) => isUp(before, server) && !isUp(after, server) && !isUp(now, server));
+  return servers.length === 0 ? null : { kind: 'crash', servers };
+}
+
+/** Returns the action of a step that the state does not show, for as long as its effect lasts. */
 function readAction(timeline: Timeline, actionStep: number, shownStep: number): Reason | null {
   const action = timeline.appliedActions.findLast(({ step }) => step === actionStep)?.action;
   const facts = timeline.eventsOf(actionStep).map(({ fact }) => fact);
   if (action === undefined || facts.some(({ type }) => type === 'ActionIgnored')) return null;
-  if (action.do === 'heal' || action.do === 'healAll') return readRestoredLinks(timeline, actionStep, shownStep);
+  if (action.do === 'heal' || action.do === 'healAll')
+    return readChangedLinks('restored', timeline, actionStep, shownStep);
 
   const server = timeline.index.server(actionStep);
-  const host = listServerHosts(timeline.worldAt(shownStep)).find(({ address }) => address === server);
+  const host = timeline.worldAt(shownStep).hosts.find(({ address }) => address === server && !isClient(address));
   if (server === null || host?.up !== true) return null;
 
   for (const { type } of facts) {
@@ -120,27 +157,50 @@ function readAction(timeline: Timeline, actionStep: number, shownStep: number): 
   return order.type === 'Act' || order.type === 'Decide' ? null : { kind: 'order', server, order };
 }
 
-/** Each direction is restored by an action of its own, so those of the same instant count as one. */
-function readRestoredLinks(timeline: Timeline, actionStep: number, shownStep: number): Reason | null {
+/**
+ * Returns the worlds before and after an action, and the one that is shown. Each server and each direction of a link has
+ * an action of its own, so those of one instant count as one.
+ */
+function listWorldsAround(timeline: Timeline, actionStep: number, shownStep: number): [World, World, World] {
   const { index } = timeline;
-  const isSameBatch = (step: number): boolean =>
-    step > 0 && index.atUs(step) === index.atUs(actionStep) && (index.marks(step) & StepMark.action) !== 0;
-  let firstStep = actionStep;
-  while (isSameBatch(firstStep - 1)) firstStep--;
+  const isInBatch = (step: number): boolean =>
+    index.atUs(step) === index.atUs(actionStep) && (index.marks(step) & StepMark.action) !== 0;
 
-  const before = timeline.worldAt(firstStep - 1);
-  const now = timeline.worldAt(shownStep);
-  const servers = listServerHosts(before).map(({ address }) => address);
-  const isRestored = (from: Address, to: Address): boolean => isCut(before, from, to) && !isCut(now, from, to);
-  const links = servers.flatMap((one) =>
-    servers
-      .filter((other) => one < other && (isRestored(one, other) || isRestored(other, one)))
-      .map((other) => [one, other] as const),
-  );
-  return links.length === 0 ? null : { kind: 'restored', links };
+  let firstStep = actionStep;
+  while (firstStep > 1 && isInBatch(firstStep - 1)) firstStep--;
+  let lastStep = actionStep;
+  while (lastStep < shownStep && isInBatch(lastStep + 1)) lastStep++;
+  return [timeline.worldAt(firstStep - 1), timeline.worldAt(lastStep), timeline.worldAt(shownStep)];
 }
 
-function readTimeout(timeline: Timeline, { step, host }: Subject): TimeoutReason | null {
+function readChangedLinks(
+  kind: 'cut' | 'restored',
+  timeline: Timeline,
+  actionStep: number,
+  shownStep: number,
+): Reason | null {
+  const [before, after, now] = listWorldsAround(timeline, actionStep, shownStep);
+  const hasChanged = (from: Address, to: Address): boolean => {
+    const isCutNow = isCut(now, from, to);
+    return isCutNow === (kind === 'cut') && isCutNow === isCut(after, from, to) && isCutNow !== isCut(before, from, to);
+  };
+
+  const servers = before.hosts.map(({ address }) => address).filter((address) => !isClient(address));
+  const links = servers.flatMap((one) =>
+    servers
+      .filter((other) => one < other && (hasChanged(one, other) || hasChanged(other, one)))
+      .map((other) => [one, other] as const),
+  );
+  return links.length === 0 ? null : { kind, links };
+}
+
+function listTimeoutsAt({ timeline, step }: ReasonInput, atUs: number): Timeout[] {
+  return timeline.laneChanges
+    .filter((change) => change.step <= step && change.atUs === atUs)
+    .flatMap((change) => readTimeout(timeline, { step: change.step, host: change.address }) ?? []);
+}
+
+function readTimeout(timeline: Timeline, { step, host }: Subject): Timeout | null {
   const fired = timeline.eventsOf(step).find(({ fact }) => fact.type === 'TimerFired' && fact.timer === ELECTION_TIMER);
   if (fired === undefined || host === null) return null;
   // A client's timers have the same numbers. A leader uses this one to check its quorum, and shows no arc for it.
@@ -149,7 +209,7 @@ function readTimeout(timeline: Timeline, { step, host }: Subject): TimeoutReason
 
   const setStep = fired.causes[0]?.step;
   const setAtUs = setStep === undefined ? null : timeline.index.atUs(setStep);
-  return { kind: 'timeout', server: host, setAtUs, atUs: fired.atUs };
+  return { server: host, setAtUs, atUs: fired.atUs };
 }
 
 function findChangedValue(topic: Topic, { fact, namedFact }: Subject): ValueChange['value'] | undefined {

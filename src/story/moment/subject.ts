@@ -31,6 +31,8 @@ export interface Subject {
   readonly fact?: StoryFact;
   /** The fact of that step that the scene names as deciding, or that its answer has waited for. */
   readonly namedFact?: Fact | undefined;
+  /** The fact that a stop has waited for, if it names no other. */
+  readonly awaitedFact?: Fact | undefined;
 }
 
 export function getAnswerFocus(topic: Topic): EmphasisJson | undefined {
@@ -40,6 +42,11 @@ export function getAnswerFocus(topic: Topic): EmphasisJson | undefined {
 /** Returns what the scene asks the picture to emphasize. */
 export function getEmphasis(topic: Topic): EmphasisJson {
   return getAnswerFocus(topic) ?? ('stop' in topic ? topic.stop.focus : undefined) ?? {};
+}
+
+/** Whether a scene says, with an empty list of messages, that its point lies elsewhere in the picture. */
+export function isAboutNoMessage({ messages }: EmphasisJson): boolean {
+  return messages?.length === 0;
 }
 
 /** Returns null if the text is about no event, as at a stop that only describes the state. */
@@ -57,7 +64,8 @@ export function findSubject(timeline: Timeline, step: number, topic: Topic, sinc
     return violation === undefined ? findStorySubject(timeline, step, topic.isStepping) : atStep(violation.step);
 
   const { stop } = topic;
-  const { event } = getEmphasis(topic);
+  const emphasis = getEmphasis(topic);
+  const { event } = emphasis;
   if (event !== undefined) return withNamedFact(timeline, atStep(locateEvent(timeline, event)), event);
   if (violation !== undefined && violation.step > sinceStep) return atStep(violation.step);
   if (getAnswerFocus(topic) !== undefined) return null;
@@ -67,17 +75,21 @@ export function findSubject(timeline: Timeline, step: number, topic: Topic, sinc
   // A stop that waits for an event is about it. At a given time, the last event is there by chance.
   const trigger = topic.kind === 'answer' ? (stop.reveal ?? stop) : stop;
   if (trigger.at !== undefined) return null;
-  return trigger === stop ? atStep(step) : withNamedFact(timeline, atStep(step), trigger);
+
+  const subject = atStep(step);
+  if (trigger !== stop) return withNamedFact(timeline, subject, trigger);
+  if (subject === null || isAboutNoMessage(emphasis)) return subject;
+  return { ...subject, awaitedFact: findMatchingFact(timeline, step, stop) };
 }
 
 function withNamedFact(timeline: Timeline, subject: Subject | null, json: TriggerJson): Subject | null {
-  const trigger = triggerFromJson(json);
-  if (subject === null || !('when' in trigger)) return subject;
+  return subject && { ...subject, namedFact: findMatchingFact(timeline, subject.step, json) };
+}
 
-  const event = timeline
-    .eventsOf(subject.step)
-    .find(({ server, fact }) => matchesPredicate(trigger.when, server, fact));
-  return { ...subject, namedFact: event?.fact };
+function findMatchingFact(timeline: Timeline, step: number, json: TriggerJson): Fact | undefined {
+  const trigger = triggerFromJson(json);
+  if (!('when' in trigger)) return undefined;
+  return timeline.eventsOf(step).find(({ server, fact }) => matchesPredicate(trigger.when, server, fact))?.fact;
 }
 
 function findStorySubject(timeline: Timeline, step: number, isStepping = false): Subject | null {
@@ -93,7 +105,8 @@ function locateEvent(timeline: Timeline, event: TriggerJson): number | undefined
 }
 
 /** Returns the index of the entry that a subject is about. */
-export function getSubjectIndex({ fact }: Subject): number | undefined {
+export function getSubjectIndex({ fact, awaitedFact }: Subject): number | undefined {
+  if (awaitedFact?.type === 'CommitDecided' && awaitedFact.to > awaitedFact.from) return awaitedFact.to;
   if (fact === undefined || !('entries' in fact)) return undefined;
   return fact.kind === 'erases' ? fact.entries.first : fact.entries?.last;
 }

@@ -34,14 +34,15 @@ interface Context extends TextContext {
 
 type FactOf<T extends Fact['type']> = Extract<Fact, { readonly type: T }>;
 
-/** Describes the fact that a scene has named as deciding. Most types of fact need no more than their message's name. */
+/** Describes the fact that a scene has named as deciding, or that its stop has waited for. Most types of fact need no more than their message's name. */
 export function describeDecision(
   { timeline, subject, step: shownStep }: MomentView,
   words: TextContext,
 ): DecisionLabels {
-  if (subject?.namedFact === undefined || subject.host === null) return {};
-  const { step, host, namedFact } = subject;
-  if (namedFact.type === 'OperationFinished') return describeReply(namedFact, words);
+  const deciding = subject?.namedFact ?? subject?.awaitedFact;
+  if (subject === null || subject.host === null || deciding === undefined) return {};
+  const { step, host } = subject;
+  if (deciding.type === 'OperationFinished') return describeReply(deciding, words);
 
   const facts = timeline.eventsOf(step).map(({ fact }) => fact);
   // The labels give Raft's reasons, which are not those of edited code or of a broken rule.
@@ -54,7 +55,7 @@ export function describeDecision(
   const received = facts.find((fact) => fact.type === 'MessageReceived')?.envelope;
   const context = { ...words, timeline, step, shownStep, facts, received, before, after };
 
-  return describeElectionFact(namedFact, context) ?? describeLogFact(namedFact, context) ?? {};
+  return describeElectionFact(deciding, context) ?? describeLogFact(deciding, context) ?? {};
 }
 
 function describeElectionFact(fact: Fact, context: Context): DecisionLabels | null {
@@ -75,11 +76,20 @@ function describeElectionFact(fact: Fact, context: Context): DecisionLabels | nu
     case 'VoteWithheld':
       return { outcome: labels.voteWithheld };
     case 'RoleChanged':
+      if (fact.to === 'leader') return describeWin(context);
       if (fact.edge === 'toldToStand') return { outcome: labels.electionAtOnce };
       return fact.decision?.rule === 'removedLeaderRule' ? { outcome: labels.removalCommitted } : null;
     default:
       return null;
   }
+}
+
+function describeWin({ facts, after: { configuration }, texts }: Context): DecisionLabels | null {
+  const count = facts.find((fact) => fact.type === 'VoteCounted');
+  if (count === undefined) return null;
+
+  const { won, wonJointly } = texts.decisionLabels;
+  return { outcome: configuration.old === null ? won(count.votes, configuration.voters.length) : wonJointly };
 }
 
 function describeLeaderContact({ before: { role, leaderId }, name, texts }: Context): string {
@@ -143,10 +153,17 @@ function describeLogFact(fact: Fact, context: Context): DecisionLabels | null {
       return { message: labels.okUpTo(fact.to) };
     case 'CommitDecided': {
       if (fact.decision.rule !== 'commitRule') return null;
-      const { index, entryTerm, currentTerm } = fact.decision.values;
-      const isHeldBack = fact.to === fact.from && entryTerm < currentTerm;
-      return isHeldBack ? { outcome: labels.olderEntry(index, entryTerm, currentTerm) } : null;
+      const { index, entryTerm, currentTerm, stored, voters, oldVoters } = fact.decision.values;
+      if (fact.to === fact.from)
+        return entryTerm < currentTerm ? { outcome: labels.olderEntry(index, entryTerm, currentTerm) } : null;
+      return {
+        outcome: oldVoters === undefined ? labels.committed(stored, voters) : labels.committedJointly,
+      };
     }
+    case 'LeaseChecked':
+    case 'ReadStarted':
+    case 'ReadServed':
+      return describeLeaseCheck(context);
     case 'StaleResponseIgnored':
       if (message === undefined || !('term' in message) || message.term >= after.currentTerm) return null;
       return {
@@ -170,6 +187,15 @@ function describeLogFact(fact: Fact, context: Context): DecisionLabels | null {
     default:
       return null;
   }
+}
+
+function describeLeaseCheck({ facts, texts }: Context): DecisionLabels | null {
+  const decision = facts.find((fact) => fact.type === 'LeaseChecked')?.decision;
+  if (decision?.rule !== 'leaseRule') return null;
+
+  const { localUs, leaseUntilUs } = decision.values;
+  if (decision.outcome) return { outcome: texts.decisionLabels.hadLease };
+  return leaseUntilUs > 0 && localUs >= leaseUntilUs ? { outcome: texts.decisionLabels.leaseExpired } : null;
 }
 
 function describeRestart({ timeline, step, after: { id, log }, texts }: Context): DecisionLabels | null {
