@@ -93,8 +93,8 @@ export function deriveMomentView(input: MomentViewInput): MomentView {
   const keptTrail = topic.kind === 'run' ? trail : keepTrailOfSubject(trail, { ...view, messages });
   const inFlight = messages.length === 0 ? listToldInFlight(view) : [];
   const servers = listToldServers(view.emphasis);
-  // A stop at a given time that singles out servers is not about whichever action came last.
-  const reason = subject === null && servers.length > 0 ? null : findReason(view);
+  // A stop that singles out servers and names no event is not about whatever came last.
+  const reason = servers.length > 0 && view.emphasis.event === undefined ? null : findReason(view);
   return { ...view, messages, inFlight, servers, reason, trail: keptTrail };
 }
 

@@ -86,6 +86,7 @@ export const decisionLabels = {
   windowFull: (count: number) => `sent ${count} requests without waiting`,
   changeRefused: (term: number) => `change refused: no commit in term ${term} yet`,
   round: (round: number, ms: string) => `round ${round}: ${ms} ms`,
+  tookSnapshot: (index: number) => `took a snapshot up to ${index}`,
   restartedFromSnapshot: (index: number) => `restarted from its snapshot up to ${index}`,
   restartedWith: (entries: string) => `restarted with ${entries} from disk`,
   restartedWithAcknowledged: (entries: string) => `acknowledged ${entries}: still on disk after restart`,

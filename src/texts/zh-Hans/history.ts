@@ -79,6 +79,7 @@ export const decisionLabels: Texts['decisionLabels'] = {
   windowFull: (count) => `不等回复，连发了 ${count} 个请求`,
   changeRefused: (term) => `拒绝变更：任期 ${term} 还没有提交`,
   round: (round, ms) => `第 ${round} 轮：${ms} ms`,
+  tookSnapshot: (index) => `生成了到 ${index} 为止的快照`,
   restartedFromSnapshot: (index) => `从快照重启，到条目 ${index}`,
   restartedWith: (entries) => `已重启，从磁盘读回：${entries}`,
   restartedWithAcknowledged: (entries) => `${entries} 已确认，重启后仍在磁盘上`,

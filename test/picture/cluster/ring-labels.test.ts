@@ -53,7 +53,7 @@ it('keeps every message legible in a paused run, and clear of the arrows of earl
 });
 
 it('writes what a client waits for in at most two lines', async () => {
-  const input = await atStop('old-term-trap', 7);
+  const input = await atStop('old-term-trap', 6);
   for (let width = 300; width <= 640; width += 20) {
     const lines = readTexts(select(drawRing(input, { width, height: 390 }), /client-words/));
     expect([1, 2]).toContain(lines.length);

@@ -178,6 +178,8 @@ function describeLogFact(fact: Fact, context: Context): DecisionLabels | null {
       return { outcome: labels.changeRefused(after.currentTerm) };
     case 'CatchUpRoundEnded':
       return { outcome: describeRounds(fact, context) };
+    case 'SnapshotTaken':
+      return { outcome: labels.tookSnapshot(fact.lastIndex) };
     case 'Restarted':
       return describeRestart(context);
     case 'CopyFiltered':
