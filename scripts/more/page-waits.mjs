@@ -9,7 +9,6 @@
 // - cards: the time until a card and its history show, in a million events.
 //
 // BASELINE=FOLDER names a built checkout of another version, which `link` and `serve` measure in turns with this one.
-// LOCALE=zh-CN sets the browser's language for `start` and `link`.
 //
 // The page is served compressed, at 1.6 Mbit/s with 150 ms of latency. The server does the throttling, because the
 // browser would not throttle its service worker.
@@ -22,7 +21,7 @@ import { startChromium } from '../lib/chromium.mjs';
 import { timeNpmStart } from '../lib/time-npm-start.mjs';
 
 const DIST = process.env.PAGE_DIST ?? 'dist';
-const { BASELINE, LOCALE } = process.env;
+const { BASELINE } = process.env;
 const VISITS = Number(process.env.VISITS ?? 5);
 const BYTES_PER_MS = 200;
 const LATENCY_MS = 150;
@@ -63,7 +62,7 @@ async function slowHost(dist) {
 
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 const printRow = (what, figure) => console.log(`  ${what.padEnd(58)}${figure}`);
-const newPage = (width, height) => browser.newPage({ viewport: { width, height }, locale: LOCALE });
+const newPage = (width, height) => browser.newPage({ viewport: { width, height } });
 
 /** Runs in the page: resolves with the time of the frame after the one in which the selector first matches. */
 function waitUntilRendered(selector) {
