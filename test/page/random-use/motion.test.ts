@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { appStore } from '#page/store/store.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
@@ -18,7 +18,7 @@ interface TimedInput {
   readonly frames: number;
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
   // Modules stay loaded, so without this a sequence would play differently the first time.
   await Promise.all([scriptRuntimePort.load(), import('#features/practise/state/task-attempt.ts')]);
 });
