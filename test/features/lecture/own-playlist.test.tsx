@@ -1,6 +1,6 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
 import { changeScene, editPlaylistScene, saveScriptToPlaylist, saveToPlaylist } from '#features/lecture/editing.ts';
 import { labels } from '#features/lecture/texts/en/labels.ts';
@@ -23,7 +23,7 @@ const CHANGED = `${SAVED}\nS1 crashes`;
 const edit = (): Promise<void> => editPlaylistScene(persistedUserPlaylist.get(), 0);
 const getSavedScene = () => at(persistedUserPlaylist.get(), 0);
 
-beforeAll(async () => {
+beforeEach(async () => {
   await scriptRuntimePort.load();
 });
 
