@@ -1,13 +1,13 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { interpreterPort } from '#scenario/code.ts';
 import { en } from '../../english.ts';
 import { editCode } from '../../languages/code/programs.ts';
 import { openRun, seekStep } from '../../page/page.tsx';
 
-beforeAll(interpreterPort.load);
+beforeEach(interpreterPort.load);
 
 /** Shows the path of S1's election timeout, which runs these lines. */
 function showPath(lines: string) {
