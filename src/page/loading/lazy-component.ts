@@ -30,7 +30,7 @@ export function lazyComponent<P extends object>(
   };
 
   const Lazy = (props: P) => {
-    const loaded = useSyncExternalStore(subscribeToLoads, code.peek);
+    const loaded = useSyncExternalStore(subscribeToLoads, code.peek, code.peek);
     const content = loaded === null ? createElement(Loading) : createElement(loaded.default, props);
     return createElement(ErrorBoundary, { isInline }, content);
   };
