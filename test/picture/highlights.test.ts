@@ -19,7 +19,7 @@ const RUN: Scenario = {
 const WIN = { when: { type: 'RoleChanged', to: 'leader' } } as const;
 
 function stopAt(stop: Omit<StopJson, 'text'>, more: Partial<Scenario> = {}): FigureInput {
-  return getMoment({ ...RUN, beats: [{ ...stop, text: { en: 'Look.' } }], ...more } as Scenario, 1);
+  return getMoment({ ...RUN, beats: [{ ...stop, text: { en: 'Look.' } }], ...more }, 1);
 }
 
 function listRingMarks(input: FigureInput, className: string) {

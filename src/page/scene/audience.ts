@@ -75,7 +75,10 @@ export function syncPresentationWindows(): () => void {
   };
   channel.onmessage = ({ data }: MessageEvent<SyncMessage>) => {
     // This message was on its way when the user turned to this window, and would undo their input.
-    if (data.kind === 'show' && leads && data.usedAtMs < usedAtMs) return scheduleBroadcast();
+    if (data.kind === 'show' && leads && data.usedAtMs < usedAtMs) {
+      scheduleBroadcast();
+      return;
+    }
 
     leads = isSpeaker && data.kind === 'hello';
     if (leads) scheduleBroadcast();
