@@ -44,9 +44,10 @@ function chunkFolder(moduleId: string): string {
 
 /**
  * The first script comes in two files, which compile in parallel. This one is the smaller, so its arrival tells
- * scripts/vite/preload.js that the network is about to be free.
+ * scripts/vite/preload.js that the network is about to be free. If it were much smaller, the next downloads would delay
+ * the other file. It runs first, so it must import nothing from the other.
  */
-const CORE_MODULES = /[\\/](node_modules|src[\\/](base|raft))[\\/]|preload-helper/;
+const CORE_MODULES = /[\\/](node_modules|src[\\/](base|raft|engine))[\\/]|preload-helper/;
 
 /**
  * The chunks in load order: the engine, the picture and the English texts, which a first visit needs; then what a link
