@@ -27,11 +27,21 @@ function getFinder(timeline: Timeline, stops: readonly StopJson[]): StopFinder {
   });
 }
 
-/** Returns the steps since the previous stop, or else those of the script's line, or else those of the headline. */
-export function findRecentSteps(timeline: Timeline, stops: readonly StopJson[], step: number): RecentSteps {
+/**
+ * Returns the steps since the previous stop, or else those of the script's line, or else those of the headline.
+ * Several stops can lie between two steps, and those after `atUs` do not count.
+ */
+export function findRecentSteps(
+  timeline: Timeline,
+  stops: readonly StopJson[],
+  step: number,
+  atUs = Infinity,
+): RecentSteps {
   const { spec } = timeline;
   const positions = stops.length === 0 ? [] : getFinder(timeline, stops).all();
-  const here = positions.filter((position) => position.step === step).map(({ stopIndex }) => stopIndex);
+  const here = positions
+    .filter((position) => position.step === step && position.atUs <= atUs)
+    .map(({ stopIndex }) => stopIndex);
   // A stop with a figure has no live picture.
   const indexes = here.map((triggerIndex) => triggerIndex % stops.length);
   const stopIndex = Math.max(-1, ...indexes.filter((index) => stops[index]?.figure === undefined));

@@ -7,7 +7,7 @@ import type { Scenario, StopJson } from '#scenario/types.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
 import { flatten, getMoment, readTexts } from './figure-inputs.ts';
 import { drawTable } from './logs/draw-table.ts';
-import { HIDDEN_BY_QUESTION } from './moments.ts';
+import { createFigureInputAt, HIDDEN_BY_QUESTION } from './moments.ts';
 
 /** S1 times out at 100 ms and wins at 120 ms. */
 const RUN: Scenario = {
@@ -35,6 +35,21 @@ function listTableMarks(input: FigureInput, className: string) {
 
 const readOutcome = (input: FigureInput): string =>
   readTexts(listRingMarks(input, 'subject-outcome')).join(' ').replaceAll(/\s+/g, ' ');
+
+describe('two stops with no event between them', () => {
+  const beats = [
+    { at: 10, text: { en: 'Look at S1.' }, focus: { servers: ['S1'] } },
+    { at: 20, text: { en: 'Look at S2.' }, focus: { servers: ['S2'] } },
+  ];
+
+  it.each([
+    [10, 'S1'],
+    [20, 'S2'],
+  ])('each mark their own subject: at %i ms, %s', (atMs, server) => {
+    const input = createFigureInputAt({ ...RUN, beats }, atMs);
+    expect(deriveMomentView(input).emphasis.servers).toEqual([server]);
+  });
+});
 
 describe('a fault at a stop', () => {
   it('is each server that has crashed at that instant, until it restarts', () => {

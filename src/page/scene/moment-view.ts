@@ -75,14 +75,17 @@ const cacheView = createWeakCache<Timeline, MomentView>();
 
 function getMomentView(state: AppState, topic: Topic): MomentView {
   const timeline = currentTimeline(state);
-  const { step } = getDrawnCursor(state);
+  const cursor = getDrawnCursor(state);
   const stops = hasStops(state) ? getRunStops(state) : NO_STOPS;
   const hidden = getHiddenValues(state);
   const isMoving = isPictureMoving(state);
   const isBetweenStops = isMoving && topic.kind === 'nothing';
   const omitsPossible = stops.length > 0 && (isBetweenStops || isQuestionAhead(state, stops));
 
-  const input = { timeline, step, stops, hidden, isMoving, omitsPossible, table: state.scenario.view };
+  // A moving picture changes only with the step.
+  const position = { step: cursor.step, atUs: isMoving ? undefined : cursor.atUs };
+
+  const input = { timeline, ...position, stops, hidden, isMoving, omitsPossible, table: state.scenario.view };
   const dependencies = [
     ...Object.values(input),
     topic.kind,

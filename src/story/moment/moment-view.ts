@@ -28,6 +28,8 @@ import {
 export interface MomentViewInput {
   readonly timeline: Timeline;
   readonly step: number;
+  /** The virtual time, which tells apart the stops that share a step. By default, the last of them counts. */
+  readonly atUs?: number | undefined;
   readonly stops: readonly StopJson[];
   readonly hidden: HiddenValues;
   /** By default, the stop or answer at this step, or else the story. */
@@ -124,11 +126,11 @@ function listToldInFlight(
   return underWay.filter(({ sentAtUs }) => sentAtUs === timeline.index.atUs(sentStep));
 }
 
-function findToldSteps({ timeline, step, stops, topic }: MomentViewInput): RecentSteps {
+function findToldSteps({ timeline, step, atUs, stops, topic }: MomentViewInput): RecentSteps {
   if (topic?.kind === 'run') return { sinceStep: 0 };
   // This spares fast playback the story.
   if (topic?.kind === 'nothing' && stops.length === 0) return { sinceStep: step };
-  return findRecentSteps(timeline, stops, step);
+  return findRecentSteps(timeline, stops, step, atUs);
 }
 
 function getDefaultTopic({ spec }: Timeline, { stop, isAnswer }: RecentSteps): Topic {

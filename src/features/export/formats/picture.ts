@@ -53,8 +53,10 @@ export const EXPORT_VIEWS = { ...FIGURE_BUILDERS, story: buildStoryFigure };
 export type ExportViewName = keyof typeof EXPORT_VIEWS;
 
 /** At a stop that shows the diagram for its bars, an export fades the same messages as the page. */
-function listKeptMessages({ timeline, stops, step }: FigureInput): FigureInput['keptMessages'] {
-  const focus = dependsOnDurations(timeline.spec) ? findRecentSteps(timeline, stops, step).stop?.focus : undefined;
+function listKeptMessages({ timeline, stops, step, atUs }: FigureInput): FigureInput['keptMessages'] {
+  if (!dependsOnDurations(timeline.spec)) return undefined;
+
+  const focus = findRecentSteps(timeline, stops, step, atUs).stop?.focus;
   if (focus?.view !== 'spacetime') return undefined;
   return (focus.messages ?? []).flatMap((name) => parseMessageRef(name) ?? []);
 }
