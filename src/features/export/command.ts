@@ -107,9 +107,12 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     return ExitCode.badInput;
   }
 
+  const moment = { step: timeline.steps, atUs };
+  // Where a held message is drawn depends on whether the next step delivers it.
+  timeline.extendTo({ maxSteps: 1 });
+
   await (isSmallProtocol(scenario) ? loadProtocolTexts(language) : loadTexts(language));
   await deviationNotesPort.load();
-  const moment = { step: timeline.steps, atUs };
   const subject = createFigureInput(
     scenario,
     timeline,

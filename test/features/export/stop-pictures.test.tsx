@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
+import { startFrameLoop } from '#page/shell/frame-loop.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
@@ -11,8 +12,13 @@ import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { app } from '../../page/page.tsx';
 
 const RUNS = SCENES.flatMap(({ id, variants = [] }) => [id, ...variants.map((variant) => `${id}/${variant}`)]);
-/** The first has a restart at the time of a stop, and the second is a script, whose lines are its stops. */
-const PINNED_RUNS = ['one-vote-per-term/off', 'rival-changes'];
+const PINNED_RUNS = [
+  'one-vote-per-term/off', // has a restart at the time of a stop
+  'rival-changes', // is a script, whose lines are its stops
+  'election-timeout/t15', // has a stop that takes a time-sliced seek
+  'late-append', // has a stop just before a held message is delivered
+  'who-could-win', // has a stop just before an election, with which the next stop begins
+];
 
 function drawPageMoment(): string {
   const { scenario, cursor } = app();
@@ -23,6 +29,8 @@ function drawPageMoment(): string {
 it.each([...new Set([...PINNED_RUNS, ...sampleCases(RUNS, 25, 'release')])])(
   '`raftlight picture` draws the moment that the page shows at each stop of %s',
   async (run) => {
+    // A long seek advances only in animation frames.
+    startFrameLoop();
     await openUrlHash(`#/scene/${run}?stop=1`);
     const stopCount = getRunStops(app()).length;
 
