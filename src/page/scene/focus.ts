@@ -62,7 +62,7 @@ export function areCellsNeutral(state: AppState): boolean {
   return (getLastReachedStop(state)?.focus?.cells ?? state.scenario.view?.cells) === 'neutral';
 }
 
-/** Returns the view that the scene asks for. The diagram of a first stop also stands in the opening and in what-ifs. */
+/** Returns the view that the scene asks for. The opening has that of the first stop, so that nothing moves there. */
 export function getRequestedView(state: AppState): FocusJson['view'] {
   // An answer can fall on a later stop, whose view would hide the entries that the answer outlines.
   const question = getDisplayedQuestion(state);
@@ -71,5 +71,10 @@ export function getRequestedView(state: AppState): FocusJson['view'] {
 
   const stop = getLastReachedStop(state);
   if (stop !== null) return stop.focus?.view;
-  return getRunStops(withoutWhatIf(state))[0]?.focus?.view === 'spacetime' ? 'spacetime' : undefined;
+
+  const scene = withoutWhatIf(state);
+  const firstView = getRunStops(scene)[0]?.focus?.view;
+  const isWhatIf = scene !== state;
+  // A what-if keeps only the diagram, whose bars show what has changed.
+  return isWhatIf && firstView !== 'spacetime' ? undefined : firstView;
 }

@@ -87,6 +87,11 @@ it('keeps the table for an answer that outlines entries, at a stop that asks for
   expect(getRequestedView(app())).toBeUndefined();
 });
 
+it('opens a scene in the view of its first stop', async () => {
+  await act(() => openSceneAt('term-is-a-clock'));
+  expect(getRequestedView(app())).toBe('cluster');
+});
+
 function present(question: string): void {
   open('servers: A B C', 'A wins', 'A appends k=5', 'A replicates to C', question);
   act(() => enterViewMode('presentation'));
