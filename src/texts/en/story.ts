@@ -96,6 +96,8 @@ export const story = {
     appends: '{who} appends {entries}.',
     copies: '{leader} copies {entries} to {who}.',
     copiesAndCommits: '{leader} copies {entries} to {who} and commits {size:it|them}.',
+    copiesAndCounts:
+      '{leader} copies {entries} to {who} and counts {size:it|them} on {stored} of {voters} servers, too few to commit.',
     storesFrom: {
       crashed: '{who} {count:stores|store} {entries}, which {leader} sent before it crashed.',
       frozen: '{who} {count:stores|store} {entries}, which {leader} sent before it was frozen.',

@@ -85,6 +85,8 @@ export const story = {
     appends: '{who} 追加 {entries}。',
     copies: '{leader} 把 {entries} 复制到 {who}。',
     copiesAndCommits: '{leader} 把 {entries} 复制到 {who}，并提交。',
+    copiesAndCounts:
+      '{leader} 把 {entries} 复制到 {who}。据其统计，{voters} 台服务器中有 {stored} 台存有副本，不够提交。',
     storesFrom: {
       crashed: '{who} 存入 {leader} 崩溃前发出的 {entries}。',
       frozen: '{who} 存入 {leader} 暂停前发出的 {entries}。',

@@ -96,23 +96,36 @@ function countRepetitions(sentences: readonly string[], { texts }: StoryTextCont
   return counted;
 }
 
-/** Returns a sentence for each fact. That of a copy is empty if the commit after it tells both. */
+/** Returns a sentence for each fact. That of a copy is empty if the next sentence tells both the copy and its result. */
 export function describeFacts(facts: readonly StoryFact[], context: StoryTextContext): string[] {
   const sentences = facts.map((fact) => describeFact(fact, context));
-  for (const [position, copy] of facts.entries()) {
-    const commit = facts[position + 1];
-    if (copy.kind !== 'stores' || commit?.kind !== 'commits' || commit.inherited !== null) continue;
-    if (commit.hosts[0] !== copy.leader || getContentKey(copy.entries) !== getContentKey(commit.entries)) continue;
-
-    const values = {
-      ...nameHosts(copy.hosts, context),
-      leader: context.name(copy.leader),
-      entries: nameEntries(copy.entries, withLogsOf(commit.steps, context)),
-      size: countEntries(copy.entries),
-    };
-    sentences.splice(position, 2, '', fillTemplate(context.texts.story.logs.copiesAndCommits, values));
+  for (const [position, fact] of facts.entries()) {
+    const combined = describeCopyAndResult(fact, facts[position + 1], context);
+    if (combined !== null) sentences.splice(position, 2, '', combined);
   }
   return sentences;
+}
+
+/** Returns null unless the facts are a copy, and its leader's commit or count of the same entries. */
+function describeCopyAndResult(
+  copy: StoryFact,
+  result: StoryFact | undefined,
+  context: StoryTextContext,
+): string | null {
+  if (copy.kind !== 'stores' || (result?.kind !== 'commits' && result?.kind !== 'tooFewCopies')) return null;
+  if (result.hosts[0] !== copy.leader || getContentKey(copy.entries) !== getContentKey(result.entries)) return null;
+
+  const { logs } = context.texts.story;
+  const values = {
+    ...nameHosts(copy.hosts, context),
+    leader: context.name(copy.leader),
+    entries: nameEntries(copy.entries, withLogsOf(result.steps, context)),
+    size: countEntries(copy.entries),
+  };
+  if (result.kind === 'commits') return result.inherited === null ? fillTemplate(logs.copiesAndCommits, values) : null;
+
+  const hasOtherObstacle = result.olderTerm !== null || result.holders > result.count.stored;
+  return hasOtherObstacle ? null : fillTemplate(logs.copiesAndCounts, { ...values, ...result.count });
 }
 
 function describeFold({ reason, rows }: StoryFold, context: StoryTextContext): string {
