@@ -108,7 +108,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
   }
 
   const moment = { step: timeline.steps, atUs };
-  // Where a held message is drawn depends on whether the next step delivers it.
+  // Simulate one step ahead: a held message is drawn closer to its receiver if the next step delivers it.
   timeline.extendTo({ maxSteps: 1 });
 
   await (isSmallProtocol(scenario) ? loadProtocolTexts(language) : loadTexts(language));

@@ -62,7 +62,7 @@ export function areCellsNeutral(state: AppState): boolean {
   return (getLastReachedStop(state)?.focus?.cells ?? state.scenario.view?.cells) === 'neutral';
 }
 
-/** Returns the view that the scene asks for. The opening has that of the first stop, so that nothing moves there. */
+/** Returns the view that the scene requests. Before the first stop, that stop's view applies, to avoid a layout shift. */
 export function getRequestedView(state: AppState): FocusJson['view'] {
   // An answer can fall on a later stop, whose view would hide the entries that the answer outlines.
   const question = getDisplayedQuestion(state);
@@ -75,6 +75,6 @@ export function getRequestedView(state: AppState): FocusJson['view'] {
   const scene = withoutWhatIf(state);
   const firstView = getRunStops(scene)[0]?.focus?.view;
   const isWhatIf = scene !== state;
-  // A what-if keeps only the diagram, whose bars show what has changed.
+  // A what-if inherits the view only if it is the space-time diagram, which shows how the timing differs.
   return isWhatIf && firstView !== 'spacetime' ? undefined : firstView;
 }

@@ -82,7 +82,7 @@ function getMomentView(state: AppState, topic: Topic): MomentView {
   const isBetweenStops = isMoving && topic.kind === 'nothing';
   const omitsPossible = stops.length > 0 && (isBetweenStops || isQuestionAhead(state, stops));
 
-  // A moving picture changes only with the step.
+  // Omit the time during playback, so that the cached view stays valid until the step changes.
   const position = { step: cursor.step, atUs: isMoving ? undefined : cursor.atUs };
 
   const input = { timeline, ...position, stops, hidden, isMoving, omitsPossible, table: state.scenario.view };

@@ -28,7 +28,7 @@ import {
 export interface MomentViewInput {
   readonly timeline: Timeline;
   readonly step: number;
-  /** The virtual time, which tells apart the stops that share a step. By default, the last of them counts. */
+  /** The virtual time, which selects among several stops at the same step. If omitted, the last one is used. */
   readonly atUs?: number | undefined;
   readonly stops: readonly StopJson[];
   readonly hidden: HiddenValues;
