@@ -204,19 +204,29 @@ function getFields(message: WireMessage): Readonly<Record<string, DifferingValue
   }
 }
 
+type Send = Ending['sent'][number];
+
+function isAlike(a: Send, b: Send): boolean {
+  return a.to === b.to && a.message.type === b.message.type;
+}
+
+/** Returns the distinct receivers of the messages that have the same type as `message`. */
+function listReceivers(sends: readonly Send[], { type }: WireMessage): Address[] {
+  return [...new Set(sends.filter(({ message }) => message.type === type).map(({ to }) => to))];
+}
+
 /** Pairs the messages by receiver and type, since the order among receivers means nothing. */
 function compareMessages(own: Ending, raft: Ending): DifferenceFromRaft | null {
-  const expected = [...raft.sent, ...raft.held];
+  const ownSends = [...own.sent, ...own.held];
+  const raftSends = [...raft.sent, ...raft.held];
+  const unpaired = [...raftSends];
 
-  for (const { to, message } of [...own.sent, ...own.held]) {
-    const isAlike = (other: Ending['sent'][number]): boolean => other.to === to && other.message.type === message.type;
-    const counterpart = expected.find(isAlike);
-    if (counterpart === undefined) {
-      const isFurther = raft.sent.some(isAlike) || raft.held.some(isAlike);
-      return { kind: 'message', change: isFurther ? 'further' : 'extra', to, message };
-    }
-    expected.splice(expected.indexOf(counterpart), 1);
+  for (const send of ownSends) {
+    const counterpart = unpaired.find((other) => isAlike(send, other));
+    if (counterpart === undefined) return toCountDifference(send, ownSends, raftSends);
+    unpaired.splice(unpaired.indexOf(counterpart), 1);
 
+    const { to, message } = send;
     const expectedFields = getFields(counterpart.message);
     for (const [name, value] of Object.entries(getFields(message))) {
       const other = expectedFields[name] ?? null;
@@ -224,10 +234,26 @@ function compareMessages(own: Ending, raft: Ending): DifferenceFromRaft | null {
     }
   }
 
-  if (expected[0] === undefined) return null;
-  const { to, message } = expected[0];
-  const sendsSome = [...own.sent, ...own.held].some((other) => other.to === to && other.message.type === message.type);
-  return { kind: 'message', change: sendsSome ? 'fewer' : 'missing', to, message };
+  return unpaired[0] === undefined ? null : toCountDifference(unpaired[0], ownSends, raftSends);
+}
+
+/** Turns a message without a counterpart into a difference, which covers every receiver that is treated the same. */
+function toCountDifference(unpaired: Send, own: readonly Send[], raft: readonly Send[]): DifferenceFromRaft {
+  const countAlike = (sends: readonly Send[], send: Send): number =>
+    sends.filter((other) => isAlike(send, other)).length;
+  const classify = (send: Send): 'missing' | 'fewer' | 'extra' | 'further' => {
+    const count = countAlike(own, send);
+    const expected = countAlike(raft, send);
+    if (count < expected) return count === 0 ? 'missing' : 'fewer';
+    return expected === 0 ? 'extra' : 'further';
+  };
+
+  const { message } = unpaired;
+  const change = classify(unpaired);
+  const affected = [...own, ...raft].filter(
+    (send) => countAlike(own, send) !== countAlike(raft, send) && classify(send) === change,
+  );
+  return { kind: 'message', change, receivers: listReceivers(affected, message), message };
 }
 
 function compareHolding(own: Ending, raft: Ending): DifferenceFromRaft | null {
@@ -235,9 +261,12 @@ function compareHolding(own: Ending, raft: Ending): DifferenceFromRaft | null {
 
   const isEarly = own.held.length < raft.held.length;
   const send = isEarly ? own.sent.at(-1) : own.held[0];
-  return send === undefined
-    ? null
-    : { kind: 'message', change: isEarly ? 'early' : 'held', to: send.to, message: send.message };
+  if (send === undefined) return null;
+
+  const [holder, other] = isEarly ? [raft, own] : [own, raft];
+  const heldByOne = holder.held.filter((held) => !other.held.some((each) => isAlike(held, each)));
+  const receivers = listReceivers([send, ...heldByOne], send.message);
+  return { kind: 'message', change: isEarly ? 'early' : 'held', receivers, message: send.message };
 }
 
 function compareTimers(own: Ending, raft: Ending): DifferenceFromRaft | null {

@@ -64,7 +64,12 @@ interface Differences {
   lacks: { entries: EntrySpan };
   unsaved: { what: 'term' | 'vote' | 'log' | 'snapshot' };
   machine: { key: string; own: DifferingValue; raft: DifferingValue };
-  message: { change: 'missing' | 'fewer' | 'extra' | 'further' | 'early' | 'held'; to: Address; message: WireMessage };
+  /** `receivers` are all the hosts whose messages of this type differ in this way. */
+  message: {
+    change: 'missing' | 'fewer' | 'extra' | 'further' | 'early' | 'held';
+    receivers: readonly Address[];
+    message: WireMessage;
+  };
   field: { to: Address; message: WireMessage; name: string; own: DifferingValue; raft: DifferingValue };
   timer: { timer: number; change: 'started' | 'notStarted' | 'stopped' | 'notStopped' };
   timeout: { timer: number; ownUs: number; raftUs: number };

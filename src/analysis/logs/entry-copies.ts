@@ -100,3 +100,17 @@ export function findEntryCopies(moment: LogMoment, { index, term }: EntryId): En
   const isLabelShared = label !== null && name.commands === null;
   return { index, term, label, isLabelShared, holders: holders.map(({ id }) => id), serverCount: servers.length };
 }
+
+/**
+ * Returns a committed entry that rules out `entry`, if there is one. Terms never fall along a log, so a committed entry
+ * of a newer term also rules out every later index.
+ */
+export function findCommittedRival(moment: LogMoment, entry: EntryId): EntryCopies | null {
+  const { committed } = moment;
+  if (committed === null) return null;
+
+  const index = Math.min(entry.index, committed.index);
+  const term = findTermAt(moment, committed.log, index);
+  const isRival = term !== undefined && (index === entry.index ? term !== entry.term : term > entry.term);
+  return isRival ? findEntryCopies(moment, { index, term }) : null;
+}

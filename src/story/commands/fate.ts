@@ -1,7 +1,7 @@
 import {
   type EntryCopies,
+  findCommittedRival,
   findEntryCopies,
-  findTermAt,
   isCommitted,
   type LogMoment,
 } from '#analysis/logs/entry-copies.ts';
@@ -70,7 +70,7 @@ export function judgeCommand(timeline: Timeline, tracker: CommandTracker, step: 
     return { kind: 'committed', indexes, isKnown: commitSteps.size > 0, isErased };
   }
 
-  const rivals = entries.map((entry) => findRival(known, entry));
+  const rivals = entries.map((entry) => findCommittedRival(known, entry));
   for (const entry of entries.filter((_, position) => rivals[position] === null).reverse()) {
     const holders = listHolders(world, entry);
     if (holders.length > 0) return { kind: 'stored', index: entry.index, holders };
@@ -86,17 +86,6 @@ export function judgeCommand(timeline: Timeline, tracker: CommandTracker, step: 
 
 export function listHolders({ hosts }: World, entry: CommandEntry): Address[] {
   return hosts.filter((host) => holdsEntry(getRaftState(host)?.log, entry)).map(({ address }) => address);
-}
-
-/** Terms never fall along a log, so a committed entry of a newer term also rules out every later index. */
-function findRival(moment: LogMoment, entry: CommandEntry): EntryCopies | null {
-  const { committed } = moment;
-  if (committed === null) return null;
-
-  const index = Math.min(entry.index, committed.index);
-  const term = findTermAt(moment, committed.log, index);
-  const isRival = term !== undefined && (index === entry.index ? term !== entry.term : term > entry.term);
-  return isRival ? findEntryCopies(moment, { index, term }) : null;
 }
 
 /** Returns what the command is waiting for after a step. Null if it needs only time, or no server is working on it. */

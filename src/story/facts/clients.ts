@@ -70,12 +70,11 @@ export function readAnswers(step: StoryStep): Statement[] {
     return [{ kind: 'servesRead', method: leads || fact.mode === 'local' ? fact.mode : 'forwarded' }];
   });
   const finished = step.facts.flatMap((fact) => (fact.type === 'OperationFinished' ? fact.operation : []));
-  const isTimeout = getReceived(step) === null;
-  return [...served, ...finished.map((operation) => toOutcome(operation, isTimeout))];
+  return [...served, ...finished.map(toOutcome)];
 }
 
-function toOutcome({ operation, outcome, result }: FinishedOperation, isTimeout: boolean): Statement {
+function toOutcome({ operation, outcome, reason, result }: FinishedOperation): Statement {
   const isRead = operation.kind === 'get';
   const isNews = outcome === 'ok' && (isRead || operation.kind === 'add' || result?.ok === false);
-  return { kind: 'finishes', operations: [operation], outcome, result: isNews ? result : null, isRead, isTimeout };
+  return { kind: 'finishes', operations: [operation], outcome, reason, result: isNews ? result : null, isRead };
 }

@@ -16,7 +16,7 @@ export function readDetails(step: StoryStep): Statement[] {
   if (!isWrongStep(step)) return [];
   const readers = [
     readHeartbeat,
-    readUnheededRefusal,
+    readUnheededReply,
     readStateChanges,
     readAcknowledgement,
     readMatchIndex,
@@ -33,18 +33,21 @@ function readHeartbeat(step: StoryStep): Statement[] {
   return isNews ? [{ kind: 'acceptsHeartbeat', leader: envelope.from }] : [];
 }
 
-/** A refused pre-vote whose newer term is not adopted changes nothing, so no other statement tells of it. */
-function readUnheededRefusal(step: StoryStep): Statement[] {
+/**
+ * Reads the arrival of a reply that no other statement tells of, because it changes nothing: a refused pre-vote whose
+ * newer term is not adopted, or a vote that edited code does not count. The note on the step refers to this arrival.
+ */
+function readUnheededReply(step: StoryStep): Statement[] {
   const envelope = getReceived(step);
   const server = getServerStates(step)?.is;
-  if (envelope?.message.type !== 'PreVoteResponse' || server === undefined) return [];
+  // An unusual arrival is told anyway.
+  if (envelope === null || server === undefined || getDeliveryKind(step) !== 'punctual') return [];
 
   const { from, message } = envelope;
-  const isUnheeded = !message.voteGranted && message.term > server.currentTerm;
-  // An unusual arrival is told anyway.
-  return isUnheeded && getDeliveryKind(step) === 'punctual'
-    ? [{ kind: 'receives', from, message, manner: 'punctual' }]
-    : [];
+  const { difference } = step;
+  const keepsOldTerm = message.type === 'PreVoteResponse' && !message.voteGranted && message.term > server.currentTerm;
+  const isMiscounted = 'voteGranted' in message && difference?.kind === 'variable' && difference.name === 'votes';
+  return keepsOldTerm || isMiscounted ? [{ kind: 'receives', from, message, manner: 'punctual' }] : [];
 }
 
 function readStateChanges(step: StoryStep): Statement[] {
@@ -87,9 +90,12 @@ function readMatchIndex(step: StoryStep): Statement[] {
 }
 
 function readEarlyAnswer(step: StoryStep): Statement[] {
-  const done = step.sent.find(
-    ({ message }) => message.type === 'ClientResponse' && message.status === 'ok' && !message.read,
-  );
-  if (!step.differsFromEngine || done === undefined || getLeaderCommit(step) !== null) return [];
-  return [{ kind: 'answersEarly', client: done.to }];
+  if (!step.differsFromEngine || getLeaderCommit(step) !== null) return [];
+
+  for (const { to, message } of step.sent) {
+    if (message.type !== 'ClientResponse' || message.status !== 'ok' || message.read !== undefined) continue;
+    // A client numbers its commands from 1 upwards, and its session requests from 0 downwards.
+    return [{ kind: 'answersEarly', client: to, isSessionRequest: message.request <= 0 }];
+  }
+  return [];
 }

@@ -142,10 +142,9 @@ interface ClientStatements {
   servesRead: { method: 'readIndex' | 'lease' | 'local' | 'forwarded' };
   answers: { client: Address };
   /** `result` is null unless it is news: that of a read, an addition or a failed command. */
-  finishes: Pick<FinishedOperation, 'outcome' | 'result'> & {
+  finishes: Pick<FinishedOperation, 'outcome' | 'reason' | 'result'> & {
     operations: readonly Operation[];
     isRead: boolean;
-    isTimeout?: boolean;
     /** When a read was sent, if it could be taken for another one. */
     sent?: Pick<StoryStep, 'atUs' | 'scriptLine'>;
   };
@@ -159,5 +158,5 @@ interface DetailStatements {
   movesCommitIndex: { before: number; index: number };
   acknowledges: { index: number };
   movesMatchIndex: { follower: Address; index: number };
-  answersEarly: { client: Address };
+  answersEarly: { client: Address; isSessionRequest: boolean };
 }

@@ -20,7 +20,7 @@ export const eventSentences = {
 
   startsAsFollower: '{who} starts as a follower.',
   clientStarts: '{who} is ready to send commands.',
-  TimerSet: '{who}’s {timer} [[runs out in {duration}||starts]].',
+  TimerSet: '{who} [[sets its {timer} to {duration}||starts its {timer}]].',
   timerFiredByHand: '{who}’s {timer} [[was fired by hand||runs out]].',
   resendsRequests: '{who} still lacks replies, so it resends its {message} to {receivers}.',
   TimerFrozen: '{who}’s {timer} is stopped until it is unfrozen.',
@@ -168,6 +168,7 @@ export const eventSentences = {
   sessionAsked: '{who} asks {to} for a session, so that each of its commands runs only once.',
   keepAliveAsked: '{who} asks {to} to keep its session open.',
   SessionGranted: '{who} has a session. Its ID, {session}, is the index of the entry that opened it.',
+  noSessionId: 'The reply says “ok” but has no session ID, so {who} has no session.',
   SessionKept: '{who} is told that session {session} is still open, because its keep-alive has been applied.',
   SessionLost: '{who} is told that session {session} has expired. The servers have forgotten that session’s requests.',
   sessionMissed: '{who} could not get a session, so it does not send the commands that were waiting for one.',

@@ -127,6 +127,7 @@ export const eventTitles = {
   sessionAsked: '{who} asks for a session',
   keepAliveAsked: '{who} sends a keep-alive',
   SessionGranted: '{who} has session {session}',
+  noSessionId: '{who} gets no session ID',
   SessionKept: '{who}’s session is renewed',
   SessionLost: '{who} has lost session {session}',
   sessionMissed: '{who} fails to get a session',

@@ -210,6 +210,7 @@ const conditions = {
   readIndexNotApplied:
     '{server} must apply index {index} before it answers, and has applied only up to index {lastApplied}.',
   replied: '{client} has no reply from {server} yet.',
+  unserved: '{server} could not serve the request, and its reply has not reached {client}.',
 } as const;
 
 export const whyNotTexts = {

@@ -204,6 +204,10 @@ export const story = {
     askedAt: '{statement} (asked at {ms} ms).',
     askedInLine: '{statement} (asked in line {line}).',
     failed: '{client} is told that {command} {size:has|have} failed.',
+    givesUp: {
+      noSession: '{client} has no session, so it gives up without sending {command}.',
+      tooManyRedirects: '{client} gives up on {command} after too many redirects.',
+    },
     stillWaits: '{client} has had no answer to {command}, so it cannot know this.',
     stopsWaiting: '{client} stops waiting, and does not know whether {command} took effect.',
     unknown: '{client} does not know whether {command} took effect.',
@@ -218,6 +222,7 @@ export const story = {
     accepts: '{who} {count:accepts|accept} a heartbeat from {leader}.',
     forgetsVote: '{who} {count:forgets its|forget their} vote in term {term}.',
     answers: '{who} tells {client} that the command is done.',
+    answersSessionRequest: '{who} answers {client}’s session request with “ok”.',
     loses: '{who} {count:loses|lose} {entries}.',
   },
   key: 'A cell shows an entry’s term, and is tinted if the server knows that the entry is committed. Small numbers are indexes. A lock marks a commit. Red shows a departure from Raft.',

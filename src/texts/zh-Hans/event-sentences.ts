@@ -18,7 +18,7 @@ export const eventSentences = {
 
   startsAsFollower: '{who} 以跟随者 (follower) 身份启动。',
   clientStarts: '{who} 可以发送命令了。',
-  TimerSet: '{who} 的{timer}[[将在 {duration} 后到期||开始计时]]。',
+  TimerSet: '{who} [[把{timer}设为 {duration}||启动{timer}]]。',
   timerFiredByHand: '{who} 的{timer}[[被手动触发||到期]]。',
   resendsRequests: '{who} 还没有收齐应答，于是向 {receivers} 重发 {message}。',
   TimerFrozen: '{who} 的{timer}停住，直到放开。',
@@ -146,6 +146,7 @@ export const eventSentences = {
   sessionAsked: '{who} 向 {to} 请求会话，使每条命令只执行一次。',
   keepAliveAsked: '{who} 告诉 {to} 自己仍需要会话。',
   SessionGranted: '{who} 有了会话。编号 {session} 是开启它的条目的索引。',
+  noSessionId: '答复是“ok”，却没有会话编号，所以 {who} 没有会话。',
   SessionKept: '{who} 得知会话 {session} 继续有效，因为它的保活已被应用。',
   SessionLost: '{who} 得知会话 {session} 已过期。服务器已忘掉在其中提出的请求。',
   sessionMissed: '{who} 没能取得会话，所以不发送等待会话的命令。',

@@ -127,6 +127,7 @@ export const eventTitles = {
   sessionAsked: '{who} 请求会话',
   keepAliveAsked: '{who} 保持会话',
   SessionGranted: '{who} 取得会话 {session}',
+  noSessionId: '{who} 没有得到会话编号',
   SessionKept: '{who} 的会话保住了',
   SessionLost: '{who} 失去会话 {session}',
   sessionMissed: '{who} 没有取得会话',

@@ -200,6 +200,7 @@ const conditions = {
   lessApplied: '{server} 应用到索引 {lastApplied}，而客户端已见过索引 {index}。',
   readIndexNotApplied: '{server} 必须先应用索引 {index} 才能回答，但目前只应用到索引 {lastApplied}。',
   replied: '{client} 还没有收到 {server} 的回复。',
+  unserved: '{server} 无法处理这个请求，而它的回复没有到达 {client}。',
 } as const;
 
 export const whyNotTexts = {

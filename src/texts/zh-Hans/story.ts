@@ -188,6 +188,10 @@ export const story = {
     askedAt: '{statement}（请求发于 {ms} ms）。',
     askedInLine: '{statement}（请求发于第 {line} 行）。',
     failed: '{client} 得知 {command} 失败。',
+    givesUp: {
+      noSession: '{client} 没有会话，于是放弃，不再发送 {command}。',
+      tooManyRedirects: '{client} 被重定向的次数过多，放弃了 {command}。',
+    },
     stillWaits: '{client} 还没有收到 {command} 的应答，所以无从得知。',
     stopsWaiting: '{client} 不再等待，不知道 {command} 是否生效。',
     unknown: '{client} 不知道 {command} 是否生效。',
@@ -201,6 +205,7 @@ export const story = {
     accepts: '{who} 接受 {leader} 的心跳。',
     forgetsVote: '{who} 忘记了自己在任期 {term} 的投票。',
     answers: '{who} 告诉 {client} 命令已完成。',
+    answersSessionRequest: '{who} 用“ok”答复 {client} 的会话请求。',
     loses: '{who} 丢失 {entries}。',
   },
   key: '格子显示条目的任期；服务器知道条目已提交时，格子有底色。小数字是索引。锁表示提交。红色表示不符合 Raft。',

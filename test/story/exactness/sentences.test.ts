@@ -33,7 +33,7 @@ import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
 import { texts as zhHans } from '#texts/zh-Hans/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { listSmallEdits, withCode } from '../../languages/code/programs.ts';
+import { editCode, listSmallEdits, withCode } from '../../languages/code/programs.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const name = formatAddress;
@@ -333,6 +333,60 @@ describe('an answer to “Why not?”', () => {
     expect(answer).toContain('A leader marks an entry from an older term as committed only along with a current one');
   });
 
+  describe('about an entry on one server', () => {
+    const crash = (atMs: number, ...servers: string[]) => servers.map((server) => ({ at: atMs, do: 'crash', server }));
+    const entry = { index: 1, term: 1 };
+
+    it('does not say “yet” of a commit that every server has forgotten', () => {
+      const actions = [submit(100, 'set x 1'), ...crash(200, 'S1', 'S2', 'S3')];
+      expect(tellAnswer({ actions }, 210_000, { kind: 'commit', ...entry })).toContain(
+        'no server knows that right now',
+      );
+    });
+
+    it('starts with that server’s crash, and not with the missing leader', () => {
+      const actions = [submit(100, 'set x 1'), ...crash(200, 'S1', 'S2')];
+      expect(tellAnswer({ actions }, 210_000, { kind: 'apply', server: 2, ...entry })).toBe(
+        'S2 has not applied index 1. S2 has crashed, so even if it applied the entry before, it has to do so again after a restart.',
+      );
+    });
+
+    it('says that no running server has the entry, so that no election would help', () => {
+      const actions = [
+        { at: 90, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
+        submit(100, 'set x 1'),
+        ...crash(150, 'S1'),
+      ];
+      for (const kind of ['store', 'apply'] as const) {
+        const answer = tellAnswer({ actions }, 160_000, { kind, server: 2, ...entry });
+        expect(answer).toContain('The entry is only on S1, which is not running.');
+      }
+    });
+
+    it('names the committed entry that rules it out', () => {
+      const servers = [
+        toServer(1, 3, '1:1 2:2 2:3', { commitIndex: 1 }),
+        ...[2, 3].map((number) => toServer(number, 3, '1:1 3:4', { commitIndex: 2 })),
+      ];
+      const more = { servers, timers: {}, actions: crash(1, 'S3') };
+      expect(tellAnswer(more, 5000, { kind: 'apply', server: 2, index: 3, term: 2 })).toBe(
+        'S2 has not applied index 3. The entry conflicts with entry 2 from term 3, which is committed.',
+      );
+    });
+  });
+
+  it('does not wait for a server to learn the leader once it has refused the last attempt', () => {
+    const actions = [
+      { at: 30, do: 'cut', from: 'S1', to: 'S3' },
+      { at: 10, do: 'crash', server: 'S3' },
+      { at: 50, do: 'restart', server: 'S3' },
+      submit(60, 'set x 1', 'S3'),
+    ];
+    expect(tellAnswer({ actions }, 75_000, { kind: 'answer', client: 101, request: 1 })).toBe(
+      'C1 has not received a reply to request 1. S3 could not serve the request, and its reply has not reached C1.',
+    );
+  });
+
   it('names the timeout that comes before pre-votes', () => {
     const answer = tellAnswer({ raft: { preVote: true } }, 150_000, { kind: 'stand', server: 2 });
     expect(answer).toContain('S2 starts an election only after a timeout and with pre-votes from 2 of 3 servers');
@@ -380,6 +434,55 @@ it('tells a skipped entry once, although a restarted leader skips it again', () 
   expect(lines.filter(({ text }) => text.includes('refuses to run index 6'))).toHaveLength(2);
   expect(outcome.match(/did not run entry/g)).toHaveLength(1);
   expect(tellHistory(timeline, 2, zhHans).outcome).toContain('S1 没有执行条目');
+});
+
+describe('a client without a session', () => {
+  const raft = { sessions: 'sessions', clientTimeoutMs: 100 };
+
+  it('is told nothing if its request for one is lost', () => {
+    const actions = [{ at: 90, do: 'crash', server: 'S2' }, submit(100, 'set x 1', 'S2')];
+    const story = tellStory(runTimeline({ ...THREE, raft, actions }, { atUs: 250_000 }));
+
+    expect(story).toContain('C1 has no session, so it gives up without sending x=1.');
+    expect(story).not.toContain('is told');
+  });
+
+  it('hears nothing about its command from a leader that answers the registration early', () => {
+    const scenario = { ...THREE, raft, broken: ['answerOnAppend'], actions: [submit(100, 'set x 1')] };
+    const timeline = runTimeline(scenario, { atUs: 150_000 });
+    const story = tellStory(timeline);
+
+    expect(story).toContain('S1 answers C1’s session request with “ok”.');
+    expect(story).toContain('C1 gets no session ID. C1 has no session, so it gives up without sending x=1.');
+    expect(story).not.toMatch(/is done|session 0/);
+    expect(tellStory(timeline, zhHans)).toContain('C1 没有得到会话编号。');
+  });
+});
+
+it('tells a timer’s duration as its setting, because a slow clock takes longer', () => {
+  const timeline = runTimeline({ ...THREE, clocks: { S1: { ratePpm: 800_000 } } }, { steps: 1 });
+  const [event] = timeline.eventsOf(0).filter(({ fact, server }) => fact.type === 'TimerSet' && server === 1);
+
+  expect(event?.fact).toMatchObject({ delayUs: 20_000, dueAtUs: 25_000 });
+  expect(event && describeEventInRun(timeline, event, name, en).sentence).toBe('S1 sets its election timer to 20 ms.');
+});
+
+describe('a difference from the original code', () => {
+  async function tellEdit(changes: Record<string, string | null>): Promise<string> {
+    await Promise.all([interpreterPort.load(), deviationNotesPort.load()]);
+    const { spec } = runTimeline({ ...THREE, servers: 4 }, { steps: 1 });
+    return tellStory(runTimeline(withCode(spec, editCode(changes)), { atUs: 60_000 }));
+  }
+
+  it('names every server to which a message is not sent', async () => {
+    expect(await tellEdit({ 'request.send': null })).toContain('S1 does not send S2, S3 and S4 a RequestVote.');
+  });
+
+  it('follows the arrival of the vote that the code does not count', async () => {
+    expect(await tellEdit({ 'voteReply.stale': 'if term <= currentTerm or role != candidate:' })).toMatch(
+      /S1 receives a vote from S2\.\s+! +On S1, votes is \[S1\]\. In the original code, it would be \[S1, S2\]\./,
+    );
+  });
 });
 
 it('gives the reasons for which a change of members can be refused', () => {

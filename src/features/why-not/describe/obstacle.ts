@@ -14,6 +14,16 @@ export function describeObstacle(obstacle: Obstacle, finding: WhyNotFinding, con
   if (obstacle.kind === 'quorum') return describeQuorum(obstacle.quorum, finding, context);
   if (obstacle.kind === 'leaderDisk') return describeLeaderDisk(obstacle.server, finding, context);
 
+  const { rules } = context.texts.whyAnswers;
+  if (obstacle.kind === 'committedRival') {
+    const { index, term } = obstacle.rival;
+    return fillTemplate(rules.committedRival, { index, term });
+  }
+  if (obstacle.kind === 'stoppedHolders') {
+    const { holders } = obstacle;
+    return fillTemplate(rules.stoppedHolders, { names: formatHostList(holders, context), count: holders.length });
+  }
+
   const { condition } = obstacle;
   const rule = chooseRule(condition, finding, context);
   if (rule === null) return describeCondition(condition, context);
@@ -69,6 +79,12 @@ function chooseRule({ claim }: WhyNotCondition, finding: WhyNotFinding, { texts 
       if (question.kind === 'commit') return rules.noLeader;
       return 'index' in question || question.kind === 'answer' ? rules.leaderFirst : rules.timerRuns;
     case 'running':
+      if (
+        question.kind === 'apply' &&
+        question.server === claim.server &&
+        facts.unavailable.crashed.includes(claim.server)
+      )
+        return rules.appliesAgain;
       if (question.kind !== 'answer' && command === undefined) return null;
       return claim.state === 'paused' ? rules.askedFrozen : rules.askedCrashed;
     case 'upToDate':

@@ -1,4 +1,11 @@
-import { type EntryCopies, findEntryCopies, isCommitted } from '#analysis/logs/entry-copies.ts';
+import {
+  type EntryCopies,
+  type EntryId,
+  findCommittedRival,
+  findEntryCopies,
+  isCommitted,
+} from '#analysis/logs/entry-copies.ts';
+import { isCommitSafe } from '#analysis/logs/entry-verdict.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
@@ -10,8 +17,10 @@ import {
   clientResponseConditions,
   takesCommandsCondition,
 } from '#languages/driver/model/preconditions/client-answer.ts';
+import { serverRunningCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { findCurrentOrNextLeader } from '#languages/driver/model/preconditions/leadership.ts';
 import { leaderCommitConditions, nextEntryStoredCondition } from '#languages/driver/model/preconditions/replication.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -59,7 +68,7 @@ export function createFinding(moment: ObservedMoment, answer: WhyNotAnswer): Pre
   const facts = getClusterFacts(spec, world, isWithinScript(moment.spec, moment.world.step));
   return {
     ...answer,
-    ...findHoldup(view, answer, entry),
+    ...findHoldup(moment, view, answer, entry),
     facts,
     violations: moment.violations,
     stuckFollowers: listStuckFollowers(view, facts.leaders),
@@ -68,7 +77,12 @@ export function createFinding(moment: ObservedMoment, answer: WhyNotAnswer): Pre
   };
 }
 
-function findHoldup(view: ClusterView, answer: WhyNotAnswer, entry: EntryCopies | null): Holdup {
+function findHoldup(
+  moment: ObservedMoment,
+  view: ClusterView,
+  answer: WhyNotAnswer,
+  entry: EntryCopies | null,
+): Holdup {
   const { question, happened, conditions } = answer;
   if (question.kind === 'anyLeader') return findClusterHoldup(view, null);
   if (happened) return { obstacle: null };
@@ -80,7 +94,32 @@ function findHoldup(view: ClusterView, answer: WhyNotAnswer, entry: EntryCopies 
 
   const obstacle = (entry && findAuthorObstacle(view, entry)) ?? findObstacle(view, conditions);
   if (obstacle === null && question.kind === 'answer') return findClusterHoldup(view, question.client);
+
+  const isAboutOneCopy = question.kind === 'store' || question.kind === 'apply';
+  const leaderLacksEntry = obstacle?.kind === 'condition' && obstacle.condition.claim.key === 'holdsEntry';
+  if (isAboutOneCopy && !leaderLacksEntry) return { obstacle: findCopyObstacle(moment, view, question) ?? obstacle };
   return { obstacle };
+}
+
+/**
+ * Returns what keeps a server from storing or applying an entry whoever leads. That comes before any election, which
+ * would not help.
+ */
+function findCopyObstacle(
+  moment: ObservedMoment,
+  view: ClusterView,
+  question: EntryId & { readonly server: ServerId },
+): Obstacle | null {
+  // Under a wrong rule, a committed entry can still be replaced.
+  const isCommitFinal = isCommitSafe(moment.spec) && moment.violations.length === 0;
+  const rival = isCommitFinal ? findCommittedRival(moment, question) : null;
+  if (rival !== null) return { kind: 'committedRival', rival, isLasting: true };
+
+  if (!view.isRunning(question.server)) return findObstacle(view, [serverRunningCondition(view, question.server)]);
+
+  const { holders } = findEntryCopies(moment, question);
+  const areStopped = holders.length > 0 && holders.every((id) => !view.isRunning(id));
+  return areStopped ? { kind: 'stoppedHolders', holders, isLasting: true } : null;
 }
 
 /** The leader that created an entry may still be trying to commit it, although it has been replaced. */

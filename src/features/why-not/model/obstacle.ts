@@ -1,3 +1,4 @@
+import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import { analyzeVoteMajority } from '#languages/driver/model/preconditions/ballot.ts';
 import {
@@ -19,6 +20,10 @@ export type Obstacle = { readonly isLasting: boolean } & TaggedUnion<
     quorum: { readonly quorum: MissingQuorum };
     /** The leader's own disk hangs, and it may not commit without it. */
     leaderDisk: { readonly server: ServerId };
+    /** The entry in question conflicts with this committed one. */
+    committedRival: { readonly rival: EntryId };
+    /** The entry in question is only on these servers, all of which have crashed or are frozen. */
+    stoppedHolders: { readonly holders: readonly ServerId[] };
   }
 >;
 

@@ -135,5 +135,5 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   forwarded: ({ isGone }) => (isGone ? 'questionLost' : 'notForwarded'),
   indexGiven: 'indexGiven',
   applied: ({ isReadIndex }) => (isReadIndex ? 'readIndexNotApplied' : 'lessApplied'),
-  replied: 'replied',
+  replied: ({ isUnserved }) => (isUnserved ? 'unserved' : 'replied'),
 };

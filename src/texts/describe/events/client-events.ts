@@ -35,5 +35,7 @@ export const clientEventDescribers = {
     chooseEventText('CopyFound', { index, request: tag.request, client: name(tag.client) }),
   SessionAsked: ({ errand, to }, { name }) =>
     chooseEventText(errand === 'register' ? 'sessionAsked' : 'keepAliveAsked', { to: name(to) }),
+  // A leader that replies before it has applied the registration has no ID to give.
+  SessionGranted: (fact) => chooseEventText(fact.session === 0 ? 'noSessionId' : 'SessionGranted', fact),
   SessionMissed: ({ errand }) => chooseEventText(errand === 'register' ? 'sessionMissed' : 'keepAliveMissed', {}),
 } satisfies EventDescriberMap;

@@ -63,10 +63,13 @@ export function describeDifference(difference: DifferenceFromRaft, who: string, 
       return fillTemplate(differences.unsaved[difference.what], { who });
     case 'machine':
       return fillTemplate(differences.machine, { ...format(difference), key: difference.key });
-    case 'message':
+    case 'message': {
+      const to = nameHosts(difference.receivers, context).who;
+      const message = getMessageNoun(difference.message, texts);
+      return fillTemplate(differences.messages[difference.change], { who, to, message });
+    }
     case 'field': {
       const values = { who, to: name(difference.to), message: getMessageNoun(difference.message, texts) };
-      if (difference.kind === 'message') return fillTemplate(differences.messages[difference.change], values);
       return fillTemplate(differences.field, { ...values, ...format(difference), field: difference.name });
     }
     case 'timer':

@@ -252,8 +252,11 @@ const DESCRIBERS: Describers = {
   acknowledges: ({ index }, { details, subjects }) => fillTemplate(details.acknowledges, { ...subjects, index }),
   movesMatchIndex: ({ follower, index }, { details, subjects, name }) =>
     fillTemplate(details.matchIndex, { ...subjects, follower: name(follower), index }),
-  answersEarly: ({ client }, { details, subjects, name }) =>
-    fillTemplate(details.answers, { ...subjects, client: name(client) }),
+  answersEarly: ({ client, isSessionRequest }, { details, subjects, name }) =>
+    fillTemplate(isSessionRequest ? details.answersSessionRequest : details.answers, {
+      ...subjects,
+      client: name(client),
+    }),
 };
 
 /** The titles of these events would leave out what the reader needs. */
@@ -358,13 +361,17 @@ function describeCommit(
 }
 
 function describeFinish(
-  { operations, outcome, result, isRead, isTimeout }: StatementOf<'finishes'>,
+  { operations, outcome, reason, result, isRead }: StatementOf<'finishes'>,
   context: Wording,
 ): string {
   const { clients, subjects, texts } = context;
   const values = { client: subjects.who, command: nameOperations(operations, context), size: operations.length };
+
+  // For these reasons the client gives up by itself, and no server reports a failure.
+  if (outcome === 'failed' && (reason === 'noSession' || reason === 'tooManyRedirects'))
+    return fillTemplate(clients.givesUp[reason], values);
   if (outcome === 'failed') return fillTemplate(clients.failed, values);
-  if (outcome === 'unknown' && isTimeout === true && !isRead) return fillTemplate(clients.stopsWaiting, values);
+  if (reason === 'timeout' && !isRead) return fillTemplate(clients.stopsWaiting, values);
   if (outcome === 'unknown') return fillTemplate(isRead ? clients.unanswered : clients.unknown, values);
   if (result === null) return fillTemplate(clients.done, values);
 

@@ -121,9 +121,11 @@ const EXAMPLES: Examples = {
   servesRead: [{ method: 'forwarded' }, { method: 'readIndex' }, { method: 'lease' }, { method: 'local' }],
   answers: [{ client }],
   finishes: [
-    { operations, outcome: 'ok', result: null, isRead: false },
-    { outcome: 'failed' },
-    { outcome: 'unknown' },
+    { operations, outcome: 'ok', reason: 'applied', result: null, isRead: false },
+    { outcome: 'failed', reason: 'noLeaderKnown' },
+    { outcome: 'failed', reason: 'noSession' },
+    { outcome: 'failed', reason: 'tooManyRedirects' },
+    { outcome: 'unknown', reason: 'leadershipLost' },
     { result: { ok: false, error: 'compareFailed' } },
   ],
   losesInCrash: [{ entries }],
@@ -132,7 +134,7 @@ const EXAMPLES: Examples = {
   movesCommitIndex: [{ before: 1, index: 2 }],
   acknowledges: [{ index: 2 }],
   movesMatchIndex: [{ follower: 3, index: 2 }],
-  answersEarly: [{ client }],
+  answersEarly: [{ client, isSessionRequest: false }, { isSessionRequest: true }],
 };
 
 function transcribe(fact: StoryFact): string[] {

@@ -93,6 +93,9 @@ const rules = {
   termCommitted:
     '{server} may answer a read only after committing an entry in its own term {term}, and it has not done so yet.',
   told: '{server} applies only what it knows to be committed, and {leader} has yet to tell it about index {index}.',
+  committedRival: 'The entry conflicts with entry {index} from term {term}, which is committed.',
+  stoppedHolders: 'The entry is only on {names}, which {count:is|are} not running.',
+  appliesAgain: '{server} has crashed, so even if it applied the entry before, it has to do so again after a restart.',
   askedCrashed: 'The request has to go through {server}, but {server} has crashed.',
   askedFrozen: 'The request has to go through {server}, but {server} is frozen.',
   leaderDisk: '{server} cannot commit an entry without writing it to disk, but its disk has stalled.',

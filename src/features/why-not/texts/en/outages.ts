@@ -169,7 +169,7 @@ const trials = {
 export const outages = {
   committedForgotten: 'The entry at index {index}, term {term}, was committed, but no server remembers this.',
   committedUnknown:
-    'The entry at index {index}, term {term}, is committed and cannot be lost, because a majority stored it during its leader’s term. But no server knows that yet.',
+    'The entry at index {index}, term {term}, is committed and cannot be lost, because a majority stored it during its leader’s term. But no server knows that right now.',
   facts,
   futures,
   causes,

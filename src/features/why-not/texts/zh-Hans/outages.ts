@@ -150,7 +150,7 @@ const trials = {
 export const outages = {
   committedForgotten: '索引 {index}、任期 {term} 的条目曾被提交，但已经没有服务器知道这一点。',
   committedUnknown:
-    '索引 {index}、任期 {term} 的条目已经提交，不会丢失，因为多数派在其领导者的任期内存下了它，但还没有服务器知道这一点。',
+    '索引 {index}、任期 {term} 的条目已经提交，不会丢失，因为多数派在其领导者的任期内存下了它，但此刻没有服务器知道这一点。',
   facts,
   futures,
   causes,

@@ -53,7 +53,7 @@ export function clientResponseConditions(
   if (pending === undefined) return finishedOrQueuedConditions(member, client, request);
 
   const waiting = waitingCondition(client, request, null);
-  const sent = responseInFlightConditions(client, request, view);
+  const sent = responseInFlightConditions(client, request, view) ?? lastRefusalConditions(view, client, pending);
   if (sent !== null) return [waiting, ...sent];
 
   const clientRequest = buildClientRequest(member, pending);
@@ -105,6 +105,26 @@ function responseInFlightConditions(client: Address, request: number, view: Clus
     return [linkOpenCondition(view, server, client), repliedCondition(view, client, request, server)];
   }
   return null;
+}
+
+/** The conditions for a refusal that is in flight and will end the request, or null if there is none. */
+function lastRefusalConditions(
+  view: ClusterView,
+  client: Address,
+  { request, server, retries }: PendingOperation,
+): WhyNotCondition[] | null {
+  if (retries < view.spec.raft.clientRetries) return null;
+
+  const isRefusal = (message: WireMessage): boolean =>
+    message.type === 'ClientResponse' &&
+    message.request === request &&
+    message.status !== 'ok' &&
+    message.status !== 'redirect';
+  const next = findInFlightMessageRemedy(view, server, client, isRefusal);
+  if (next.length === 0) return null;
+
+  const claim = { key: 'replied', client, request, server, isUnserved: true } as const;
+  return [createCondition(claim, 'clientRetry', false, { next })];
 }
 
 /** The conditions for a command that is in a leader's log and awaits its response, or null if there is none. */

@@ -144,7 +144,8 @@ interface ConditionClaims {
   answers: { server: ServerId; leader: ServerId };
   /** `index` is the highest that the client has seen, or else the readIndex of its read. */
   applied: { server: ServerId; index: number; lastApplied: number; isReadIndex?: true };
-  replied: { client: Address; request: number; server: ServerId };
+  /** With `isUnserved`, the reply is in flight and ends the request without a result. */
+  replied: { client: Address; request: number; server: ServerId; isUnserved?: true };
 }
 
 export type ConditionClaimKey = ConditionClaim['key'];

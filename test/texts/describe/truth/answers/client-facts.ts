@@ -64,6 +64,12 @@ export const CLIENT_FACTS: readonly MessageFact<Answer>[] = [
         server === at.candidate ||
         messagesInFlight(at.world).some(({ from, message }) => from === server && isAbout(at, message))),
   ),
+  fact(conditions.unserved, (at, { server, client }) =>
+    messagesInFlight(at.world).some(
+      ({ from, to, message }) =>
+        from === server && to === client && isAbout(at, message) && 'status' in message && message.status !== 'ok',
+    ),
+  ),
   fact(conditions.takesCommands, (at, { server: id }) =>
     at.servers.some((s) => s.id === id && s.role === 'leader' && s.transfer === null),
   ),

@@ -205,6 +205,18 @@ export const ENTRY_FACTS: readonly MessageFact<Answer>[] = [
         .advanceTo(at.world.step)
         .steps.some(({ is }) => is !== null && is.commitIndex >= index && hasEntry(is.log, index, term)),
   ),
+  fact(
+    rules.committedRival,
+    (at, { index, term }) =>
+      at.servers.every(({ id, log }) => !hasAskedEntry(at, id) || !hasEntry(log, index, term)) &&
+      at.servers.every(({ id, log }) => hasEntry(log, index, term) || !at.winsNewTerm(id)),
+  ),
+  fact(rules.stoppedHolders, (at, _, { names }) => {
+    const holders = at.servers.map(({ id }) => id).filter((id) => hasAskedEntry(at, id));
+    const isStopped = (id: number) => at.host(id)?.up === false || at.host(id)?.paused === true;
+    return holders.join() === parseHosts(names).join() && holders.every(isStopped);
+  }),
+  fact(rules.appliesAgain, (at, { server: id }) => at.host(id)?.up === false),
   fact(conditions.notTold, (at, { server: id, commitIndex: index }) => getCommitIndex(at, id) === index),
   fact([conditions.committed, conditions.told], (at, { server: id, index }) => getCommitIndex(at, id) >= index),
   fact(conditions.lessCommitted, (at, { server: id, index }) => getCommitIndex(at, id) < index),

@@ -24,7 +24,7 @@ function readVariable(side: Side, { name, peer = 0 }: DifferenceOf<'variable'>):
   return Array.isArray(value) ? value[peer] : value;
 }
 
-const listMessages = ({ sent }: Side, { to, message }: DifferenceOf<'message' | 'field'>) =>
+const listMessages = ({ sent }: Side, { to, message }: Pick<DifferenceOf<'field'>, 'to' | 'message'>) =>
   sent.filter((send) => send.to === to && send.message.type === message.type && !('copy' in send && send.copy !== 0));
 
 function readFields(side: Side, difference: DifferenceOf<'field'>): unknown[] {
@@ -85,17 +85,24 @@ export function isTrueDifference(difference: DifferenceFromRaft, own: Side, raft
     case 'unsaved':
       return isOnlyRaft((side) => isSaved(side, difference));
     case 'message': {
-      const count = listMessages(own, difference).length;
-      const expected = listMessages(raft, difference).length;
-      const hasLeft = (side: Side) => listMessages(side, difference).every((send) => 'ordinal' in send);
-      return {
-        missing: count === 0 && expected > 0,
-        fewer: count > 0 && expected > count,
-        extra: expected === 0 && count > 0,
-        further: expected > 0 && count > expected,
-        early: isOnlyOwn(hasLeft),
-        held: isOnlyRaft(hasLeft),
-      }[difference.change];
+      const { change, receivers, message } = difference;
+      const isAffected = (to: number) => {
+        const count = listMessages(own, { to, message }).length;
+        const expected = listMessages(raft, { to, message }).length;
+        const hasLeft = (side: Side) => listMessages(side, { to, message }).every((send) => 'ordinal' in send);
+        return {
+          missing: count === 0 && expected > 0,
+          fewer: count > 0 && expected > count,
+          extra: expected === 0 && count > 0,
+          further: expected > 0 && count > expected,
+          early: isOnlyOwn(hasLeft),
+          held: isOnlyRaft(hasLeft),
+        }[change];
+      };
+      const addressed = [...own.sent, ...raft.sent].map(({ to }) => to);
+      return (
+        receivers.length > 0 && [...receivers, ...addressed].every((to) => receivers.includes(to) === isAffected(to))
+      );
     }
     case 'timer': {
       const runs = (side: Side) => side.isRunning(difference.timer);

@@ -234,11 +234,11 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
       ? step.was.role !== 'leader' && (sends(step, { read: 'readIndex' }) || sends(step, { read: 'lease' }))
       : sends(step, { read: method }) && (method === 'local' || step.was.role === 'leader'),
   answers: ({ client }, step) => sends(step, {}, client),
-  finishes: ({ operations, outcome, result, isTimeout, sent }, step) =>
+  finishes: ({ operations, outcome, reason, result, sent }, step) =>
     (sent === undefined || listEndedOperations(step).some(({ startedAtUs }) => startedAtUs === sent.atUs)) &&
-    (isTimeout !== true || step.received === null) &&
+    (reason !== 'timeout' || step.received === null) &&
     listEndedOperations(step).some((ended) =>
-      operations.some((operation) => matches(ended, { operation, outcome, result: result ?? ended.result })),
+      operations.some((operation) => matches(ended, { operation, outcome, reason, result: result ?? ended.result })),
     ),
 
   losesInCrash: ({ entries }, step) => loses(step, entries),
