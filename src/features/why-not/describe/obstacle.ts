@@ -19,6 +19,7 @@ export function describeObstacle(obstacle: Obstacle, finding: WhyNotFinding, con
     const { index, term } = obstacle.rival;
     return fillTemplate(rules.committedRival, { index, term });
   }
+  if (obstacle.kind === 'nonMember') return fillTemplate(rules.nonMember, { server: context.name(obstacle.server) });
   if (obstacle.kind === 'stoppedHolders') {
     const { holders } = obstacle;
     return fillTemplate(rules.stoppedHolders, { names: formatHostList(holders, context), count: holders.length });

@@ -37,9 +37,18 @@ export function describeWhyNotDetails(
   return [
     ...violations,
     join([...facts, ...describeStuckFollowers(finding, context)]),
-    isExplained ? fillTemplate(outages.causes.found, { causes }) : causes,
+    isExplained ? fillTemplate(outages.causes[getCauseLabel(outlook)], { causes }) : causes,
     outlook?.isKnown === true ? join(describeFuture(finding, outlook, context)) : '',
   ].filter((paragraph) => paragraph !== '');
+}
+
+/** The label says what the trials have explained, where that is not the present wait. */
+function getCauseLabel({
+  isAboutLaterCommands,
+  waiting,
+}: WhyNotForecast): 'found' | 'foundForLater' | 'foundForEnding' {
+  if (isAboutLaterCommands) return 'foundForLater';
+  return (waiting?.outcome ?? 'ok') === 'ok' ? 'found' : 'foundForEnding';
 }
 
 /** Says who leads, who is down, who is behind, and what clients have got. */

@@ -6,7 +6,6 @@ import { toTemplateValues } from '#texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
-import { isEntryOrClientQuestion } from '../model/future.ts';
 import { hasAbsence } from '../model/obstacle.ts';
 import type { PastOutage } from '../model/past-outage.ts';
 import type { WhyNotTextContext } from '../texts/index.ts';
@@ -162,10 +161,7 @@ function describeRepairs(finding: WhyNotFinding, context: WhyNotTextContext): st
   if (best.warning !== null) return fillTemplate(help.repairsInVain, { repairs, outcome: best.warning });
   if (best.commitsEntry && question.kind === 'commit') return fillTemplate(help.repairs, { repairs });
 
-  // Trials of an outage measure new commands, and say nothing about the command or entry that is waiting.
-  const measuresService = outlook.outage !== null || ('index' in question && outlook.experiment?.from === 'onset');
-  const isAboutOthers = isEntryOrClientQuestion(question) && measuresService;
-  return fillTemplate(isAboutOthers ? help.repairsForLater : help.repairs, { repairs });
+  return fillTemplate(outlook.isAboutLaterCommands ? help.repairsForLater : help.repairs, { repairs });
 }
 
 /** Trial runs look for any leader, so advice for one candidate comes from its conditions. */

@@ -70,7 +70,7 @@ interface Factors {
   recurring: { action: ClusterAction };
   /** The clients send a command every `everyUs`. */
   load: { everyUs: number };
-  /** The client sends its commands to this server, whichever one leads. */
+  /** The client sends some or all of its commands to this server, whichever one leads. */
   clientTarget: { client: Address; server: ServerId };
   /** A switch that is off, as by default. */
   switchOff: { name: FlagName };

@@ -1,11 +1,4 @@
-import {
-  type EntryCopies,
-  type EntryId,
-  findCommittedRival,
-  findEntryCopies,
-  isCommitted,
-} from '#analysis/logs/entry-copies.ts';
-import { isCommitSafe } from '#analysis/logs/entry-verdict.ts';
+import { type EntryCopies, findEntryCopies, isCommitted } from '#analysis/logs/entry-copies.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
@@ -17,13 +10,12 @@ import {
   clientResponseConditions,
   takesCommandsCondition,
 } from '#languages/driver/model/preconditions/client-answer.ts';
-import { serverRunningCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { findCurrentOrNextLeader } from '#languages/driver/model/preconditions/leadership.ts';
 import { leaderCommitConditions, nextEntryStoredCondition } from '#languages/driver/model/preconditions/replication.ts';
-import type { ServerId } from '#raft/configuration.ts';
 import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { findCopyObstacle } from './copy-obstacle.ts';
 import { type ClusterFacts, getClusterFacts } from './facts.ts';
 import type { WhyNotForecast } from './forecast.ts';
 import { findElectionObstacle, findObstacle, type Obstacle } from './obstacle.ts';
@@ -99,27 +91,6 @@ function findHoldup(
   const leaderLacksEntry = obstacle?.kind === 'condition' && obstacle.condition.claim.key === 'holdsEntry';
   if (isAboutOneCopy && !leaderLacksEntry) return { obstacle: findCopyObstacle(moment, view, question) ?? obstacle };
   return { obstacle };
-}
-
-/**
- * Returns what keeps a server from storing or applying an entry whoever leads. That comes before any election, which
- * would not help.
- */
-function findCopyObstacle(
-  moment: ObservedMoment,
-  view: ClusterView,
-  question: EntryId & { readonly server: ServerId },
-): Obstacle | null {
-  // Under a wrong rule, a committed entry can still be replaced.
-  const isCommitFinal = isCommitSafe(moment.spec) && moment.violations.length === 0;
-  const rival = isCommitFinal ? findCommittedRival(moment, question) : null;
-  if (rival !== null) return { kind: 'committedRival', rival, isLasting: true };
-
-  if (!view.isRunning(question.server)) return findObstacle(view, [serverRunningCondition(view, question.server)]);
-
-  const { holders } = findEntryCopies(moment, question);
-  const areStopped = holders.length > 0 && holders.every((id) => !view.isRunning(id));
-  return areStopped ? { kind: 'stoppedHolders', holders, isLasting: true } : null;
 }
 
 /** The leader that created an entry may still be trying to commit it, although it has been replaced. */

@@ -1,3 +1,4 @@
+import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { getLeadershipStatus } from '#analysis/preconditions/stall.ts';
 import { clamp } from '#base/clamp.ts';
@@ -110,6 +111,13 @@ export class WhyNotForecast {
     this.work = this.compute();
   }
 
+  /** Trials of an outage measure new commands, and say nothing about the command or entry that is waiting. */
+  get isAboutLaterCommands(): boolean {
+    const { question, outage, experiment } = this;
+    const measuresService = outage !== null || ('index' in question && experiment?.from === 'onset');
+    return isEntryOrClientQuestion(question) && measuresService;
+  }
+
   private *compute(): Work {
     const { now, question } = this;
     yield;
@@ -166,6 +174,11 @@ export class WhyNotForecast {
     const succeeds = waiting !== null && (waiting.outcome ?? 'ok') === 'ok';
     const isOnTime = succeeds && waitUs <= LONG_WAIT_US;
     if (isAboutEntry && (isOnTime || this.isPrevented)) return;
+
+    // No repair brings a server an entry that the leader lacks, and a replay would create another one at its index.
+    const leader = findCurrentLeader(now.world)?.raft;
+    const isAboutOneCopy = question.kind === 'store' || question.kind === 'apply';
+    if (isAboutOneCopy && leader !== undefined && !hasEntry(leader.log, question)) return;
 
     const toSteady = (start: TrialStartState): TrialStartState =>
       withFailingCommands(start, toSteadyState(start, start.world.nowUs + TRIAL_UNITS * unitUs), unitUs);

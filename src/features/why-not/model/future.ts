@@ -2,6 +2,7 @@ import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import type { Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { ClusterRun, FinishedOperation, World } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
@@ -47,7 +48,7 @@ export function* simulateUntilGoal(
   forUs: number,
 ): Work<TrialOutcome> {
   const run = openClusterRun(spec, world);
-  const reaches = createReachTest(question);
+  const reaches = createReachTest(question, world);
   let isPlanned = false;
   while (run.step < world.step + MAX_TRIAL_STEPS && run.advance(world.nowUs + forUs)) {
     isPlanned ||= run.record.action !== null;
@@ -62,28 +63,39 @@ export function* simulateUntilGoal(
 /** Tests whether the last step brought about the event that was asked about. */
 type ReachTest = (run: ClusterRun) => Omit<GoalOccurrence, 'isPlanned'> | null;
 
-function createReachTest(question: EntryOrClientQuestion): ReachTest {
-  switch (question.kind) {
-    case 'commit':
-      return onServer(null, (raft) => {
-        return raft.commitIndex >= question.index && hasEntry(raft.log, question);
-      });
-    case 'store':
-      return onServer(question.server, (raft) => hasEntry(raft.log, question));
-    case 'apply':
-      return onServer(question.server, ({ lastApplied }) => lastApplied >= question.index);
-    case 'answer':
-      return ({ record: { after, atUs } }) => {
-        if (after?.address !== question.client || after.state.kind !== 'client') return null;
-        const finished = findFinishedOperation(after.state, question.request);
-        return finished === null ? null : { atUs, server: null, outcome: finished.outcome };
-      };
-  }
+function createReachTest(question: EntryOrClientQuestion, start: World): ReachTest {
+  if (question.kind !== 'answer') return createEntryTest(question, start);
+
+  return ({ record: { after, atUs } }) => {
+    if (after?.address !== question.client || after.state.kind !== 'client') return null;
+    const finished = findFinishedOperation(after.state, question.request);
+    return finished === null ? null : { atUs, server: null, outcome: finished.outcome };
+  };
 }
 
-function onServer(id: ServerId | null, predicate: (raft: Server) => boolean): ReachTest {
-  return ({ record: { after, atUs } }) => {
-    if (after?.state.kind !== 'server' || (id !== null && after.address !== id)) return null;
-    return predicate(after.state.raft) ? { atUs, server: after.address } : null;
+/** Another entry at the same index does not count. A snapshot hides which one it covers, so the test tracks that. */
+function createEntryTest(question: Exclude<EntryOrClientQuestion, { kind: 'answer' }>, start: World): ReachTest {
+  const { index } = question;
+  const getCommittedTerm = ({ commitIndex, log }: Server): number | undefined =>
+    commitIndex >= index ? log.termAt(index) : undefined;
+  let committedTerm = listRaftStates(start)
+    .map(getCommittedTerm)
+    .find((term) => term !== undefined);
+
+  return ({ record: { before, after, atUs } }) => {
+    const server = getRaftState(after);
+    if (server === null) return null;
+
+    // A leader can commit an entry and compact it in one step.
+    const hasCommittedAsLeader = server.role === 'leader' && server.commitIndex >= index;
+    committedTerm ??= hasCommittedAsLeader ? getRaftState(before)?.log.termAt(index) : undefined;
+    committedTerm ??= getCommittedTerm(server);
+
+    if (!hasEntry(server.log, question, committedTerm)) return null;
+    const isReached =
+      question.kind === 'commit'
+        ? server.commitIndex >= index
+        : server.id === question.server && (question.kind === 'store' || server.lastApplied >= index);
+    return isReached ? { atUs, server: server.id } : null;
   };
 }

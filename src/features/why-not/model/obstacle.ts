@@ -22,6 +22,8 @@ export type Obstacle = { readonly isLasting: boolean } & TaggedUnion<
     leaderDisk: { readonly server: ServerId };
     /** The entry in question conflicts with this committed one. */
     committedRival: { readonly rival: EntryId };
+    /** No server that has the entry in question would send it to this one as a leader. */
+    nonMember: { readonly server: ServerId };
     /** The entry in question is only on these servers, all of which have crashed or are frozen. */
     stoppedHolders: { readonly holders: readonly ServerId[] };
   }

@@ -1,5 +1,5 @@
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
-import { meetsThreshold, type Tally } from '#analysis/tallies/tally.ts';
+import { getPoll, meetsThreshold, type Tally } from '#analysis/tallies/tally.ts';
 import {
   type ConditionClaim,
   filterUnmetConditions,
@@ -12,7 +12,7 @@ import { MIN_ENTRIES_BEHIND } from './facts.ts';
 /** Sums up the condition for a majority: how many servers it takes, and why the missing ones do not count. */
 
 /** These pass with the next messages or the next election. */
-const PASSING_REASONS = ['newerTerm', 'voted', 'writing', 'awaited'] as const;
+const PASSING_REASONS = ['newerTerm', 'voted', 'refused', 'writing', 'awaited'] as const;
 const LASTING_REASONS = [
   ...(['newerLog', 'overruled', 'crashed', 'neverStarted', 'frozen', 'cutOff', 'hanging', 'emptied'] as const),
   ...(['leads', 'hearsLeader', 'restarted', 'held', 'snapshot', 'behind'] as const),
@@ -38,10 +38,14 @@ export function summarizeQuorum(view: ClusterView, { claim, parts }: WhyNotCondi
   if (!('tally' in claim) || claim.tally.halves.some(({ needed }) => needed === null)) return null;
   const { tally } = claim;
 
-  const missing = filterUnmetConditions(parts).map((part) => ({
-    server: getVoter(part.claim),
-    reason: findAbsenceReason(view, part),
-  }));
+  const asker = claim.key === 'majority' && claim.isUnderWay ? view.server(claim.server) : null;
+  const refusers = asker === null ? [] : (getPoll(asker)?.refused ?? []);
+  const missing = filterUnmetConditions(parts).map((part) => {
+    const server = getVoter(part.claim);
+    const reason = findAbsenceReason(view, part);
+    // A voter whose objection has passed has replied all the same, so nobody waits for it.
+    return { server, reason: reason === 'awaited' && refusers.includes(server) ? 'refused' : reason };
+  });
   const groupBy = (reasons: readonly AbsenceReason[]): Absence[] =>
     reasons.flatMap((reason) => {
       const servers = missing.filter((one) => one.reason === reason).map(({ server }) => server);

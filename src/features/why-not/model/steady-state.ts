@@ -34,11 +34,17 @@ export function getActionFamily(action: ClusterAction): string {
 export function toSteadyState({ spec, world }: TrialStartState, untilUs: number): TrialStartState {
   const taken = listTakenActionsUnexpanded(getActionPlan(spec.actions), world.actionsDone);
   const upcoming = listUpcomingActions({ spec, world }, untilUs);
+  const listEarlier = (later: ClusterAction): ClusterPlacedAction[] =>
+    taken.filter(({ action }) => getActionFamily(action) === getActionFamily(later));
+
   const hasRecurringFault = groupRecurringFaults(upcoming).some((later) => {
-    const earlier = taken.filter(({ action }) => getActionFamily(action) === getActionFamily(later[0].action));
+    const earlier = listEarlier(later[0].action);
     return later.some(isRepeating) ? earlier.length > 0 : countTriggers(earlier) >= MIN_RECURRENCES - 1;
   });
-  const actions = hasRecurringFault ? upcoming : upcoming.filter(({ action }) => isClientCommand(action));
+  const goesOn = (action: ClusterAction): boolean =>
+    isClientCommand(action) || (hasRecurringFault && (!isFault(action) || listEarlier(action).length > 0));
+
+  const actions = upcoming.filter(({ action }) => goesOn(action));
   return { spec: { ...spec, actions }, world: { ...world, actionsDone: INITIAL_PLAN_PROGRESS } };
 }
 

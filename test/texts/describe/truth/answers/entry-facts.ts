@@ -216,6 +216,12 @@ export const ENTRY_FACTS: readonly MessageFact<Answer>[] = [
     const isStopped = (id: number) => at.host(id)?.up === false || at.host(id)?.paused === true;
     return holders.join() === parseHosts(names).join() && holders.every(isStopped);
   }),
+  fact(rules.nonMember, (at, { server: id }) =>
+    at.servers.every(
+      ({ id: holder, configuration: { voters, learners, old } }) =>
+        !hasAskedEntry(at, holder) || ![...voters, ...learners, ...(old ?? [])].includes(id),
+    ),
+  ),
   fact(rules.appliesAgain, (at, { server: id }) => at.host(id)?.up === false),
   fact(conditions.notTold, (at, { server: id, commitIndex: index }) => getCommitIndex(at, id) === index),
   fact([conditions.committed, conditions.told], (at, { server: id, index }) => getCommitIndex(at, id) >= index),

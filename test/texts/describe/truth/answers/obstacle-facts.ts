@@ -24,6 +24,11 @@ const asFirstStep = (label: string): string => nest(help.firstStep, 'repair', to
 const getServer = (at: Moment, id: number) => at.servers[id - 1];
 const getTimerUs = ({ world }: Moment, id: number) => world.timerDueUs[2 * (id - 1)];
 
+function listRefusers(server: Server | undefined): readonly number[] {
+  if (server?.role === 'candidate') return server.votesRefused;
+  return server?.role === 'pre-candidate' ? server.preVotesRefused : [];
+}
+
 function isShare(at: Moment, id: number, half: 'voters' | 'old', needed?: number, all = 0): boolean {
   const isMajority = needed === Math.floor(all / 2) + 1;
   return getServer(at, id)?.configuration[half]?.length === all && (isMajority || !at.needsMajority);
@@ -100,6 +105,7 @@ export const OBSTACLE_FACTS: readonly MessageFact<Moment>[] = [
   factAboutEach([absences.snapshot, absences.behind], (at, id) => getServer(at, id) !== undefined),
   factAboutEach(absences.newerTerm, (at, other, { server }) => at.termOf(other) > at.termOf(server)),
   factAboutEach(absences.voted, (at, voter, { server }) => (getServer(at, voter)?.votedFor ?? server) !== server),
+  factAboutEach(absences.refused, (at, voter, { server }) => listRefusers(getServer(at, server)).includes(voter)),
   factAboutEach(absences.writing, (at, id) => at.leader(id) !== undefined),
   fact(
     absences.awaited,
