@@ -23,7 +23,9 @@ type IsNamed = (entry: IndexedEntry) => boolean;
 
 const LEADER = placeholder('leader');
 
-/** An entry is named by its command by its index, or by its index and term. */
+const isConfiguration = () => (entry: IndexedEntry) => entry.command.kind === 'configuration';
+
+/** An entry is named by its command, by its index, or by its index and term. */
 function aboutEntry(
   describe: (entry: string) => string,
   isTrue: (history: History, isNamed: IsNamed, id: number) => boolean,
@@ -35,7 +37,12 @@ function aboutEntry(
     (history, { leader = 0, number, term }) =>
       isTrue(history, (entry) => entry.index === number && entry.term === term, leader),
   );
-  return [toFact('x={number}', hasValue), toFact('entry {number}', hasIndex), withTerm];
+  return [
+    toFact('x={number}', hasValue),
+    toFact(en.entryNames.newConfiguration, isConfiguration),
+    toFact('entry {number}', hasIndex),
+    withTerm,
+  ];
 }
 
 const isNewer = (a: Log, b: Log): boolean => (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0;
