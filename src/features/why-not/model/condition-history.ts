@@ -29,12 +29,14 @@ function indexConditions({ conditions }: WhyNotAnswer): ConditionsById {
 
 /**
  * Finds the step since which each condition of an answer has been unchanged, going back one state at a time.
- * Self-contained claims are evaluated directly in earlier states. For the rest the question is asked again, and a
- * condition absent from that answer counts as changed.
+ * Self-contained claims are evaluated directly in earlier states. For the rest the question is asked again, and the
+ * search ends where a condition is absent from that answer.
  */
 export class ConditionLastChangeFinder {
   /** The step of each condition's last change, by condition ID. 0 is the start of the run. */
   readonly found = new Map<string, number>();
+  /** The conditions that earlier answers lack. They may have been the same before their step in `found`. */
+  readonly untraced = new Set<string>();
   private readonly timeline: Timeline;
   private readonly question: WhyNotQuestion;
   private readonly current: ConditionsById;
@@ -68,11 +70,12 @@ export class ConditionLastChangeFinder {
     let then: ConditionsById | null = null;
     for (const id of this.unresolved) {
       const now = this.current.get(id);
-      let held = now === undefined ? null : evaluateClaim(view, now.claim);
+      let held = now === undefined ? null : evaluateCondition(view, now);
       if (held === null) {
         then ??= indexConditions(answerWhyNotQuestion(spec, world, this.question));
-        // What would have been so once a server was elected did not yet hold.
         const earlier = then.get(id);
+        if (earlier === undefined) this.untraced.add(id);
+        // What would have been so once a server was elected did not yet hold.
         if (earlier !== undefined && earlier.onceLeader === now?.onceLeader) held = earlier.holds;
       }
       if (held !== now?.holds || namesOtherEntry(view, now.claim)) this.resolve(id, this.from);
@@ -100,14 +103,17 @@ export class ConditionLastChangeFinder {
 }
 
 /**
- * Evaluates a claim in a state, independently of any question. Null for claims that only make sense within an answer,
+ * Evaluates a condition's claim in a state, independently of any question. Null for claims that only make sense within an answer,
  * such as a majority voting for a server.
  */
-function evaluateClaim(view: ClusterView, claim: ConditionClaim): boolean | null {
+function evaluateCondition(view: ClusterView, { claim, holds }: WhyNotCondition): boolean | null {
   const server = 'server' in claim && claim.server !== null ? view.server(claim.server) : null;
   switch (claim.key) {
     case 'running':
       return view.isRunning(claim.server);
+    case 'leads':
+      // An unmet claim is about the next leader, whom the answer chooses.
+      return holds ? server?.role === 'leader' : null;
     case 'linked':
       return view.isOpen(claim.from, claim.to);
     case 'mayStand':

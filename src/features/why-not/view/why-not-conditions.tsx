@@ -93,11 +93,11 @@ function useSinceSteps(timeline: Timeline, step: number, answer: WhyNotAnswer): 
   const finder = useMemo(() => new ConditionLastChangeFinder(timeline, step, answer), [timeline, step, answer]);
   const search = useCallback(() => finder.search(), [finder]);
   useWork(search, { renderSliceMs: 0 });
-  return finder.found;
+  return finder;
 }
 
 /** For each condition found so far, the step since which it has had its current value. */
-type SinceSteps = ReadonlyMap<string, number>;
+type SinceSteps = Pick<ConditionLastChangeFinder, 'found' | 'untraced'>;
 
 interface Props {
   readonly condition: WhyNotCondition;
@@ -119,8 +119,7 @@ function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
       <StatusIcon state={state} />
       <div>
         <p>
-          <Sentence condition={condition} />{' '}
-          <SinceLine step={since.get(getConditionId(condition)) ?? null} timeline={timeline} />
+          <Sentence condition={condition} /> <SinceLine condition={condition} since={since} timeline={timeline} />
         </p>
         {!holds && <NextSteps steps={next.filter(isApplicable)} />}
         {shown.length > 0 && (
@@ -158,16 +157,21 @@ function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
   );
 }
 
-function SinceLine({ step, timeline }: { readonly step: number | null; readonly timeline: Timeline }) {
+function SinceLine({ condition, since, timeline }: Omit<Props, 'isApplicable'>) {
   const texts = useFeatureTexts(getWhyNotTexts);
   const name = useHostNamer();
   const { whyNot, inspector } = texts;
-  if (step === null) return <span className="whynot-since insp-note">{whyNot.searching}</span>;
+
+  const id = getConditionId(condition);
+  const step = since.found.get(id);
+  if (step === undefined) return <span className="whynot-since insp-note">{whyNot.searching}</span>;
+
+  const label = since.untraced.has(id) ? whyNot.atLeastSince : whyNot.since;
   const where =
     step === 0 ? whyNot.start : inspector.eventNumber(step, formatStepPosition(timeline, step, name, texts));
   return (
     <span className="whynot-since insp-note">
-      {whyNot.since} <Button onClick={() => appStore.getState().seekStep(step)}>{where}</Button>
+      {label} <Button onClick={() => appStore.getState().seekStep(step)}>{where}</Button>
     </span>
   );
 }

@@ -45,3 +45,21 @@ it('dates what it says about a leader from its election, not from when it was th
   const elected = timeline.laneChanges.find(({ role }) => role === 'leader')?.step ?? Number.NaN;
   expect(since.found.get('ownTermEntry server=1 index=1')).toBe(elected);
 });
+
+it('does not date a leadership from the crash that has raised the question', () => {
+  const actions = [
+    { at: 100, do: 'submit', client: 'C1', server: 'S1', command: 'set x 1' },
+    { at: 300, do: 'crash', server: 'S2' },
+  ];
+  const scenario = { raftlight: 1, servers: 3, timers: { scriptMs: { S1: [20] } }, actions };
+  const timeline = runTimeline(scenario, { atUs: 320_000 });
+  const question = { kind: 'apply', server: 2, index: 1, term: 1 } as const;
+  const answer = answerWhyNotQuestion(timeline.spec, timeline.worldAt(timeline.steps), question);
+  const since = new ConditionLastChangeFinder(timeline, timeline.steps, answer);
+  runToCompletion(since.search());
+
+  const elected = timeline.laneChanges.find(({ role }) => role === 'leader')?.step ?? Number.NaN;
+  expect(since.found.get('leads server=1')).toBe(elected);
+  expect([...since.untraced]).toContain('undisputed server=1');
+  expect([...since.untraced]).not.toContain('running server=2');
+});

@@ -13,6 +13,7 @@ const whyNot = {
   count: (unmet: number, all: number) => (unmet === 0 ? 'all met' : `${unmet} of ${all} not met`),
   nothingMissing: 'You do not have to do anything: it will happen once the pending messages and writes complete.',
   since: 'since',
+  atLeastSince: 'at least since',
   start: 'the start of the run',
   searching: 'looking back…',
   next: 'What would make it happen',

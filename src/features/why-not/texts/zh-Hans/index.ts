@@ -15,6 +15,7 @@ const whyNot: (typeof english)['whyNot'] = {
   count: (unmet, all) => (unmet === 0 ? '全部成立' : `${all} 项中 ${unmet} 项不成立`),
   nothingMissing: '没有什么可做的：正在进行的事会使它发生。',
   since: '自',
+  atLeastSince: '至少自',
   start: '运行开始',
   searching: '正在回溯…',
   next: '怎样能使它发生',
