@@ -42,7 +42,7 @@ export function describeWhyNotDetails(
   ].filter((paragraph) => paragraph !== '');
 }
 
-/** The label says what the trials have explained, where that is not the present wait. */
+/** Chooses the label for the causes. They can explain the present wait, later commands, or how a request ends. */
 function getCauseLabel({
   isAboutLaterCommands,
   waiting,

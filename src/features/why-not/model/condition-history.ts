@@ -103,8 +103,8 @@ export class ConditionLastChangeFinder {
 }
 
 /**
- * Evaluates a condition's claim in a state, independently of any question. Null for claims that only make sense within an answer,
- * such as a majority voting for a server.
+ * Evaluates a condition in a state, independently of any question. Null for claims that only make sense within an
+ * answer, such as a majority voting for a server.
  */
 function evaluateCondition(view: ClusterView, { claim, holds }: WhyNotCondition): boolean | null {
   const server = 'server' in claim && claim.server !== null ? view.server(claim.server) : null;

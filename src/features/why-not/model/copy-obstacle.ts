@@ -9,8 +9,8 @@ import type { ClusterView } from '#timeline/cluster-view.ts';
 import { findObstacle, type Obstacle } from './obstacle.ts';
 
 /**
- * Returns what keeps one server from storing or applying an entry, and what no election would change. The obstacles are
- * checked from the most permanent to the least.
+ * Returns an obstacle that keeps a server from storing or applying an entry regardless of any election, or null. The
+ * most permanent obstacles are checked first.
  */
 export function findCopyObstacle(
   moment: ObservedMoment,

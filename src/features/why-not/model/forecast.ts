@@ -175,7 +175,7 @@ export class WhyNotForecast {
     const isOnTime = succeeds && waitUs <= LONG_WAIT_US;
     if (isAboutEntry && (isOnTime || this.isPrevented)) return;
 
-    // No repair brings a server an entry that the leader lacks, and a replay would create another one at its index.
+    // If the leader lacks the entry, no repair delivers it. A replay could only create another entry at that index.
     const leader = findCurrentLeader(now.world)?.raft;
     const isAboutOneCopy = question.kind === 'store' || question.kind === 'apply';
     if (isAboutOneCopy && leader !== undefined && !hasEntry(leader.log, question)) return;

@@ -73,7 +73,10 @@ function createReachTest(question: EntryOrClientQuestion, start: World): ReachTe
   };
 }
 
-/** Another entry at the same index does not count. A snapshot hides which one it covers, so the test tracks that. */
+/**
+ * Another entry at the same index does not count. A snapshot does not show which entry it covers, so the test records
+ * the term of the entry that is committed at that index.
+ */
 function createEntryTest(question: Exclude<EntryOrClientQuestion, { kind: 'answer' }>, start: World): ReachTest {
   const { index } = question;
   const getCommittedTerm = ({ commitIndex, log }: Server): number | undefined =>

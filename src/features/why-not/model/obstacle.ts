@@ -22,7 +22,7 @@ export type Obstacle = { readonly isLasting: boolean } & TaggedUnion<
     leaderDisk: { readonly server: ServerId };
     /** The entry in question conflicts with this committed one. */
     committedRival: { readonly rival: EntryId };
-    /** No server that has the entry in question would send it to this one as a leader. */
+    /** This server is not in the configuration of any server that has the entry in question. */
     nonMember: { readonly server: ServerId };
     /** The entry in question is only on these servers, all of which have crashed or are frozen. */
     stoppedHolders: { readonly holders: readonly ServerId[] };
