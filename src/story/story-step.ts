@@ -64,7 +64,7 @@ interface Differences {
   lacks: { entries: EntrySpan };
   unsaved: { what: 'term' | 'vote' | 'log' | 'snapshot' };
   machine: { key: string; own: DifferingValue; raft: DifferingValue };
-  /** `receivers` are all the hosts whose messages of this type differ in this way. */
+  /** `receivers` lists every destination for which a message of this type has the same `change`. */
   message: {
     change: 'missing' | 'fewer' | 'extra' | 'further' | 'early' | 'held';
     receivers: readonly Address[];

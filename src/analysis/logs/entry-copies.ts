@@ -105,7 +105,7 @@ export function findEntryCopies(moment: LogMoment, { index, term }: EntryId): En
  * Returns a committed entry that rules out `entry`, if there is one. Terms never fall along a log, so a committed entry
  * of a newer term also rules out every later index.
  */
-export function findCommittedRival(moment: LogMoment, entry: EntryId): EntryCopies | null {
+export function findConflictingCommittedEntry(moment: LogMoment, entry: EntryId): EntryCopies | null {
   const { committed } = moment;
   if (committed === null) return null;
 

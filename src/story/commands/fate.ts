@@ -1,6 +1,6 @@
 import {
   type EntryCopies,
-  findCommittedRival,
+  findConflictingCommittedEntry,
   findEntryCopies,
   isCommitted,
   type LogMoment,
@@ -70,7 +70,7 @@ export function judgeCommand(timeline: Timeline, tracker: CommandTracker, step: 
     return { kind: 'committed', indexes, isKnown: commitSteps.size > 0, isErased };
   }
 
-  const rivals = entries.map((entry) => findCommittedRival(known, entry));
+  const rivals = entries.map((entry) => findConflictingCommittedEntry(known, entry));
   for (const entry of entries.filter((_, position) => rivals[position] === null).reverse()) {
     const holders = listHolders(world, entry);
     if (holders.length > 0) return { kind: 'stored', index: entry.index, holders };

@@ -9,8 +9,8 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { EmphasisJson, FocusJson, StopJson } from '#scenario/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { findNarratedSteps, type NarratedSteps } from '../narrated-steps.ts';
 import { isCut } from '../network.ts';
-import { findRecentSteps, type RecentSteps } from '../recent-steps.ts';
 import { findTrail, type MatchSearch, NO_TRAIL, type Trail } from '../trail.ts';
 import { listDecidingMessages, listDelivered } from './deciding-messages.ts';
 import { findLastActionStep, findReason, type Reason } from './reason.ts';
@@ -126,21 +126,21 @@ function listToldInFlight(
   return underWay.filter(({ sentAtUs }) => sentAtUs === timeline.index.atUs(sentStep));
 }
 
-function findToldSteps({ timeline, step, atUs, stops, topic }: MomentViewInput): RecentSteps {
+function findToldSteps({ timeline, step, atUs, stops, topic }: MomentViewInput): NarratedSteps {
   if (topic?.kind === 'run') return { sinceStep: 0 };
   // This spares fast playback the story.
   if (topic?.kind === 'nothing' && stops.length === 0) return { sinceStep: step };
-  return findRecentSteps(timeline, stops, step, atUs);
+  return findNarratedSteps(timeline, stops, step, atUs);
 }
 
-function getDefaultTopic({ spec }: Timeline, { stop, isAnswer }: RecentSteps): Topic {
+function getDefaultTopic({ spec }: Timeline, { stop, isAnswer }: NarratedSteps): Topic {
   if (stop !== undefined) return { kind: isAnswer === true ? 'answer' : 'stop', stop };
   return { kind: !isSmallProtocol(spec) && spec.recorded === undefined ? 'story' : 'event' };
 }
 
 function chooseMajorities(
   input: MomentViewInput,
-  { sinceStep, stop }: RecentSteps,
+  { sinceStep, stop }: NarratedSteps,
   topic: Topic,
   subject: Subject | null,
 ): Majorities {

@@ -168,7 +168,7 @@ export const eventSentences = {
   sessionAsked: '{who} asks {to} for a session, so that each of its commands runs only once.',
   keepAliveAsked: '{who} asks {to} to keep its session open.',
   SessionGranted: '{who} has a session. Its ID, {session}, is the index of the entry that opened it.',
-  noSessionId: 'The reply says “ok” but has no session ID, so {who} has no session.',
+  noSessionId: '{who} gets the reply “ok” without a session ID, so it has no session.',
   SessionKept: '{who} is told that session {session} is still open, because its keep-alive has been applied.',
   SessionLost: '{who} is told that session {session} has expired. The servers have forgotten that session’s requests.',
   sessionMissed: '{who} could not get a session, so it does not send the commands that were waiting for one.',

@@ -27,7 +27,7 @@ describe('a forecast about an entry', () => {
   it.each(['store', 'apply'] as const)('does not take a snapshot of another entry for it: %s', (kind) => {
     const answer = tellAnswer({ seed: 411_059, steps: 676 }, { kind, server: 3, index: 8, term: 3 });
 
-    expect(answer).toContain('The entry conflicts with entry 5 from term 4, which is committed.');
+    expect(answer).toContain('Entry 5 from term 4 is already committed, and this entry conflicts with it.');
     expect(answer).not.toMatch(/will (apply|get) the entry/);
   });
 });
@@ -37,7 +37,7 @@ describe('a server outside the configuration', () => {
     const answer = tellAnswer({ seed: 520_026, steps: 757 }, { kind: 'store', server: 2, index: 6, term: 1 });
 
     expect(answer).toContain('S2 is not in the configuration of any server that has the entry.');
-    expect(answer).toContain('What holds up new commands: No server is getting replies from a majority.');
+    expect(answer).toContain('Why new commands have trouble: No server is getting replies from a majority.');
   });
 
   it('is told as such although it is frozen too', () => {
@@ -60,6 +60,6 @@ it('does not blame partitions before the first one', () => {
 
 it('says that a setting explains how a request ends, and not why it waits', () => {
   expect(tellAnswer({ seed: 523_001, steps: 645 }, { kind: 'answer', client: 101, request: 9 })).toContain(
-    'Why the request will end without a result: The scenario sets sessionLimit to 1',
+    'Why the client will get no result: The scenario sets sessionLimit to 1',
   );
 });

@@ -370,7 +370,7 @@ describe('an answer to “Why not?”', () => {
       ];
       const more = { servers, timers: {}, actions: crash(1, 'S3') };
       expect(tellAnswer(more, 5000, { kind: 'apply', server: 2, index: 3, term: 2 })).toBe(
-        'S2 has not applied index 3. The entry conflicts with entry 2 from term 3, which is committed.',
+        'S2 has not applied index 3. Entry 2 from term 3 is already committed, and this entry conflicts with it.',
       );
     });
   });

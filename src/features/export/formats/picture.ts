@@ -19,7 +19,7 @@ import { buildSpaceTimeFigure } from '#picture/space-time/diagram.ts';
 import { buildStoryFigure } from '#picture/story/export.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
 import { deriveMomentView, type MomentView } from '#story/moment/moment-view.ts';
-import { findRecentSteps } from '#story/recent-steps.ts';
+import { findNarratedSteps } from '#story/narrated-steps.ts';
 import { dependsOnDurations } from '#timeline/history/periods.ts';
 import { buildLogAnswerFigure } from './log-answer.ts';
 import { toMarkdownEventTable, toMermaidSequenceDiagram } from './sequence.ts';
@@ -56,7 +56,7 @@ export type ExportViewName = keyof typeof EXPORT_VIEWS;
 function listKeptMessages({ timeline, stops, step, atUs }: FigureInput): FigureInput['keptMessages'] {
   if (!dependsOnDurations(timeline.spec)) return undefined;
 
-  const focus = findRecentSteps(timeline, stops, step, atUs).stop?.focus;
+  const focus = findNarratedSteps(timeline, stops, step, atUs).stop?.focus;
   if (focus?.view !== 'spacetime') return undefined;
   return (focus.messages ?? []).flatMap((name) => parseMessageRef(name) ?? []);
 }

@@ -35,7 +35,7 @@ function indexConditions({ conditions }: WhyNotAnswer): ConditionsById {
 export class ConditionLastChangeFinder {
   /** The step of each condition's last change, by condition ID. 0 is the start of the run. */
   readonly found = new Map<string, number>();
-  /** The conditions that earlier answers lack. They may have been the same before their step in `found`. */
+  /** IDs whose search ended because the condition was absent from an earlier answer. The real change may be earlier. */
   readonly untraced = new Set<string>();
   private readonly timeline: Timeline;
   private readonly question: WhyNotQuestion;
@@ -75,7 +75,7 @@ export class ConditionLastChangeFinder {
         then ??= indexConditions(answerWhyNotQuestion(spec, world, this.question));
         const earlier = then.get(id);
         if (earlier === undefined) this.untraced.add(id);
-        // What would have been so once a server was elected did not yet hold.
+        // A condition that was evaluated for a hypothetical leader is not comparable with one about the actual leader.
         if (earlier !== undefined && earlier.onceLeader === now?.onceLeader) held = earlier.holds;
       }
       if (held !== now?.holds || namesOtherEntry(view, now.claim)) this.resolve(id, this.from);

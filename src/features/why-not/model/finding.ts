@@ -15,12 +15,12 @@ import { leaderCommitConditions, nextEntryStoredCondition } from '#languages/dri
 import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findCopyObstacle } from './copy-obstacle.ts';
 import { type ClusterFacts, getClusterFacts } from './facts.ts';
 import type { WhyNotForecast } from './forecast.ts';
 import { findElectionObstacle, findObstacle, type Obstacle } from './obstacle.ts';
 import { WATCHED_UNITS } from './service.ts';
 import { toSteadyState, withImmediateActions } from './steady-state.ts';
+import { findStoreOrApplyObstacle } from './store-or-apply-obstacle.ts';
 import { listStuckFollowers, type StuckFollower } from './stuck-followers.ts';
 import { leaveScript } from './trial-start.ts';
 import { listUnservedCommands } from './unserved.ts';
@@ -87,9 +87,10 @@ function findHoldup(
   const obstacle = (entry && findAuthorObstacle(view, entry)) ?? findObstacle(view, conditions);
   if (obstacle === null && question.kind === 'answer') return findClusterHoldup(view, question.client);
 
-  const isAboutOneCopy = question.kind === 'store' || question.kind === 'apply';
+  const isStoreOrApply = question.kind === 'store' || question.kind === 'apply';
   const leaderLacksEntry = obstacle?.kind === 'condition' && obstacle.condition.claim.key === 'holdsEntry';
-  if (isAboutOneCopy && !leaderLacksEntry) return { obstacle: findCopyObstacle(moment, view, question) ?? obstacle };
+  if (isStoreOrApply && !leaderLacksEntry)
+    return { obstacle: findStoreOrApplyObstacle(moment, view, question) ?? obstacle };
   return { obstacle };
 }
 

@@ -177,8 +177,8 @@ export class WhyNotForecast {
 
     // If the leader lacks the entry, no repair delivers it. A replay could only create another entry at that index.
     const leader = findCurrentLeader(now.world)?.raft;
-    const isAboutOneCopy = question.kind === 'store' || question.kind === 'apply';
-    if (isAboutOneCopy && leader !== undefined && !hasEntry(leader.log, question)) return;
+    const isStoreOrApply = question.kind === 'store' || question.kind === 'apply';
+    if (isStoreOrApply && leader !== undefined && !hasEntry(leader.log, question)) return;
 
     const toSteady = (start: TrialStartState): TrialStartState =>
       withFailingCommands(start, toSteadyState(start, start.world.nowUs + TRIAL_UNITS * unitUs), unitUs);

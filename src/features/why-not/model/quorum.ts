@@ -43,7 +43,7 @@ export function summarizeQuorum(view: ClusterView, { claim, parts }: WhyNotCondi
   const missing = filterUnmetConditions(parts).map((part) => {
     const server = getVoter(part.claim);
     const reason = findAbsenceReason(view, part);
-    // A voter that has refused is not awaited, even if it would agree now.
+    // The candidate is not waiting for a voter that has already refused, even if that voter would agree now.
     return { server, reason: reason === 'awaited' && refusers.includes(server) ? 'refused' : reason };
   });
   const groupBy = (reasons: readonly AbsenceReason[]): Absence[] =>

@@ -95,7 +95,7 @@ const rules = {
   termCommitted:
     '{server} may answer a read only after committing an entry in its own term {term}, and it has not done so yet.',
   told: '{server} applies only what it knows to be committed, and {leader} has yet to tell it about index {index}.',
-  committedRival: 'The entry conflicts with entry {index} from term {term}, which is committed.',
+  committedRival: 'Entry {index} from term {term} is already committed, and this entry conflicts with it.',
   nonMember: '{server} is not in the configuration of any server that has the entry.',
   stoppedHolders: 'The entry is only on {names}, which {count:is|are} not running.',
   appliesAgain: '{server} has crashed, so even if it applied the entry before, it has to do so again after a restart.',

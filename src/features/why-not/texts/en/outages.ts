@@ -100,8 +100,8 @@ const causes = {
   messagesHeld: 'Every message is held until somebody delivers it.',
   unexplained: 'No trial run identified a fault, rule or setting as the cause.',
   found: 'Cause: {causes}',
-  foundForLater: 'What holds up new commands: {causes}',
-  foundForEnding: 'Why the request will end without a result: {causes}',
+  foundForLater: 'Why new commands have trouble: {causes}',
+  foundForEnding: 'Why the client will get no result: {causes}',
   unsteadyOn:
     'A message can take {slowestUs} on {connections}, and the shortest election timeout is {electionTimeoutUs}.',
   latency: 'A message between the servers can take {slowestUs}.',

@@ -1,4 +1,4 @@
-import { type EntryId, findCommittedRival, findEntryCopies } from '#analysis/logs/entry-copies.ts';
+import { type EntryId, findConflictingCommittedEntry, findEntryCopies } from '#analysis/logs/entry-copies.ts';
 import { isCommitSafe } from '#analysis/logs/entry-verdict.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ObservedMoment } from '#languages/driver/model/observed-moment.ts';
@@ -12,7 +12,7 @@ import { findObstacle, type Obstacle } from './obstacle.ts';
  * Returns an obstacle that keeps a server from storing or applying an entry regardless of any election, or null. The
  * most permanent obstacles are checked first.
  */
-export function findCopyObstacle(
+export function findStoreOrApplyObstacle(
   moment: ObservedMoment,
   view: ClusterView,
   question: EntryId & { readonly server: ServerId },
@@ -22,7 +22,7 @@ export function findCopyObstacle(
 
   // Under a wrong rule, a committed entry can still be replaced.
   const isCommitFinal = isCommitSafe(moment.spec) && moment.violations.length === 0;
-  const rival = isCommitFinal ? findCommittedRival(moment, question) : null;
+  const rival = isCommitFinal ? findConflictingCommittedEntry(moment, question) : null;
   if (rival !== null) return { kind: 'committedRival', rival, isLasting: true };
 
   const exclusion = findExclusion(view, server, holders);

@@ -8,7 +8,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { findHeadline } from './headlines.ts';
 
 /** The part of a run that the text at a moment tells of. The picture keeps what has happened in it. */
-export interface RecentSteps {
+export interface NarratedSteps {
   /** The last step before that part. */
   readonly sinceStep: number;
   /** The stop that is at this step, or whose question is answered at it. */
@@ -31,12 +31,12 @@ function getFinder(timeline: Timeline, stops: readonly StopJson[]): StopFinder {
  * Returns the steps since the previous stop, or else those of the script's line, or else those of the headline.
  * Several stops can lie between two steps, and those after `atUs` do not count.
  */
-export function findRecentSteps(
+export function findNarratedSteps(
   timeline: Timeline,
   stops: readonly StopJson[],
   step: number,
   atUs = Infinity,
-): RecentSteps {
+): NarratedSteps {
   const { spec } = timeline;
   const positions = stops.length === 0 ? [] : getFinder(timeline, stops).all();
   const here = positions
