@@ -26,3 +26,17 @@ test('the row of actions adapts to its own width, and stays on one line down to 
     expect.soft(faulty, `at ${width} px`).toEqual([]);
   }
 });
+
+test('no action is cut off in the debugger’s pane on a wide screen', async ({ page }) => {
+  await page.setViewportSize({ width: 1700, height: 1080 });
+  await openFirstVisit(page);
+  await page.getByRole('button', { name: en.topbar.debug, exact: true }).click();
+  await expect(page.locator('.live-wide.frame')).toBeVisible();
+
+  const cutOff = await page
+    .locator('.action-bar span')
+    .evaluateAll((labels) =>
+      labels.filter((label) => label.scrollWidth > label.clientWidth).map((label) => label.textContent),
+    );
+  expect(cutOff).toEqual([]);
+});
