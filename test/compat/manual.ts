@@ -65,6 +65,8 @@ function shortened(args: readonly string[]): string[] {
 function manualCommands(release: string): string[][] {
   const lines = manualBlocks(release)
     .filter(({ language, text }) => language === 'sh' || text.startsWith('$ '))
+    // Such a block needs a trace from the reader's own Raft.
+    .filter(({ text }) => !text.includes('RAFT_TRACE='))
     .flatMap(({ text }) => [
       ...text.matchAll(/^(?:\$ )?(?:(?:npx )?raftlight|npm run --silent sim --) (.*?)(?: +#.*)?$/gm),
     ]);

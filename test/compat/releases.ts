@@ -20,6 +20,7 @@ export const RELEASES = [
   'fa0a7893',
   '4eb6c184',
   '6831a7f1',
+  '941c5397f',
 ];
 
 /** Returns whether a release is `first` or a later one. */
