@@ -34,7 +34,7 @@ interface Messages {
     /** The prevLogIndex of the request. By it the leader recognizes an old rejection. */
     prevLogIndex: number;
     conflict: ConflictHint | null;
-    /** The round of the request, echoed back. */
+    /** The round of the request, echoed back unless the request is of an older term. */
     round?: number | undefined;
     /** The sender's disk was emptied: what it acknowledged before is gone. */
     logLost?: true | undefined;

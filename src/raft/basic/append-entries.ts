@@ -53,7 +53,8 @@ export function sendAppendEntries(turn: LeaderTurn, follower: ServerId, entries:
 export function appendEntriesReceived(turn: Turn, from: ServerId, request: AppendEntriesRequest): void {
   adoptNewerTerm(turn, request);
   if (isStaleRequest(turn, from, request.term)) {
-    answer(turn, from, request, false, null);
+    // The reply carries the current term, in which the request's round would pass for a different round.
+    answer(turn, from, { ...request, round: undefined }, false, null);
     return;
   }
   followLeader(turn, request);

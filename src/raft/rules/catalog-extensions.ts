@@ -300,7 +300,7 @@ export const EXTENSION_RULES = {
   /**
    * With `readIndex`, a leader must first have committed an entry from its own term. It records its commit index and
    * waits for a majority to acknowledge a new round of AppendEntries. It answers the read once it has applied the
-   * recorded index. One round can serve many reads.
+   * recorded index. One round can serve many reads. The reply to a request from an older term acknowledges no round.
    */
   readIndexRule: ['P130', '§6.4'],
   /**

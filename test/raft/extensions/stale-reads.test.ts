@@ -3,8 +3,9 @@ import { formatOperation } from '#engine/cluster/command-text.ts';
 import { buildClientHistory } from '#engine/safety/history.ts';
 import { checkLinearizable } from '#engine/safety/linearizability.ts';
 import type { ReadMode } from '#raft/command.ts';
+import { set } from '../support.ts';
 import { CLIENT, type ClusterOptions, type TestCluster } from '../test-cluster.ts';
-import { deposedS1, ledWithX, readOutcomes } from './reads-support.ts';
+import { deposedS1, ledWithX, manualWithX, readOutcomes } from './reads-support.ts';
 
 /** Returns the linearizability verdict on everything that the client saw, including permitted stale reads. */
 function verdictOn(stage: TestCluster) {
@@ -97,4 +98,26 @@ describe('commandRunsTwice', () => {
     expect(readOutcomes(stage)).toContainEqual(['ok', 5, 'readIndex']);
     expect(stage.violations).toEqual([]);
   });
+});
+
+test('readIndexRule: the rejection of a request from an older term confirms no round of the present one', () => {
+  const stage = manualWithX({ raft: { reads: 'readIndex' } });
+  const readAndSettle = () => stage.read(1).settle(1, 2, 3, CLIENT);
+  readAndSettle();
+  readAndSettle();
+  stage.heartbeat(1).drop(1, 3);
+  const [late] = stage.between(1, 2);
+  expect(late.message).toMatchObject({ term: 1, round: 2 });
+
+  // S1 wins term 2 and begins its first round, with S3 alone.
+  stage.reboot(1).elect(1, 3).settle(1, 3);
+  for (const message of stage.between(1, 2).slice(1).reverse()) stage.act({ do: 'deliver', message });
+  stage.read(1).deliver(CLIENT, 1).act({ do: 'deliver', message: late }).settle(1, 2, 3, CLIENT);
+
+  stage.partition([1], [2, 3]).elect(2, 3).command(2, set('x', 9)).settle(2, 3, CLIENT);
+  const answered = stage.finished.length;
+  stage.read(1).settle(1, CLIENT);
+
+  expect(stage.broken).toEqual([]);
+  expect(stage.finished).toHaveLength(answered);
 });
