@@ -1,4 +1,5 @@
 import type { ServerId } from '../configuration.ts';
+import { staysBoundByLease } from '../extensions/contact.ts';
 import { abandonChange } from '../extensions/latest-configuration.ts';
 import { considerSnapshot, dropPartial } from '../extensions/snapshots.ts';
 import type { Message, PreVoteRequest } from '../messages.ts';
@@ -26,7 +27,7 @@ export function adoptNewerTerm(turn: Turn, message: Exclude<Message, PreVoteRequ
   next.votedFor = null;
   if (next.mayVote !== 'onceCaughtUp') next.mayVote = 'always';
   next.leaderId = null;
-  next.heardLeaderUs = null;
+  if (!staysBoundByLease(turn, message)) next.heardLeaderUs = null;
   if (next.partial !== null) dropPartial(turn);
 
   note(turn, () => ({ type: 'TermChanged', from: currentTerm, to: message.term, decision }));

@@ -1,7 +1,7 @@
 import { replacedAt } from '#base/arrays.ts';
 import { becomeFollower } from '../basic/all-servers.ts';
 import { majorityOf, type ServerId } from '../configuration.ts';
-import type { AppendEntriesResponse, RequestVoteRequest } from '../messages.ts';
+import type { AppendEntriesResponse, Message, RequestVoteRequest } from '../messages.ts';
 import { cloneServer, type Leader, type Server } from '../server.ts';
 import type { RaftConfig } from '../switches.ts';
 import type { LeaderTurn } from '../turn.ts';
@@ -165,6 +165,16 @@ function extendLease(turn: Turn, rounds: Rounds): Rounds {
     note(turn, () => ({ type: 'LeaseGained', round: rounds.started, untilUs: leaseUntilUs }));
   }
   return { ...rounds, leaseUntilUs };
+}
+
+/**
+ * Whether the old leader's lease may still rely on a server that learns of a newer term, for example from a late reply.
+ * A vote request with a newer term only gets past stickiness if the leader has given up its lease, or if it has expired.
+ */
+export function staysBoundByLease(turn: Turn, message: Message): boolean {
+  const { server, config } = turn;
+  if (!keepsLease(config) || server.heardLeaderUs === null || message.type === 'RequestVoteRequest') return false;
+  return turn.localUs - server.heardLeaderUs < config.electionTimeoutUs;
 }
 
 /**

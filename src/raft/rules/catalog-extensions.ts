@@ -61,7 +61,8 @@ export const EXTENSION_RULES = {
   stickinessIgnoresLog: ['P77', '§4.2.3, figure 4.7'],
   /**
    * A server can vote immediately if it has not heard from a leader since it started or entered its current term. With
-   * leases, a restarted server first waits for one election timeout.
+   * leases, a restarted server first waits for one election timeout, and a newer term frees a server early only through
+   * a transfer.
    */
   voteWithoutLeader: ['P78', 'etcd'],
   /**

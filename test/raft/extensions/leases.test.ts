@@ -3,6 +3,7 @@ import { ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { rememberStart } from '#raft/extensions/contact.ts';
 import type { Leader } from '#raft/server.ts';
 import {
+  append,
   appendSuccess,
   baseSettings,
   deepFreeze,
@@ -12,6 +13,7 @@ import {
   receive,
   requestVote,
   set,
+  vote,
 } from '../support.ts';
 import { CLIENT, type TestCluster } from '../test-cluster.ts';
 import { leaseSettings, ledWithX, MS, readOutcomes, receiveRead, servesRead } from './reads-support.ts';
@@ -140,5 +142,27 @@ describe('leases', () => {
     const asks = requestVote({ term: 3, candidateId: 2, lastLogIndex: 9, lastLogTerm: 9 });
     const ready = rememberStart(back, 0, config);
     expect(receive(ready, 2, asks, config, 150).server.votedFor).toBe(2);
+  });
+});
+
+describe('a follower that a lease relies on', () => {
+  const promised = receive(follower({ id: 3 }), 1, append({ leader: 1 }), leaseSettings, 100).server;
+  const request = requestVote({ term: 3 });
+
+  test('leaseRule: ignores candidates for an election timeout, even if a late reply raises its term', () => {
+    const raised = receive(promised, 2, vote(2, false), leaseSettings, 120).server;
+    expect(raised.currentTerm).toBe(2);
+
+    expect(receive(raised, 2, request, leaseSettings, 249).server).toBe(raised);
+    expect(receive(raised, 2, request, leaseSettings, 250).server.votedFor).toBe(2);
+  });
+
+  test('voteWithoutLeader: is free after a transfer, and in a newer term if there are no leases', () => {
+    const transferred = receive(promised, 2, requestVote({ term: 2, byTransfer: true }), leaseSettings, 120).server;
+    expect(receive(transferred, 2, request, leaseSettings, 130).server.currentTerm).toBe(3);
+
+    const withoutLeases = { ...baseSettings, stickiness: true };
+    const raised = receive(promised, 2, vote(2, false), withoutLeases, 120).server;
+    expect(receive(raised, 2, request, withoutLeases, 130).server.votedFor).toBe(2);
   });
 });
