@@ -19,6 +19,7 @@ import { decideBy, isLeaderTurn, note, replaceByCopy, type Turn } from '../turn.
 import { remembersAnswers } from './contact.ts';
 import { replaceLog } from './latest-configuration.ts';
 import type { CatchUp, PendingChange } from './state.ts';
+import { mayObeyTimeoutNow } from './transfer.ts';
 
 /** Changes of the configuration (chapter 4): one voter at a time, or any through a joint configuration. */
 
@@ -235,9 +236,12 @@ function withNewFollowers(turn: Turn, leader: Leader, newcomers: readonly Server
   next.matchIndex = withAll(leader.matchIndex, newcomers, 0);
   next.awaiting = withAll(leader.awaiting, newcomers, 0);
   next.heardUs = withAll(leader.heardUs, newcomers, heardUs);
-  next.obeysBelow = withAll(leader.obeysBelow, newcomers, 0);
   next.inFlight = leader.inFlight.map((underWay, id) => (newcomers.includes(id) ? null : underWay));
   next.installing = leader.installing.map((position, id) => (newcomers.includes(id) ? null : (position ?? null)));
+
+  // A TimeoutNow may still be on its way, and must go on suspending the lease.
+  const withoutOrder = newcomers.filter((id) => !mayObeyTimeoutNow(leader, id));
+  next.obeysBelow = withAll(leader.obeysBelow, withoutOrder, 0);
   return next;
 }
 

@@ -113,6 +113,10 @@ export function refusesWhileTransferring(turn: Turn, leader: Leader, tag: Reques
  * then. This holds during a transfer, and for a server that was sent TimeoutNow and is not known to have stored
  * anything since. During that time the leader's lease is invalid.
  */
-export function mayBeReplacedByOrder({ transfer, obeysBelow, matchIndex }: Leader): boolean {
-  return transfer !== null || obeysBelow.some((below, id) => (matchIndex[id] ?? 0) < below);
+export function mayBeReplacedByOrder(leader: Leader): boolean {
+  return leader.transfer !== null || leader.obeysBelow.some((_, id) => mayObeyTimeoutNow(leader, id));
+}
+
+export function mayObeyTimeoutNow({ obeysBelow, matchIndex }: Leader, id: ServerId): boolean {
+  return (matchIndex[id] ?? 0) < (obeysBelow[id] ?? 0);
 }

@@ -7,6 +7,7 @@ import type { Leader, Server } from '#raft/server.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import {
   append,
+  appendFailure,
   appendSuccess,
   baseSettings,
   candidate,
@@ -383,5 +384,28 @@ describe('the target of a transfer', () => {
     // A transfer in which no TimeoutNow was sent suspends the lease only while it lasts.
     expect(mayBeReplacedByOrder(order(uneven, 3).server as Leader)).toBe(true);
     expect(mayBeReplacedByOrder(order(order(uneven, 3).server, 1).server as Leader)).toBe(false);
+  });
+});
+
+describe('a lease after an aborted transfer', () => {
+  const told = order(leader({ log: [1], commit: 1, match: [1, 1, 1] }), 3).server;
+  const aborted = order(told, 1).server;
+
+  test('staleTimeoutNowRule: stays suspended if the target reports a lost log', () => {
+    const { server } = receive(aborted, 3, { ...appendFailure(1, 1), logLost: true }, transferSettings);
+    const caughtUp = receive(server, 3, appendSuccess(1, 1), transferSettings).server;
+
+    expect(mayBeReplacedByOrder(caughtUp as Leader)).toBe(true);
+  });
+
+  test('staleTimeoutNowRule: stays suspended if the target is removed and added again without hearing of it', () => {
+    const stage = manualWithLeader({ raft: { membership: 'single' } })
+      .transfer(1, 3)
+      .transfer(1, 1);
+    stage.change(1, { kind: 'removeServer', server: 3 }).settle(1, 2);
+    stage.change(1, { kind: 'addServer', server: 3 }).settle(1, 2);
+
+    expect(mayBeReplacedByOrder(stage.raft(1) as Leader)).toBe(true);
+    expect(stage.deliver(1, 3, 'TimeoutNowRequest').raft(3).role).toBe('candidate');
   });
 });
