@@ -1,8 +1,9 @@
 import type { WriteCompleted } from '../inputs-and-effects.ts';
 import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '../messages.ts';
 import type { Decision } from '../rules.ts';
-import type { Leader, Server } from '../server.ts';
+import type { Candidate, Leader, Server } from '../server.ts';
 import { decideBy, note, recordsDecisions, replaceByCopy, type Turn } from '../turn.ts';
+import { keepsLease } from './contact.ts';
 import { mayVoteToTerm, type SupersededEntries } from './state.ts';
 
 /** A server's own disk: how far the log is known to be on it, and what a server must not do after its disk was emptied. */
@@ -35,6 +36,15 @@ export function entriesDurable(turn: Turn, write: WriteCompleted): void {
 
   if (!decision.outcome) note(turn, () => ({ type: 'WriteSuperseded', lastIndex, decision }));
   else if (counts || isOver) note(turn, () => ({ type: 'EntriesDurable', lastIndex, decision }));
+}
+
+/**
+ * Whether vote requests leave while the candidate's new term is still being written. With leases, those of a transfer
+ * must not: after a crash the target could follow the old leader again and let it resume its lease, while a request
+ * that overrides stickiness is still on its way.
+ */
+export function asksWhileWriting({ config }: Turn, { byTransfer }: Candidate): boolean {
+  return config.overlapVoteWrite && !(byTransfer && keepsLease(config));
 }
 
 /** Whether a heartbeat leaves without the entries that the leader's disk is still writing. */

@@ -16,7 +16,7 @@ import {
   vote,
 } from '../support.ts';
 import { CLIENT, type TestCluster } from '../test-cluster.ts';
-import { leaseSettings, ledWithX, MS, readOutcomes, receiveRead, servesRead } from './reads-support.ts';
+import { leaseSettings, ledWithX, MS, manualWithX, readOutcomes, receiveRead, servesRead } from './reads-support.ts';
 
 describe('leases', () => {
   const config = leaseSettings;
@@ -165,4 +165,16 @@ describe('a follower that a lease relies on', () => {
     const raised = receive(promised, 2, vote(2, false), withoutLeases, 120).server;
     expect(receive(raised, 2, request, withoutLeases, 130).server.votedFor).toBe(2);
   });
+});
+
+test('transferVoteRequest: with leases, the target asks for votes only once its new term is durable', () => {
+  const raft = { reads: 'lease', stickiness: true, leadershipTransfer: true, overlapVoteWrite: true } as const;
+  const stage = manualWithX({ raft }).act({ do: 'setDisk', server: 2, speed: 'hangs' });
+
+  stage.transfer(1, 2).deliver(1, 2);
+  expect(stage.raft(2).role).toBe('candidate');
+  expect(stage.between(2, 3)).toEqual([]);
+
+  stage.act({ do: 'setDisk', server: 2, speed: null }).until(1);
+  expect(stage.between(2, 3)).toMatchObject([{ message: { type: 'RequestVoteRequest', byTransfer: true } }]);
 });
