@@ -371,13 +371,15 @@ export class Simulation<State, Disk, Message, Note, Order>
     this.stepHost(address, { type: 'Written', disk: persisted, localUs, step: this.step });
   }
 
-  /** Starts a write. Returns the written state if the disk has no latency, and null if the write is pending. */
+  /** Starts a write. Returns the written state if it completes at once, and null if the write is pending. */
   private persist(address: Address, joins: boolean, contents: Disk | undefined): Disk | null {
     const index = this.indexOf(address);
     const host = this.host(address);
     const disk = contents ?? this.protocol.getDurableState(host.state);
     const speed = getDiskSpeed(this, host);
-    if (speed !== 'hangs' && speed.highUs === 0 && speed.slow === undefined) {
+    const isInstant = speed !== 'hangs' && speed.highUs === 0 && speed.slow === undefined;
+    // Writes from before the disk became instant may still be pending, and would overwrite this one.
+    if (isInstant && host.writes.length === 0) {
       this.replace(host).disk = disk;
       return disk;
     }

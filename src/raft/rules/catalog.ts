@@ -33,8 +33,8 @@ const BASIC_RULES = {
    */
   writeBeforeReply: ['P5', 'figure 3.1, §3.8'],
   /**
-   * A disk write takes time, and a few writes take much longer than most. A reply that depends on a write needs at
-   * least two one-way latencies and one write.
+   * A disk write takes time, and a few writes take much longer than most. Writes complete in the order in which they
+   * began. A reply that depends on a write needs at least two one-way latencies and one write.
    */
   diskLatency: ['P6', '§3.9, §10.2'],
   /**

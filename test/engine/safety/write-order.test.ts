@@ -1,3 +1,4 @@
+import { manualCluster, type TestCluster } from '../../raft/test-cluster.ts';
 import { expect, test } from 'vitest';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
@@ -20,4 +21,24 @@ test('a write that completes during a pause is handled once, when the server res
   expect(host.writes).toEqual([]);
   expect(host.disk?.currentTerm).toBe(1);
   expect(host.state.kind === 'server' && host.state.raft.role).toBe('leader');
+});
+
+/** Returns the last index on S1's disk after each of its writes. */
+function listDurableIndexes(stage: TestCluster): number[] {
+  const run = openClusterRun(stage.spec);
+  const indexes: number[] = [];
+  while (run.advance(stage.run.nowUs)) {
+    const { before, after } = run.record;
+    if (after?.address === 1 && after.disk !== before?.disk) indexes.push(after.disk.log.lastIndex);
+  }
+  return indexes;
+}
+
+test('a write to an instant disk waits for the writes before it', () => {
+  const stage = manualCluster({ servers: 1 }).timeOut(1);
+  stage.act({ do: 'setDisk', server: 1, speed: 'hangs' }).command(1);
+  stage.act({ do: 'setDisk', server: 1, speed: null }).command(1).until(1);
+
+  expect(listDurableIndexes(stage)).toEqual([1, 2, 3]);
+  expect(stage.broken).toEqual([]);
 });
