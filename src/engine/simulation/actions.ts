@@ -2,7 +2,7 @@ import { replacedAt } from '#base/arrays.ts';
 import { assertNever, at } from '#base/assert.ts';
 import { getChoiceTime, isSameMessage, isStepChoice, runChosenStep } from './choice.ts';
 import { clockWithRate, getClockRate, readClockAt } from './clock.ts';
-import { setDiskSpeed } from './disk.ts';
+import { rescheduleWrite, setDiskSpeed } from './disk.ts';
 import { refToSendEvent } from './events.ts';
 import { IGNORED_REASONS, type IgnoredReason } from './ignored-reasons.ts';
 import { addServerToNetwork, targetsUnknownServer } from './join.ts';
@@ -228,17 +228,17 @@ function resume<State, Disk, Message, Note, Order>(
   sim.emit(server, { type: 'Resumed' }, []);
   sim.timers.resume(sim.timerIndex(server, 0), host);
 
-  // Pending writes are copied with a new due time below. The queue and the host identify a write by reference, so both
-  // must get the same copy.
-  let { writes } = host;
   for (const item of host.inbox) {
-    const due =
-      item.kind === 'envelope' && item.from === server
-        ? resumeUnsent(item, sim.nowUs)
-        : { ...item, dueAtUs: sim.nowUs };
-    sim.queue.push(due);
-    if (due.kind === 'write') writes = writes.map((other) => (other === item ? due : other));
+    if (item.kind === 'write') continue;
+    sim.queue.push(item.from === server ? resumeUnsent(item, sim.nowUs) : { ...item, dueAtUs: sim.nowUs });
   }
+
+  // The writes that waited complete now. A later write may be overdue, and must not overtake them.
+  const hasWaitingWrite = host.inbox.some(({ kind }) => kind === 'write');
+  const writes = host.writes.map((write) => {
+    const isDue = host.inbox.includes(write) || (hasWaitingWrite && write.dueAtUs < sim.nowUs);
+    return isDue ? rescheduleWrite(sim, write, sim.nowUs) : write;
+  });
 
   sim.replace({ ...host, paused: false, writes, inbox: [] });
 }

@@ -62,14 +62,22 @@ export function setDiskSpeed<State, Disk, Message, Note, Order>(
     const restartedUs = earliestUs + sampleWriteLatencyUs(sim.settings.seed, speed, server, write.ordinal);
     const dueAtUs = speed === 'hangs' ? Infinity : clamp(write.dueAtUs, earliestUs, restartedUs);
     earliestUs = dueAtUs;
-
-    const changed = { ...write, dueAtUs };
-    sim.queue.removeWhere((item) => item === write);
-    sim.queue.push(changed);
-    return changed;
+    return rescheduleWrite(sim, write, dueAtUs);
   });
 
   sim.replace({ ...host, writes });
+}
+
+/** Queues a copy of the write for a new time. The host must get that copy too: a write is identified by reference. */
+export function rescheduleWrite<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  write: PendingWrite<Disk, Message>,
+  dueAtUs: number,
+): PendingWrite<Disk, Message> {
+  const changed = { ...write, dueAtUs };
+  sim.queue.removeWhere((item) => item === write);
+  sim.queue.push(changed);
+  return changed;
 }
 
 /** Samples the duration of a write. Whether it is a slow write is decided by a separate random value. */

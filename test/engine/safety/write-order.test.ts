@@ -1,7 +1,7 @@
-import { manualCluster, type TestCluster } from '../../raft/test-cluster.ts';
 import { expect, test } from 'vitest';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { CLIENT, manualCluster, type TestCluster } from '../../raft/test-cluster.ts';
 import { actionAtMs, createTestSpec } from './spec.ts';
 
 // Found by swarm seed 299: a write that completed while its server was paused was not taken off the list of writes
@@ -40,5 +40,19 @@ test('a write to an instant disk waits for the writes before it', () => {
   stage.act({ do: 'setDisk', server: 1, speed: null }).command(1).until(1);
 
   expect(listDurableIndexes(stage)).toEqual([1, 2, 3]);
+  expect(stage.broken).toEqual([]);
+});
+
+test('writes complete in order when a server resumes, even if a later one is overdue', () => {
+  const stage = manualCluster({ servers: 1, write: [10, 10], latency: [50, 50] })
+    .timeOut(1)
+    .until(20);
+  stage.command(1).command(1).act({ do: 'pause', server: 1 }).until(35);
+
+  // Choosing a later step moves the time past the second write, which stays in the queue.
+  stage.ask(1).act({ do: 'takeMessage', message: stage.between(CLIENT, 1)[0] });
+  stage.act({ do: 'resume', server: 1 }).until(200);
+
+  expect(listDurableIndexes(stage)).toEqual([0, 1, 2, 3, 4]);
   expect(stage.broken).toEqual([]);
 });
