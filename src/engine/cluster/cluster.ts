@@ -211,6 +211,11 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
         ? { ...blank, mayVote: 'onceCaughtUp' }
         : blank;
     },
+    wipedDisk: (address, switches) => {
+      const blank = createBlankDisk(spec, address);
+      const { catchUpBeforeVote } = getServerRaftConfig(spec, address, false, switches);
+      return catchUpBeforeVote ? { ...blank, mayVote: 'onceCaughtUp' } : blank;
+    },
     resolveLeader: resolveLeaderPlaceholder,
     refuseOrder: (order) => (isDecideOrder(order) ? findDecideRefusal(order) : null),
     shorten: shortenRequest,

@@ -194,8 +194,10 @@ function wipe<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   server: Address,
 ): void {
-  const disk = sim.protocol.blankDisk(server);
-  sim.replace({ ...sim.host(server), disk, state: sim.protocol.restart(server, disk) });
+  const { protocol } = sim;
+  const host = sim.host(server);
+  const disk = protocol.wipedDisk?.(server, host.switches) ?? protocol.blankDisk(server);
+  sim.replace({ ...host, disk, state: protocol.restart(server, disk) });
 }
 
 function restart<State, Disk, Message, Note, Order>(

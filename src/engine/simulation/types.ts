@@ -94,6 +94,8 @@ export interface SimProtocol<State, Disk, Message, Note, Order> {
   restart(address: Address, disk: Disk, last?: State): State;
   /** Returns the disk of a new host. */
   blankDisk(address: Address): Disk;
+  /** Returns the disk of a host that has lost its data, if that differs from a new host's. */
+  wipedDisk?(address: Address, switches: HostSwitches | null): Disk;
   /**
    * Returns the processing time before a host sends this message. A host processes one message at a time. If absent,
    * sending is instantaneous.

@@ -4,6 +4,7 @@ import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts'
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
+import { manualCluster } from '../../raft/test-cluster.ts';
 
 /** The invariants that a lost disk violates later if the server votes again immediately. */
 const FATAL: readonly InvariantName[] = ['electionSafety', 'leaderCompleteness', 'stateMachineSafety'];
@@ -39,4 +40,11 @@ test.each([8, 13, 25, 29])('a server that catches up before it votes does no har
   const spec = withLostDisks(seed);
   expect(findFatalViolations(spec, false)).not.toEqual([]);
   expect(findFatalViolations(spec, true)).toEqual([]);
+});
+
+test.each([true, false])('a wiped server follows catchUpBeforeVote as an action has set it: %s', (isOn) => {
+  const stage = manualCluster({ raft: { catchUpBeforeVote: !isOn } });
+  stage.act({ do: 'setSwitches', server: 2, switches: { catchUpBeforeVote: isOn } }).wipe(2);
+
+  expect(stage.elect(3, 2).leaders).toEqual(isOn ? [] : [3]);
 });
