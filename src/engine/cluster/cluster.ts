@@ -202,15 +202,7 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
       disk === null
         ? createClient(address)
         : withLastingOrders(createServerMember(behaviour.restart(address, disk)), last),
-    blankDisk: (address) => {
-      if (address > CLIENT_ADDRESS_BASE) return null;
-      const blank = createBlankDisk(spec, address);
-      // With `catchUpBeforeVote`, even a new server must catch up before it votes: it cannot tell its empty disk from a
-      // wiped one.
-      return getServerRaftConfig(spec, address, false).catchUpBeforeVote
-        ? { ...blank, mayVote: 'onceCaughtUp' }
-        : blank;
-    },
+    blankDisk: (address) => (address > CLIENT_ADDRESS_BASE ? null : createBlankDisk(spec, address)),
     wipedDisk: (address, switches) => {
       const blank = createBlankDisk(spec, address);
       const { catchUpBeforeVote } = getServerRaftConfig(spec, address, false, switches);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
-import { TestCluster } from '../../raft/test-cluster.ts';
+import { manualCluster, TestCluster } from '../../raft/test-cluster.ts';
 
 const raft = { membership: 'single', commitBeforeChange: true } as const;
 const timeouts = [[100], [900], [900]];
@@ -37,4 +37,11 @@ describe('a server that joins', () => {
     expect(stage.raft(1).configuration.voters).toEqual([1, 2, 3, 4]);
     expect(stage.broken).toEqual([]);
   });
+});
+
+test('with catchUpBeforeVote, a server that joins votes at once, because it has lost no disk', () => {
+  const stage = manualCluster({ servers: 1, raft: { ...raft, catchUpBeforeVote: true } }).timeOut(1);
+  stage.act({ do: 'join', server: 2 }).change(1, { kind: 'addServer', server: 2 }).dropAll().reboot(1);
+
+  expect(stage.elect(1, 2).leaders).toEqual([1]);
 });
