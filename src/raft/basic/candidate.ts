@@ -79,12 +79,17 @@ export function ownVoteDurable(turn: Turn, candidate: Candidate): void {
   countVote(turn, candidate, candidate.id, true);
 }
 
-/** Each voter counts once. */
+/** Each voter counts once. A vote replaces a refusal, which may have answered a request of an older term. */
 function countVote(turn: Turn, candidate: Candidate, voter: ServerId, granted: boolean): void {
-  if (candidate.votesGranted.includes(voter) || candidate.votesRefused.includes(voter)) return;
+  const { votesGranted, votesRefused } = candidate;
+  const hasRefused = votesRefused.includes(voter);
+  if (votesGranted.includes(voter) || (hasRefused && !granted)) return;
+
   const counted = replaceByCopy(turn, candidate);
-  if (granted) counted.votesGranted = appended(candidate.votesGranted, voter);
-  else counted.votesRefused = appended(candidate.votesRefused, voter);
+  if (granted) counted.votesGranted = appended(votesGranted, voter);
+  else counted.votesRefused = appended(votesRefused, voter);
+  if (hasRefused) counted.votesRefused = votesRefused.filter((id) => id !== voter);
+
   const configuration = turn.protocol.configurationOf(counted);
   const votes = countVotersAmong(configuration.voters, counted.votesGranted);
   const needed = majority(configuration);

@@ -128,7 +128,10 @@ const BASIC_RULES = {
    * vote again.
    */
   oneVotePerTerm: ['P22', 'figure 3.1'],
-  /** A candidate becomes leader when a majority of all voters has voted for it. Each voter counts once. */
+  /**
+   * A candidate becomes leader when a majority of all voters has voted for it. Each voter counts once, even if its
+   * refusal of an earlier request arrived first.
+   */
   electionRule: ['P23', '§3.4'],
   /** Until the election ends, a candidate keeps resending its vote request to voters that have not replied. */
   repeatVoteRequests: ['P24', '§3.3, §3.4'],

@@ -177,11 +177,20 @@ describe('election', () => {
     expect(one.server).toMatchObject({ role: 'candidate', votesGranted: [1, 2] });
     expect(receive(one.server, 2, vote(1))).toMatchObject({ server: one.server, effects: [] });
     expect(receive(one.server, 2, vote(1, false)).server).toBe(one.server);
-    // A refusal is final, and a non-voter's vote does not count.
-    const refusal = receive(one.server, 3, vote(1, false)).server;
-    expect(receive(refusal, 3, vote(1)).server).toMatchObject({ role: 'candidate', votesGranted: [1, 2] });
+    // A non-voter's vote does not count.
     expect(receive(one.server, 9, vote(1)).server.role).toBe('candidate');
     expect(receive(one.server, 3, vote(1)).server.role).toBe('leader');
+  });
+
+  test('electionRule: a vote counts even if its voter’s refusal of an older request came first', () => {
+    const stage = manualCluster({ servers: 5 }).timeOut(1).timeOut(1);
+    stage.act({ do: 'deliver', message: stage.between(1, 2)[1] }).deliver(1, 2);
+    const [granted, refused] = stage.between(2, 1);
+
+    stage.act({ do: 'deliver', message: refused });
+    expect(stage.raft(1)).toMatchObject({ currentTerm: 2, votesGranted: [1], votesRefused: [2] });
+    stage.act({ do: 'deliver', message: granted });
+    expect(stage.raft(1)).toMatchObject({ votesGranted: [1, 2], votesRefused: [] });
   });
 
   test('repeatVoteRequests: a candidate asks again those who have not answered, until the outcome', () => {

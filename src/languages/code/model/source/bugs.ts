@@ -36,7 +36,7 @@ export const BUG_PATCHES: { readonly [Name in BrokenRuleName]?: string } = {
 `,
   countRepeatedVotes: `
 - @count.repeated
-+  if voter in answered and not (voteGranted and voter in votes):  @count.repeated
++  if voter in answered and not voteGranted:                       @count.repeated
 `,
   forgetVoteOnStepDown: `
 = @stepDown.role

@@ -80,7 +80,7 @@ on RequestVoteReply(term, voteGranted):                            @voteReply el
   countVote(sender, voteGranted)                                   @voteReply.count electionRule
 
 def countVote(voter, voteGranted):                                 @count electionRule
-  if voter in answered:                                            @count.repeated
+  if voter in votes or (voter in answered and not voteGranted):    @count.repeated
     return                                                         @count.ignore *
   answered = answered + [voter]                                    @count.answered
   if voteGranted:                                                  @count.granted
