@@ -85,12 +85,17 @@ export function preVoteResponseReceived(turn: Turn, from: ServerId, response: Pr
   if (turn.server.role === 'pre-candidate') countPreVote(turn, turn.server, from, voteGranted);
 }
 
-/** Each voter counts once. */
+/** Each voter counts once. A pre-vote replaces a refusal, which may have answered an earlier poll. */
 function countPreVote(turn: Turn, asker: PreCandidate, voter: ServerId, granted: boolean): void {
-  if (asker.preVotesGranted.includes(voter) || asker.preVotesRefused.includes(voter)) return;
+  const { preVotesGranted, preVotesRefused } = asker;
+  const hasRefused = preVotesRefused.includes(voter);
+  if (preVotesGranted.includes(voter) || (hasRefused && !granted)) return;
+
   const counted = replaceByCopy(turn, asker);
-  if (granted) counted.preVotesGranted = appended(asker.preVotesGranted, voter);
-  else counted.preVotesRefused = appended(asker.preVotesRefused, voter);
+  if (granted) counted.preVotesGranted = appended(preVotesGranted, voter);
+  else counted.preVotesRefused = appended(preVotesRefused, voter);
+  if (hasRefused) counted.preVotesRefused = preVotesRefused.filter((id) => id !== voter);
+
   const configuration = turn.protocol.configurationOf(counted);
   const votes = countVotersAmong(configuration.voters, counted.preVotesGranted);
   const needed = majority(configuration);

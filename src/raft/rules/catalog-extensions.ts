@@ -17,7 +17,7 @@ export const EXTENSION_RULES = {
   isolatedServerReturns: ['P64', '§9.6'],
   /**
    * With `preVote`, a server that times out first polls the voters without changing its term. It starts an election
-   * only if a majority, itself included, would vote for it.
+   * only if a majority, itself included, would vote for it. A pre-vote replaces an earlier refusal from the same voter.
    */
   preVoteMajorityRule: ['P65', '§9.6'],
   /**

@@ -63,7 +63,7 @@ describe('asking first', () => {
     expect(again.server).toBe(one.server);
     const refused = at(one.server, preVote(2, false), 0, asking, 4);
     expect(refused.server).toMatchObject({ role: 'pre-candidate', preVotesGranted: [1, 2], preVotesRefused: [4] });
-    expect(at(refused.server, preVote(3), 0, asking, 4).server).toBe(refused.server);
+    expect(at(refused.server, preVote(2, false), 0, asking, 4).server).toBe(refused.server);
     const two = at(refused.server, preVote(3), 0, asking, 3);
     expect(two.server).toMatchObject({ role: 'candidate', currentTerm: 3, votedFor: 1 });
     expect(two.sent.map(({ to, message }) => [to, message.type, 'term' in message && message.term])).toEqual(
@@ -298,4 +298,11 @@ describe('terms', () => {
     const asker = preCandidate({ term: 3 });
     expect(at(asker, vote(3)).server).toBe(asker);
   });
+});
+
+test('preVoteMajorityRule: a pre-vote counts even if its voter’s refusal of an earlier poll came first', () => {
+  const refused = at(preCandidate({ term: 2, voters: 5 }), preVote(2, false), 0, asking, 4).server;
+  const granted = at(refused, preVote(3), 0, asking, 4).server;
+
+  expect(granted).toMatchObject({ preVotesGranted: [1, 4], preVotesRefused: [] });
 });

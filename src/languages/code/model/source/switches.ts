@@ -83,7 +83,7 @@ export const SWITCH_PATCHES = {
 +    return                                                        @preReply.ignore *
 +  countPreVote(sender, voteGranted)                               @preReply.count preVoteMajorityRule
 +def countPreVote(voter, voteGranted):                             @preCount
-+  if voter in answered:                                           @preCount.repeated
++  if voter in votes or (voter in answered and not voteGranted):   @preCount.repeated
 +    return                                                        @preCount.ignore *
 +  answered = answered + [voter]                                   @preCount.answered
 +  if voteGranted:                                                 @preCount.granted
