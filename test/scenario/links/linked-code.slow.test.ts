@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { hash64 } from '#base/hash.ts';
 import { LISTING_1 } from '#languages/code/model/packing/listing-1.ts';
 import { LISTING_2_EDITS } from '#languages/code/model/packing/listing-2.ts';
+import { LISTING_3_ROWS } from '#languages/code/model/packing/listing-3.ts';
 import { packCode, unpackCode } from '#languages/code/model/packing/packed-code.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import {
@@ -24,7 +25,16 @@ const encode = (scenario: Scenario) => encodeRunLink({ ...MOMENT, scenario, bran
 
 it('never changes a frozen listing', () => {
   expect(hash64(LISTING_1)).toBe('2977296c5028a65e');
-  expect(hash64(LISTING_2_EDITS.join('\n'))).toMatchInlineSnapshot(`"711f48a9de5919be"`);
+  expect(hash64(LISTING_2_EDITS.join('\n'))).toBe('711f48a9de5919be');
+  expect(hash64(JSON.stringify([...LISTING_3_ROWS]))).toBe('9466ee78586c1941');
+});
+
+it.each([1, 2])('restores the former countVote from listing %i', (listing) => {
+  expect(unpackCode([listing, 'p'])).toMatchObject({
+    value: expect.stringMatching(
+      /def countPreVote.*\n {2}if voter in answered:\n[^]*def countVote.*\n {2}if voter in answered:\n/,
+    ),
+  });
 });
 
 it('has frozen today’s listing under every combination of switches', () => {
@@ -44,7 +54,7 @@ it.each([[''], [RAFT_CODE.trim()], [RAFT_CODE.replaceAll('\n', '\r\n')], [`${'#\
 );
 
 it.each([
-  [[3, ''], 'newer'],
+  [[5, ''], 'newer'],
   [[1, '', 9999], 'foreign'],
   [[1, '', {}], 'foreign'],
 ])('refuses %j', (packed, error) => {

@@ -3,14 +3,17 @@ import * as v from 'valibot';
 import { fail, ok, type Result } from '#base/result.ts';
 import { LISTING_1 } from './listing-1.ts';
 import { LISTING_2_EDITS } from './listing-2.ts';
+import { LISTING_3_ROWS } from './listing-3.ts';
 
 /** A program as its difference from a frozen listing (docs/reference/links.md). The text comes back exactly. */
 
 const ROWS_1 = LISTING_1.trim().split('\n');
 const ROWS_2 = applyEdits(ROWS_1, LISTING_2_EDITS) ?? [];
 
-/** A listing's number is its position here, counting from 1. */
-const FROZEN_LISTINGS = [ROWS_1, ROWS_2];
+const toListing3 = (rows: readonly string[]): string[] => rows.map((row) => LISTING_3_ROWS.get(row) ?? row);
+
+/** A link names a listing by its position here, counting from 1. Listing 3 comes without and with snapshots. */
+const FROZEN_LISTINGS = [ROWS_1, ROWS_2, toListing3(ROWS_1), toListing3(ROWS_2)];
 
 /** The letters of `noOpOnElection`, `conflictHint`, `preVote` and `checkQuorum`. */
 const SWITCH_LETTERS = ['n', 'h', 'p', 'q'];
