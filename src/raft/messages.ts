@@ -63,7 +63,7 @@ interface Messages {
     /** lastIndex if the follower has everything that the snapshot covers, otherwise 0. */
     matchIndex: number;
   };
-  /** The leader tells the target of a transfer to start an election, if its log still ends at `lastLogIndex`. */
+  /** The leader tells the target of a transfer to start an election, unless it has appended entries after `lastLogIndex`. */
   TimeoutNowRequest: { leaderId: ServerId; lastLogIndex: number };
 }
 

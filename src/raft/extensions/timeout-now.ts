@@ -12,11 +12,15 @@ import { refusalToVote } from './disk.ts';
 export function timeoutNowReceived(turn: Turn, from: ServerId, request: TimeoutNowRequest): void {
   adoptNewerTerm(turn, request);
   const { server } = turn;
+
+  // Entries of an older term beyond the leader's log do not show that the leader has appended anything since.
+  const hasLeftovers = server.log.lastIndex > request.lastLogIndex && server.log.lastTerm < request.term;
   const stale = decideBy(turn, 'staleTimeoutNowRule', {
     requestTerm: request.term,
     currentTerm: server.currentTerm,
     leaderLastLogIndex: request.lastLogIndex,
     lastLogIndex: server.log.lastIndex,
+    ...(hasLeftovers && { hasLeftovers }),
   });
   const able = decideBy(turn, 'timeoutNowRule', {
     isLeader: server.role === 'leader',

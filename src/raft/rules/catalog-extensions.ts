@@ -100,8 +100,8 @@ export const EXTENSION_RULES = {
   timeoutNowRule: ['P84', 'etcd'],
   /**
    * TimeoutNow carries the leader's term and last index. The target ignores it if that term has passed or its own log
-   * ends at a different index. The leader cannot use its lease until the target stores a newer entry, because the
-   * target could still take over.
+   * ends at a different index, apart from leftover entries of older terms. The leader cannot use its lease until the
+   * target stores a newer entry, because the target could still take over.
    */
   staleTimeoutNowRule: ['P85', '§6.4.1'],
   /** A leader accepts no commands during a transfer, so that the target can catch up. */

@@ -160,7 +160,7 @@ export const COMPARED_VALUES: { readonly [N in ComparisonName]: (v: AnyValues) =
   transferReadyRule: (v) => [v.matchIndex, v.lastLogIndex],
   transferTimeoutRule: (v) => [v.electionTimeoutUs, v.sinceStartUs],
   transferPauseRule: (v) => [null, v.transferTo],
-  logHasChanged: (v) => [v.leaderLastLogIndex, v.lastLogIndex],
+  logHasChanged: (v) => (v.hasLeftovers === true ? null : [v.leaderLastLogIndex, v.lastLogIndex]),
 
   sessionIsOpen: (v) => [true, v.sessionOpen],
   responseIsKept: (v) => [v.sequence, v.firstKept],

@@ -185,7 +185,8 @@ export const transferRules = {
 
   staleTimeoutNowRule: anyOf({
     requestIsOfOlderTerm,
-    logHasChanged: (v: { leaderLastLogIndex: number; lastLogIndex: number }) => v.leaderLastLogIndex !== v.lastLogIndex,
+    logHasChanged: (v: { leaderLastLogIndex: number; lastLogIndex: number; hasLeftovers?: boolean }) =>
+      v.leaderLastLogIndex !== v.lastLogIndex && v.hasLeftovers !== true,
   }),
 };
 

@@ -409,3 +409,14 @@ describe('a lease after an aborted transfer', () => {
     expect(stage.deliver(1, 3, 'TimeoutNowRequest').raft(3).role).toBe('candidate');
   });
 });
+
+test('staleTimeoutNowRule: a target obeys a fresh TimeoutNow although it has leftover entries of an older term', () => {
+  const initial = [[1], [1, 1], [1]].map((log) => ({ currentTerm: 1, log }));
+  const stage = manualCluster({ initial, raft: { ...on, noOpOnElection: false } })
+    .elect(1, 3)
+    .settle(1, 2, 3);
+  expect(stage.terms(2)).toEqual([1, 1]);
+
+  expect(stage.transfer(1, 2).settle(1, 2, 3).leaders).toEqual([2]);
+  expect(stage.broken).toEqual([]);
+});

@@ -99,7 +99,8 @@ const REFERENCE_RULES: { readonly [R in RuleId]: (v: ValueReader) => boolean } =
     ['enabled', 'isLeader', 'targetIsVoter'].every((name) => v.is(name)) && !v.is('targetIsSelf'),
   timeoutNowRule: (v) => !v.is('isLeader') && v.is('isVoter'),
   staleTimeoutNowRule: (v) =>
-    v.n('currentTerm') > v.n('requestTerm') || v.n('lastLogIndex') !== v.n('leaderLastLogIndex'),
+    v.n('currentTerm') > v.n('requestTerm') ||
+    (v.n('lastLogIndex') !== v.n('leaderLastLogIndex') && !v.has('hasLeftovers')),
   transferPauseRule: (v) => v.maybe('transferTo') !== null,
   configurationChangeRule: (v) => v.is('changes') && isSmallStep(v),
   oneChangeAtATimeRule: (v) => v.is('isJoint') || v.is('catchingUp') || v.n('commitIndex') < v.n('configurationIndex'),
