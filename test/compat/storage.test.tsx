@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { runToCompletion } from '#base/work.ts';
 import { buildProgress } from '#features/build-raft/state/progress.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
@@ -6,6 +7,7 @@ import { isStepDone, listCourseSteps } from '#features/learn/course.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/view/lab-card.tsx';
 import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { locateNotes } from '#page/sharing/note-moments.ts';
 import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
@@ -20,6 +22,7 @@ import STORED_BY_0_11 from './records/4eb6c184-storage.json' with { type: 'json'
 import TAB_OF_0_11 from './records/4eb6c184-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_9 from './records/928e9ab0-storage.json' with { type: 'json' };
 import TAB_OF_0_9 from './records/928e9ab0-tab-storage.json' with { type: 'json' };
+import TAB_OF_0_13 from './records/941c5397f-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_12 from './records/6831a7f1-storage.json' with { type: 'json' };
 import TAB_OF_0_12 from './records/6831a7f1-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
@@ -154,4 +157,15 @@ it('keeps the lab’s code and its invalid draft when a tab of version 0.12.0 re
 
   expect(app().scenario.code).toContain('# My lab work');
   expect(findDraft()?.text).toContain('def unfinished(');
+});
+
+it('keeps a received note, the reply and its what-if when a tab of version 0.13.0 reloads into this version', async () => {
+  await reloadTabOfRelease(TAB_OF_0_13);
+
+  const { notes, branches } = app();
+  expect(notes.map(({ text, isOwn }) => [text, isOwn])).toEqual([
+    ['Why is k=7 not committed yet?', undefined],
+    ['It commits without S3.', true],
+  ]);
+  expect(runToCompletion(locateNotes(notes, branches))).toEqual([1, 2]);
 });

@@ -60,6 +60,14 @@ else expect(made && canonicalScenario(made.scenario)).toEqual(made?.playlist ? c
     expect(ownScene).toBe(playlist.at(-1)?.id);
   });
 
+  const conversations = GOLDEN_LINK_SOURCES.flatMap(({ name, notes }) => (notes ? { name, notes } : []));
+  it.each(conversations)('still has its notes, at their moment: $name', async ({ name, notes: texts }) => {
+    const { scenario, position: { step }, notes } = await openLink(name);
+    const world = simulateToStep(scenarioToSpec(scenario), step);
+    const moment = { cursor: { step, atUs: world.nowUs }, fingerprint: stateHash(world) };
+    expect(notes).toEqual(texts.map((text) => ({ text, ...moment })));
+  });
+
   it('exists for every golden link source', () => {
     expect(links.map(({ name }) => name)).toEqual(GOLDEN_LINK_SOURCES.map(({ name }) => name));
   });

@@ -26,6 +26,8 @@ export interface GoldenLinkSource {
   readonly playlist?: Playlist;
   /** The step of Build Raft for which the code is handed in. */
   readonly build?: string;
+  /** The texts of notes on the link's moment, oldest first. */
+  readonly notes?: readonly string[];
 }
 
 function compileToScenario(...lines: string[]): Scenario {
@@ -284,5 +286,11 @@ export const GOLDEN_LINK_SOURCES: readonly GoldenLinkSource[] = [
         },
       ],
     },
+  },
+  {
+    name: 'a question and a reply as notes',
+    step: 60,
+    scenario: LOSES_ITS_LEADER,
+    notes: ['Why is there no leader?\n为什么？', 'No two servers can talk.'],
   },
 ];
