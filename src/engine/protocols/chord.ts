@@ -140,8 +140,17 @@ function closestPrecedingNode({ me, values: node, ring, successor }: ChordTurn, 
 }
 
 /** Completes a lookup whose responsible node has been found, and replies to the requester. */
-function answer(turn: ChordTurn, [ask, key, written, way]: ChordLookup, holder: Address): void {
-  const { me, values: node } = turn;
+function answer(turn: ChordTurn, lookup: ChordLookup, holder: Address): void {
+  const [ask, key, written, way] = lookup;
+  const { me, values: node, ring } = turn;
+
+  // Lookups end at a newcomer's successor until the ring has stabilised. A value stored there would be lost in the
+  // next key transfer, because the newcomer keeps the value that it already has.
+  if (ask === 'PUT' && node.predecessor !== null && !ring.isInInterval(node.predecessor, key, me)) {
+    turn.note('asksPredecessor', { key, to: node.predecessor });
+    return forward(turn, lookup, node.predecessor, true);
+  }
+
   const asker = way[0] ?? me;
   const stored = node.keys.find(([other]) => other === key)?.[1] ?? null;
   const value = ask === 'GET' ? stored : written;

@@ -41,6 +41,7 @@ export type ProcessEventKind =
   | 'forgets'
   | 'hashes'
   | 'asksHolder'
+  | 'asksPredecessor'
   | 'asksSuccessor'
   | 'asksNearest'
   | 'answersItself'

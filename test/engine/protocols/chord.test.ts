@@ -73,6 +73,34 @@ describe('chord', () => {
     expect(nodeOf(run, 6, 1500).predecessor).toBe(2);
   });
 
+  it.each([
+    ['four nodes', { S1: 1, S2: 1, S5: 1, S7: 1 }],
+    ['one node', { S2: 1 }],
+  ])('keeps a value that is put at any time while a node joins a ring of %s', async (_, start) => {
+    const lesson = { protocol: 'chord', numbers: { everyMs: 200, 'key 2': 5 }, start } as const;
+    for (let putMs = 10; putMs < 400; putMs += 10) {
+      const actions: Scenario['actions'] = [
+        { at: 10, do: 'act', server: 'S4', what: 'join', to: 'S2' },
+        { at: putMs, do: 'act', server: 'S2', what: 'put 2 later' },
+      ];
+      const run = await ring({ lesson, actions, seed: putMs, network: { latencyMs: [1, 25] } });
+
+      expect(run.values('keys', 1500).flat(), `put at ${putMs} ms`).toEqual([[2, 'later']]);
+      expect(nodeOf(run, 3, 1500).keys).toHaveLength(1);
+    }
+  });
+
+  it('stores a value at the next node if the responsible one has crashed', async () => {
+    const run = await ring({
+      actions: [
+        { at: 10, do: 'crash', server: 'S5' },
+        { at: 20, do: 'act', server: 'S2', what: 'put 2 later' },
+      ],
+    });
+    expect(run.processEvents('hasStored')).toHaveLength(1);
+    expect(nodeOf(run, 6, 1500).keys).toEqual([[2, 'later']]);
+  });
+
   it('lets a node rejoin after a restart with empty state, and resends its keys if they were lost', async () => {
     const run = await ring(
       {

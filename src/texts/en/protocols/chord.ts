@@ -4,6 +4,7 @@ const PASSES_ON = '{who} forwards the lookup to {to}';
 export const chordTitles = {
   hashes: 'SHA-1 maps {name} to key {key}',
   asksHolder: PASSES_ON,
+  asksPredecessor: PASSES_ON,
   asksSuccessor: PASSES_ON,
   asksNearest: PASSES_ON,
   answersItself: '{who} itself is responsible for key {key}',
@@ -34,6 +35,8 @@ export const chordSentences = {
   hashes: '{who} computes the SHA-1 of {name}. On this ring, that is key {key}.',
   asksHolder:
     '{who}’s successor, {to}, is the first node at or after key {key}. That makes {to} responsible for the key, so {who} forwards the lookup there.',
+  asksPredecessor:
+    'Key {key} does not lie between {who}’s predecessor, {to}, and {who}. So {who} does not store the value, and forwards it to {to}.',
   asksSuccessor:
     'Key {key} lies beyond {who}’s successor, {to}, so {to} is not responsible for the key and just forwards the lookup.',
   asksNearest:
