@@ -11,6 +11,8 @@ export type ProcessEventKind =
   | 'passesOn'
   | 'skips'
   | 'namesWinner'
+  | 'takesOverList'
+  | 'stopsResult'
   | 'readsClock'
   | 'isCorrected'
   | 'asks'

@@ -22,6 +22,7 @@ const DEFAULT_TIMEOUT_MS = 60;
 /**
  * Ring election (Le Lann 1977, in its textbook form): a list travels around the ring and every process adds itself. The
  * process at its head then sends it around again as the result. A neighbour that does not acknowledge is skipped.
+ * If that neighbour is the head of the list, the sender ends the round in its place.
  */
 export function ringElectionProtocol(setting: ProtocolSetting): SmallProtocol {
   const { processes, numbers } = setting;
@@ -119,8 +120,23 @@ class RingTurn extends ProcessTurn<RingValues> {
     const [earliest] = waiting;
     if (earliest !== undefined) this.setTimer(FIRST_TIMER, earliest[3] + this.patienceUs - this.nowUs);
     for (const [kind, list, to] of pending.filter(isLate)) {
-      this.note('skips', { skipped: to });
-      this.forward(kind, list, to);
+      if (to === list[0]) this.replaceStarter(kind, list, to);
+      else {
+        this.note('skips', { skipped: to });
+        this.forward(kind, list, to);
+      }
     }
+  }
+
+  /** Only its starter takes a list off the ring, so a list that skipped a crashed starter would circulate forever. */
+  private replaceStarter(kind: string, list: readonly Address[], starter: Address): void {
+    if (kind === 'COORDINATOR') return this.note('stopsResult', { skipped: starter });
+
+    const others = list.filter((process) => process !== starter && process !== this.me);
+    const ownList = [this.me, ...others];
+    const winner = Math.max(...ownList);
+    this.accept(winner);
+    this.note('takesOverList', { skipped: starter, winner, list: ownList });
+    this.forward('COORDINATOR', ownList);
   }
 }

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { simulateProtocol } from './support.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { SimulatedProtocol, simulateProtocol } from './support.ts';
 
 describe('bully', () => {
   it('asks, answers and wins as in the lecture', async () => {
@@ -56,5 +58,37 @@ describe('ring', () => {
     expect(run.processEvents('namesWinner')).toEqual(['185 S3 namesWinner', '185 S6 namesWinner']);
     expect(run.values('coordinator', 1000)).toEqual([7, 7, 7, 7, 7, 7, 7, 8]);
     expect(run.leaders(1000)).toEqual([7]);
+  });
+
+  async function simulateRing(actions: NonNullable<Scenario['actions']>, patienceMs = 60): Promise<SimulatedProtocol> {
+    const lesson = { protocol: 'ring', numbers: { patienceMs } } as const;
+    await loadProtocol({ lesson });
+    return new SimulatedProtocol(
+      { raftlight: 1, servers: 4, clients: 0, network: { latencyMs: 10 }, lesson, actions },
+      1000,
+    );
+  }
+
+  it('elects the highest of the other processes if the starter crashes before its list is back', async () => {
+    const run = await simulateRing([
+      { at: 0, do: 'act', server: 'S4', what: 'notice' },
+      { at: 15, do: 'crash', server: 'S4' },
+    ]);
+    expect(run.values('coordinator', 1000).slice(0, 3)).toEqual([3, 3, 3]);
+    expect(run.timeline.nextAtUs).toBe(Infinity);
+  });
+
+  it('stops forwarding the result if the starter crashes after announcing it', async () => {
+    const run = await simulateRing([
+      { at: 0, do: 'act', server: 'S2', what: 'notice' },
+      { at: 45, do: 'crash', server: 'S2' },
+    ]);
+    expect(run.sent('COORDINATOR')).toEqual(['40 S2>S3', '50 S3>S4', '60 S4>S1', '70 S1>S2']);
+    expect(run.leaders(1000)).toEqual([4]);
+  });
+
+  it.each([0, 15])('comes to rest if every acknowledgement is later than a timeout of %i ms', async (patienceMs) => {
+    const run = await simulateRing([{ at: 0, do: 'act', server: 'S1', what: 'notice' }], patienceMs);
+    expect(run.timeline.nextAtUs).toBe(Infinity);
   });
 });

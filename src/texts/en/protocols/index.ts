@@ -14,6 +14,8 @@ const eventTitles = {
   passesOn: '{who} adds itself to the list',
   skips: '{who} skips {skipped}',
   namesWinner: '{who} gets its list back',
+  takesOverList: '{who} takes over the list',
+  stopsResult: '{who} stops forwarding the result',
   readsClock: 'Event {event} at {who}, {us} by its clock',
   isCorrected: '{who} corrects its clock by {byUs}',
   asks: '{who} asks to enter',
@@ -43,6 +45,10 @@ const eventSentences = {
   passesOn: '{who} adds itself to the list and passes it on: {list}.',
   skips: '{skipped} did not acknowledge, so {who} skips to the next process.',
   namesWinner: 'The list is back at {who}: {list}. The highest-ranked process in it is {winner}.',
+  takesOverList:
+    '{skipped} started the list but did not acknowledge, so {who} takes it over: {list}. The highest-ranked process in it is {winner}.',
+  stopsResult:
+    '{skipped} did not acknowledge. The result started there and has been around the ring, so {who} stops forwarding it.',
   readsClock: 'Event {event} happens at {who}. {who}’s clock shows {us}.',
   asks: '{who} asks the coordinator to let it in, and waits.',
   enters: '{who} enters the critical section. No other process should be inside now.',
