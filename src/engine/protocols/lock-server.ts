@@ -14,7 +14,7 @@ const COORDINATOR: Address = 1;
 
 /**
  * Mutual exclusion with a central coordinator, which grants the lock to one process at a time and queues the others in
- * memory.
+ * memory. Only the holder can release the lock. Requests are not numbered, so each message must arrive exactly once.
  */
 export function lockServerProtocol(): SmallProtocol {
   return defineSmallProtocol<LockState>({
@@ -48,7 +48,7 @@ function receive(turn: LockTurn, from: Address, name: string): void {
   else if (name === 'REQUEST') {
     turn.update({ queue: [...queue, from] });
     turn.note('queues', { who: from });
-  } else if (name === 'RELEASE') {
+  } else if (name === 'RELEASE' && from === holder) {
     const [next, ...rest] = queue;
     if (next === undefined) turn.update({ holder: null });
     else grant(turn, next, rest);

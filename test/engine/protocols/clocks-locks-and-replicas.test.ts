@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { readClockAt } from '#engine/simulation/clock.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { getLogicalClocks } from '#timeline/causality/causality.ts';
-import { type SimulatedProtocol, simulateProtocol } from './support.ts';
+import { SimulatedProtocol, simulateProtocol } from './support.ts';
 
 /** How far the clocks of p1 and p2 are apart at a time. */
 function gapMs(run: SimulatedProtocol, ms: number): number {
@@ -46,6 +48,27 @@ describe('a coordinator with a queue', () => {
     expect(run.values('queue', 175)[0]).toEqual([4]);
     expect(standings(400)).toEqual(['outside', 'outside', 'waiting']);
     expect(run.values('queue', 400)[0]).toEqual([]);
+  });
+
+  it('ignores a duplicated RELEASE once the next process holds the lock', async () => {
+    const scenario: Scenario = {
+      raftlight: 1,
+      servers: 4,
+      clients: 0,
+      network: { latencyMs: 10 },
+      lesson: { protocol: 'lock-server' },
+      actions: [
+        { at: 0, do: 'act', server: 'S4', what: 'enter' },
+        { at: 30, do: 'act', server: 'S3', what: 'enter' },
+        { at: 40, do: 'act', server: 'S2', what: 'enter' },
+        { at: 100, do: 'act', server: 'S4', what: 'leave' },
+        { at: 105, do: 'duplicate', message: 'S4>S1#2' },
+      ],
+    };
+    await loadProtocol(scenario);
+
+    const run = new SimulatedProtocol(scenario, 300);
+    expect(run.values('standing', 300).slice(1)).toEqual(['waiting', 'inside', 'outside']);
   });
 });
 
