@@ -22,7 +22,8 @@ const AMOUNT = 30;
 
 /**
  * Accounts that pay each other, with two ways to total them: each process records only its own balance, or a snapshot
- * with markers (Chandy and Lamport 1985) also records in-flight messages. Links are FIFO.
+ * with markers (Chandy and Lamport 1985) also records in-flight messages. That algorithm assumes FIFO links, which
+ * the simulated network provides only at a fixed latency.
  */
 export function accountsProtocol(setting: ProtocolSetting): SmallProtocol {
   const amount = setting.numbers['amount'] ?? AMOUNT;
