@@ -2,12 +2,14 @@ import type { SwitchName } from '#raft/switches.ts';
 import { ProblemCollector, type ScenarioProblem } from '../problem.ts';
 import { parseQuestionParts } from '../question.ts';
 import { finalServerCount, getStops, isSmallProtocol, type Scenario } from '../types.ts';
+import { findOutOfRangeNumbers } from './protocol-numbers.ts';
 import { isOn } from './warnings.ts';
 
-/** Returns notes about members of a scenario that have no effect. Unlike warnings, notes do not fail `--strict`. */
+/** Returns notes about members of a scenario that have no effect or make no sense. Unlike warnings, notes do not fail `--strict`. */
 export function findScenarioNotes(scenario: Scenario): readonly ScenarioProblem[] {
   const problems = new ProblemCollector();
   checkProtocolMembers(scenario, problems);
+  for (const { path, message } of findOutOfRangeNumbers(scenario)) problems.add(path, message);
   checkDependentSwitches(scenario, problems);
   checkActions(scenario, problems);
   checkQuestions(scenario, problems);

@@ -21,6 +21,7 @@ import {
 import { checkInitialMessage, checkInitialServers } from './check-initial-state.ts';
 import { checkCustomRules } from './check-rules.ts';
 import { checkPredicate } from './predicate-check.ts';
+import { findOutOfRangeNumbers } from './protocol-numbers.ts';
 
 /**
  * Checks that everything a scenario refers to exists and that its parts are consistent. Its shape must already be
@@ -56,7 +57,10 @@ export function checkReferences(scenario: Scenario, problems: ProblemCollector):
   checkProtocol(scenario, problems);
 }
 
-/** Checks that a small protocol has no clients and no Raft orders, and that `act` is used only in small protocols. */
+/**
+ * Checks that a small protocol has no clients, no Raft orders and no number with which it cannot run, and that `act` is
+ * used only in small protocols.
+ */
 function checkProtocol(scenario: Scenario, problems: ProblemCollector): void {
   const { lesson } = scenario;
   scenario.actions?.forEach((action, index) => {
@@ -67,6 +71,9 @@ function checkProtocol(scenario: Scenario, problems: ProblemCollector): void {
   });
   if (isSmallProtocol(scenario) && clientCount(scenario) > 0) {
     problems.add(['clients'], 'a lesson has no clients: expected 0');
+  }
+  for (const { path, message, isFatal } of findOutOfRangeNumbers(scenario)) {
+    if (isFatal) problems.add(path, message);
   }
 }
 
