@@ -82,7 +82,7 @@ test('a link whose state the current engine computes differently opens with a wa
   const scenario = defaultScenarioWith();
   const payload = { scenario, engine: 1, step: 7, fingerprint: '0123456789abcdef' };
   await openPage(page, packed(JSON.stringify(payload)));
-  await expect(page.getByRole('alert')).toContainText(en.links.differs(7));
+  await expect(page.getByRole('alert')).toContainText(en.links.differs.correction(7));
   expect(await getCursorStep(page)).toBe(7);
 });
 

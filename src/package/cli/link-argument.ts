@@ -10,7 +10,7 @@ import { findUnusedLinkInput } from '#scenario/checks/unused-input.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { LinkFeatureRequest, LinkMoment, LinkParamWarning } from '#scenario/links/handwritten-link.ts';
-import { type PageLink, parseLink } from '#scenario/links/link.ts';
+import { getMismatchCause, type PageLink, parseLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch, type LinkScreen } from '#scenario/links/link-screen.ts';
 import type { LinkPosition, LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '#scenario/problem.ts';
@@ -141,7 +141,7 @@ export async function loadLinkArgument(
   if (used === 'all') return ok({ scenario: first, link: { ...parts, moment: null }, warnings, notes });
 
   const located = used.includes('moment') ? locateMoment(link, first, warnings, io) : null;
-  const { scenario, moment, notes: comparisonNotes } = await chooseCurrentRun(link, first, located, warnings);
+  const { scenario, moment, notes: comparisonNotes } = await chooseCurrentRun(link, first, located, warnings, io);
   notes.push(...comparisonNotes);
   warnings.push(...findRuleWarnings(scenario).map(formatScenarioProblem));
   notes.push(...findUnusedLinkInput(scenario, link.view, request).map((input) => describeUnusedInput(input, texts)));
@@ -219,6 +219,7 @@ async function chooseCurrentRun(
   first: Scenario,
   moment: RunLimit | null,
   warnings: string[],
+  io: ProgressIo,
 ): Promise<{ readonly scenario: Scenario; readonly moment: RunLimit | null; readonly notes: string[] }> {
   const { beside } = getScreen(link);
   // The patch counts actions as the page writes them, one for each action of the engine.
@@ -231,7 +232,14 @@ async function chooseCurrentRun(
   const [current, other] = beside.isCurrent ? beside.names.toReversed() : beside.names;
   const notes = [`this link compares two runs; its current one, "${current}", is used, and "${other}" is not`];
   if (!beside.isCurrent) return { scenario: first, moment, notes };
-  return { scenario: second.value, moment: moment && { atUs: moment.atUs, steps: beside.step }, notes };
+  if (moment === null) return { scenario: second.value, moment, notes };
+
+  const secondMoment = { atUs: moment.atUs, steps: beside.step };
+  const timeline = Timeline.of(scenarioToSpec(second.value));
+  extendWithProgress(timeline, secondMoment, io);
+  const warning = texts.links.differs[getMismatchCause(link)](beside.step);
+  if (!endsIn(timeline, beside.fingerprint) && !warnings.includes(warning)) warnings.push(warning);
+  return { scenario: second.value, moment: secondMoment, notes };
 }
 
 /** Null also for a generated link to the start of a run, which names no moment of interest. */
@@ -263,14 +271,19 @@ function locateMoment(link: OpenableLink, scenario: Scenario, warnings: string[]
   extendWithProgress(timeline, { atUs: Infinity, steps: step }, io);
   if (timeline.steps < step)
     warnings.push(`The run ends before event ${step}. Its last event, ${timeline.steps}, is used instead.`);
-  else if (playsDifferently(link, timeline)) warnings.push(texts.links.differs(step));
+  if (playsDifferently(link, timeline)) warnings.push(texts.links.differs[getMismatchCause(link)](step));
   return { atUs: timeline.endUs + offsetUs, steps: timeline.steps };
 }
 
 function playsDifferently(link: OpenableLink, timeline: Timeline): boolean {
   if (link.kind === 'written') return false;
   if (link.kind === 'run' && link.choicesDiffer === true) return true;
-  return !stateHash(timeline.worldAt(timeline.steps)).startsWith(link.fingerprint ?? '');
+  return !endsIn(timeline, link.fingerprint ?? '');
+}
+
+/** Returns whether the last simulated state has this fingerprint. An empty one matches any state. */
+function endsIn(timeline: Timeline, fingerprint: string): boolean {
+  return stateHash(timeline.worldAt(timeline.steps)).startsWith(fingerprint);
 }
 
 /** Returns the moment that a subcommand is about: that of `--at`, else that of the link, else the default. */

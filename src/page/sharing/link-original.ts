@@ -78,18 +78,21 @@ export interface OriginalRun {
   readonly forkStep: number;
 }
 
-/** Returns null unless this version can restore the run that the sender had. */
-export async function* loadOriginal(whatIf: Scenario, original: LinkOriginal): AsyncWork<OriginalRun | null, number> {
+/** Restores the run that the sender had, unless this version cannot read it or runs it differently. */
+export async function* loadOriginal(
+  whatIf: Scenario,
+  original: LinkOriginal,
+): AsyncWork<OriginalRun | 'damaged' | 'differs', number> {
   const { run, forkStep, cursor, fingerprint } = original;
   const isScene = 'scene' in run;
   const parsed = await (isScene
     ? loadSceneScenario(run.scene, run.variant)
     : prepareScenario(applyScenarioPatch(whatIf, run)));
-  if (!parsed.ok) return null;
+  if (!parsed.ok) return 'damaged';
 
   const scenario = parsed.value;
   const timeline = Timeline.of(scenarioToSpec(scenario));
-  if ((yield* computeFingerprint(timeline, cursor)) !== fingerprint) return null;
+  if ((yield* computeFingerprint(timeline, cursor)) !== fingerprint) return 'differs';
 
   const source: ScenarioOrigin = isScene ? { kind: 'scene', id: run.scene, variant: run.variant } : { kind: 'link' };
   return { scenario, source, timeline, forkStep, cursor: { ...cursor, ...clampCursorToRun(timeline, cursor) } };

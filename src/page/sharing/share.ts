@@ -18,7 +18,9 @@ import {
   appendLinkScreen,
   encodeListLink,
   encodeRunLinkIncrementally,
+  getMismatchCause,
   isLinkTooLong,
+  type MismatchCause,
   type PageLink,
   parseLinkIncrementally,
   type RunLink,
@@ -78,6 +80,8 @@ export type OpenLinkResult =
   | { readonly kind: 'badNotes' }
   /** The what-if is open, but without the run that it has left. */
   | { readonly kind: 'badOriginal' }
+  /** The same, because a correction has changed that run. */
+  | { readonly kind: 'originalCorrected' }
   /** A handwritten link was opened, ignoring the parts listed in `slips`. */
   | {
       readonly kind: 'written';
@@ -85,7 +89,7 @@ export type OpenLinkResult =
       readonly request: LinkFeatureRequest | null;
     }
   /** This version of the engine computes a different state at this step than the version that created the link. */
-  | { readonly kind: 'differs'; readonly step: number };
+  | { readonly kind: 'differs'; readonly step: number; readonly cause: MismatchCause };
 
 /** Returns the view options that a link preserves by default: a language set by a link, and the playlist. */
 function getDefaultLinkView(state: AppState): LinkViewOptions {
@@ -239,8 +243,8 @@ async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWor
   if (read.ok) {
     const link = hideSecretRules(read.value, getTexts(appStore.getState().language).shell.branchName);
     const opened = await openLinkDebug(link.debug, yield* openLink(link, navigation), navigation);
-    const shown = yield* openLinkScreen(link.screen, opened, navigation);
-    return navigation.isSuperseded() ? SUPERSEDED : openLinkNotes(link.notes, shown);
+    const shown = yield* openLinkScreen(link, opened, navigation);
+    return navigation.isSuperseded() ? SUPERSEDED : openLinkNotes(link, shown);
   }
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
@@ -248,14 +252,25 @@ async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWor
 
 /** Whether the link's run is on the screen, perhaps without some other part of the link. */
 export function isRunOpen({ kind }: OpenLinkResult): boolean {
-  return ['fine', 'differs', 'written', 'badScreen', 'badNotes', 'badOriginal', 'badQueries'].includes(kind);
+  return [
+    'fine',
+    'differs',
+    'written',
+    'badScreen',
+    'badNotes',
+    'badOriginal',
+    'originalCorrected',
+    'badQueries',
+  ].includes(kind);
 }
 
-function openLinkNotes(notes: PageLink['notes'], opened: OpenLinkResult): OpenLinkResult {
+function openLinkNotes(link: PageLink, opened: OpenLinkResult): OpenLinkResult {
+  const { notes } = link;
   if (notes === undefined || !isRunOpen(opened)) return opened;
   if (notes === 'damaged') return opened.kind === 'differs' ? opened : { kind: 'badNotes' };
 
-  showLinkedNotes(notes);
+  const isOlder = getMismatchCause(link) === 'correction';
+  showLinkedNotes(isOlder ? notes.map((note) => ({ ...note, mayPredateCorrection: true })) : notes);
   return opened;
 }
 
@@ -276,10 +291,11 @@ async function openLinkDebug(
 
 /** Shows what a link says about the screen, once its run is open. */
 async function* openLinkScreen(
-  screen: PageLink['screen'],
+  link: PageLink,
   opened: OpenLinkResult,
   navigation: Navigation,
 ): AsyncWork<OpenLinkResult> {
+  const { screen } = link;
   if (screen === undefined || !isRunOpen(opened)) return opened;
   if (screen === 'damaged') return { kind: 'badScreen' };
 
@@ -292,7 +308,8 @@ async function* openLinkScreen(
   putEventBeforeLists();
 
   if (!isValid || beside === 'damaged') return { kind: 'badScreen' };
-  return beside === 'differs' ? { kind: 'differs', step: appStore.getState().cursor.step } : opened;
+  if (screen.beside === undefined || beside === 'fine') return opened;
+  return { kind: 'differs', step: screen.beside.step, cause: getMismatchCause(link) };
 }
 
 /** Switches to the requested language if it is supported, once its texts have loaded. */
@@ -331,7 +348,11 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
     if (!navigation.open(scene.value, { kind: 'scene', id: link.scene, variant })) return SUPERSEDED;
     if (link.position === null) return { kind: 'fine' };
     appStore.getState().openAt(link.position.step, link.position.offsetUs);
-    return yield* verifyFingerprint(link.position.step, link.fingerprint ?? getFallbackFingerprint(link));
+    return yield* verifyFingerprint(
+      link.position.step,
+      link.fingerprint ?? getFallbackFingerprint(link),
+      getMismatchCause(link),
+    );
   }
   return yield* openRunLink(link, navigation);
 }
@@ -350,23 +371,31 @@ async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<Op
   if (problem !== null) return { kind: 'problem', message: problem };
 
   const loaded = yield* loadValidOriginal(link);
-  const original = loaded !== null && revealsSecretRule(loaded.scenario, link.scenario) ? null : loaded;
+  const original = typeof loaded === 'string' || revealsSecretRule(loaded.scenario, link.scenario) ? null : loaded;
   if (!navigation.open(original?.scenario ?? link.scenario, original?.source ?? getOrigin(link))) return SUPERSEDED;
   if (original !== null) branchFromOriginal(original, link);
   else if (link.branch !== null) appStore.getState().renameBranch(1, link.branch);
   const { step, offsetUs } = link.position;
   appStore.getState().openAt(step, offsetUs);
 
-  const result = yield* verifyFingerprint(step, link.fingerprint);
+  const cause = getMismatchCause(link);
+  const result = yield* verifyFingerprint(step, link.fingerprint, cause);
   if (result.kind !== 'fine') return result;
-  if (link.choicesDiffer === true) return { kind: 'differs', step };
-  return link.original !== undefined && loaded === null ? { kind: 'badOriginal' } : result;
+  if (link.choicesDiffer === true) return { kind: 'differs', step, cause };
+  if (loaded === 'differs' && cause === 'correction') return { kind: 'originalCorrected' };
+  return loaded === 'differs' || loaded === 'damaged' ? { kind: 'badOriginal' } : result;
 }
 
-async function* loadValidOriginal({ scenario, original }: RunLink): AsyncWork<OriginalRun | null> {
-  if (original === undefined || original === 'damaged') return null;
-  const loaded = (await appStore.playhead.runAsyncTask(loadOriginal(scenario, original))) ?? null;
-  return loaded !== null && (yield* validateQuestions(loaded.scenario)) === null ? loaded : null;
+async function* loadValidOriginal({
+  scenario,
+  original,
+}: RunLink): AsyncWork<OriginalRun | 'none' | 'damaged' | 'differs'> {
+  if (original === undefined) return 'none';
+  if (original === 'damaged') return original;
+
+  const loaded = (await appStore.playhead.runAsyncTask(loadOriginal(scenario, original))) ?? 'damaged';
+  if (typeof loaded === 'string') return loaded;
+  return (yield* validateQuestions(loaded.scenario)) === null ? loaded : 'damaged';
 }
 
 async function* openHandwrittenLink(
@@ -412,7 +441,7 @@ export async function seekToLinkPosition(moment: LinkMoment): Promise<boolean> {
 }
 
 /** Checks that the state at `step` matches the link's fingerprint. */
-async function* verifyFingerprint(step: number, fingerprint: string): AsyncWork<OpenLinkResult> {
+async function* verifyFingerprint(step: number, fingerprint: string, cause: MismatchCause): AsyncWork<OpenLinkResult> {
   if (fingerprint === '') return { kind: 'fine' };
   const { timeline } = currentBranch(appStore.getState());
   await waitForSeekToFinish();
@@ -421,7 +450,7 @@ async function* verifyFingerprint(step: number, fingerprint: string): AsyncWork<
   // The user cancelled the seek, or the run hit its size limit, which is reported separately.
   if (!isThere && (timeline.isFull || timeline.nextAtUs < Infinity)) return { kind: 'fine' };
   const isSame = isThere && (yield* stateHashIncrementally(timeline.worldAt(step))).startsWith(fingerprint);
-  return isSame ? { kind: 'fine' } : { kind: 'differs', step };
+  return isSame ? { kind: 'fine' } : { kind: 'differs', step, cause };
 }
 
 /** Resolves when the current long-running seek has finished or been cancelled. */

@@ -535,12 +535,13 @@ function describeLinkProblem(outcome: OpenLinkResult, texts: Texts): string | nu
     case 'badScreen':
     case 'badNotes':
     case 'badOriginal':
+    case 'originalCorrected':
       return texts.links[outcome.kind];
     case 'badQueries':
       return texts.links.badQueries(outcome.sources.join('; '));
     case 'written':
       return describeLinkMistakes(outcome.slips, texts);
     case 'differs':
-      return texts.links.differs(outcome.step);
+      return texts.links.differs[outcome.cause](outcome.step);
   }
 }

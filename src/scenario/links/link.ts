@@ -52,7 +52,7 @@ import {
  */
 
 /** Increased, with a recorded decision, only when the engine runs a published scenario differently. */
-const ENGINE_VERSION = 2;
+const ENGINE_VERSION = 3;
 /** Written by all releases up to 0.9.0, and assumed for a list link, which names no engine. */
 export const FIRST_ENGINE_VERSION = 1;
 const LINK_VERSION = 1;
@@ -103,6 +103,17 @@ export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | Handwr
   readonly debug?: LinkDebug | 'damaged';
   readonly notes?: readonly LinkNote[] | 'damaged';
 };
+
+/** Why the run of a link does not match one of its fingerprints. */
+export type MismatchCause = 'correction' | 'unknown';
+
+/**
+ * A link that names this engine or a newer one was not made before a correction. Scene and list links name no engine, and
+ * are assumed to be older.
+ */
+export function getMismatchCause(link: PageLink): MismatchCause {
+  return link.kind === 'run' && link.engine >= ENGINE_VERSION ? 'unknown' : 'correction';
+}
 
 export function isLinkTooLong(address: string): boolean {
   return address.length > MAX_LINK_LENGTH;

@@ -234,6 +234,7 @@ export const dialogs = {
       goTo: (ms: number) => `Go to ${ms} ms`,
       here: 'This moment',
       elsewhere: 'From another run',
+      elsewhereOrCorrected: 'From another run, or from before the simulation was corrected',
       reply: 'Reply',
       hide: 'Hide the notes',
       remove: 'Remove',

@@ -2,8 +2,15 @@
 export const links = {
   runCorrected:
     'If this link is from version 0.8.0 or earlier, it may run differently now. In those versions, a read or a membership change could wait forever.',
-  differs: (step: number) =>
-    `This link was created by a different version of the engine, which computed a different state at event ${step}. You are seeing the current version’s result.`,
+  /** The run does not match the link's fingerprint, by cause. */
+  differs: {
+    correction: (step: number) =>
+      `The simulation has been corrected since this link was made, so the state at event ${step} is not what its author saw. You are seeing the corrected run.`,
+    unknown: (step: number) =>
+      `The state at event ${step} is not what this link’s author saw. The link may come from a newer version of Raftlight. You are seeing this version’s run.`,
+  },
+  originalCorrected:
+    'The simulation has been corrected since this link was made, and the original run has changed. This what-if is open without it.',
   /** Errors for a link that cannot be opened. Each says what is wrong and what to do. */
   problems: {
     foreign: 'This is not a Raftlight link. Ask for the link again. In the meantime, here is a new cluster.',

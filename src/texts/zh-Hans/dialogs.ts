@@ -224,6 +224,7 @@ export const dialogs: Texts['dialogs'] = {
       goTo: (ms) => `跳到 ${ms} ms`,
       here: '就在此刻',
       elsewhere: '来自另一次运行',
+      elsewhereOrCorrected: '来自另一次运行，或写于模拟修正之前',
       reply: '回复',
       hide: '隐藏留言',
       remove: '删除',

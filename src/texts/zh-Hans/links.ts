@@ -3,8 +3,13 @@ import type { Texts } from '../texts.ts';
 /** What there is to say about a link or a file that was opened. */
 export const links: Texts['links'] = {
   runCorrected: '如果此链接来自 0.8.0 或更早的版本，运行结果可能不同：在那些版本中，读请求或成员变更可能会一直等待。',
-  differs: (step) =>
-    `这个链接由另一版本的引擎生成，那个引擎在事件 ${step} 处算出了不同的状态。您看到的是当前引擎的结果。`,
+  differs: {
+    correction: (step) =>
+      `这个链接生成之后，模拟已经过修正，所以事件 ${step} 处的状态与链接作者看到的不同。您看到的是修正后的运行。`,
+    unknown: (step) =>
+      `事件 ${step} 处的状态与链接作者看到的不同。这个链接可能来自更新版本的 Raftlight。您看到的是当前版本的运行。`,
+  },
+  originalCorrected: '这个链接生成之后，模拟已经过修正，原来的运行有了变化。这个“假如”已打开，但不含原来的运行。',
   problems: {
     foreign: '这不是 Raftlight 的链接。请重新索取链接。这里先给您一个集群。',
     newer: '这个链接由更新版本的 Raftlight 生成。请在新版本中打开，或索取剧本文件。',

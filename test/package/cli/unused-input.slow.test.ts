@@ -42,7 +42,7 @@ describe('the moment of a link', () => {
     const position = { step: 5, offsetUs: 0 };
     const made = { scenario: three, position, fingerprint: '0'.repeat(16), branch: null, view: {} };
     const { errors } = await cli(['why', await encodeRunLink(made, deflateCompression)]);
-    expect(errors).toMatch(consecutive(/^warning: .*/, en.links.differs(5)));
+    expect(errors).toMatch(consecutive(/^warning: .*/, en.links.differs.unknown(5)));
   });
 });
 

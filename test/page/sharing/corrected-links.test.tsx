@@ -1,9 +1,10 @@
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { act, render, screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { hash64 } from '#base/hash.ts';
+import NoteStrip from '#page/sharing/note-strip.tsx';
 import { buildLinkHash } from '#page/sharing/share.ts';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
+import { buildMismatchedLinks, withEngine } from '../../scenario/links/mismatched-links.ts';
 import { Tab } from '../tab.ts';
 
 async function openAndReadNotice(hash: string) {
@@ -37,13 +38,6 @@ it('says so if the leader gives up a learner that is up to date but down', async
   expect(await openAndReadNotice(`#/run?script=${encodeURIComponent(script)}`)).toBe(en.links.runCorrected);
 });
 
-function withEngine(hash: string, engine: number): string {
-  const [prefix, packed = ''] = hash.split('.');
-  const payload = JSON.parse(inflateRawSync(Buffer.from(packed, 'base64url')).toString()) as object;
-  const changed = deflateRawSync(JSON.stringify({ ...payload, engine })).toString('base64url');
-  return `${prefix}.${changed}.${hash64(changed).slice(0, 8)}`;
-}
-
 it('warns about a shared link only if an older engine may have made it', async () => {
   const tab = new Tab();
   onTestFinished(() => tab.close());
@@ -53,7 +47,54 @@ it('warns about a shared link only if an older engine may have made it', async (
   await tab.visit(withEngine(shared, 1));
   expect(appStore.getState().notice?.text).toBe(en.links.runCorrected);
 
-  appStore.getState().setNotice(null);
-  await tab.visit(shared);
-  expect(appStore.getState().notice).toBeNull();
+  for (const hash of [withEngine(shared, 2), shared]) {
+    appStore.getState().setNotice(null);
+    await tab.visit(hash);
+    expect(appStore.getState().notice).toBeNull();
+  }
+});
+
+const links = await buildMismatchedLinks();
+const { differs, originalCorrected, badOriginal } = en.links;
+
+it.each([
+  ['a run', withEngine(links.run, 2), differs.correction(5)],
+  ['a scene', links.scene, differs.correction(5)],
+  ['a library scene in a list', links.listedScene, differs.correction(5)],
+  ['an own scene in a list', links.ownScene, differs.correction(5)],
+  ['the run beside', withEngine(links.beside, 2), differs.correction(5)],
+  ['the original', withEngine(links.original, 2), originalCorrected],
+])('names a correction if an older link does not match the fingerprint of %s', async (_, hash, notice) => {
+  expect(await openAndReadNotice(hash)).toBe(notice);
+});
+
+it.each([
+  ['a run', links.run, differs.unknown(5)],
+  ['a run of a newer engine', withEngine(links.run, 99), differs.unknown(5)],
+  ['the run beside', links.beside, differs.unknown(5)],
+  ['the original', links.original, badOriginal],
+])('names no correction if a link that is not older does not match the fingerprint of %s', async (_, hash, notice) => {
+  expect(await openAndReadNotice(hash)).toBe(notice);
+});
+
+it.each([
+  ['matches', withEngine(links.matching, 2)],
+  ['is missing from a scene link', '#/scene/first-election?s=5'],
+  ['is missing from a handwritten link', '#/run?servers=3&event=5'],
+])('says nothing if the fingerprint %s', async (_, hash) => {
+  expect(await openAndReadNotice(hash)).toBeUndefined();
+});
+
+it.each([
+  ['an older link', withEngine(links.note, 2), en.dialogs.share.notes.elsewhereOrCorrected],
+  ['today’s link', links.note, en.dialogs.share.notes.elsewhere],
+])('marks a note of %s whose moment no run has, also after a reload', async (_, hash, mark) => {
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  await tab.load(hash);
+  await tab.reload();
+
+  render(<NoteStrip />);
+  await act(() => tab.settle());
+  expect(screen.getByText(mark)).toBeInTheDocument();
 });

@@ -49,7 +49,7 @@ describe('a link that is slow to open', () => {
 
   it('with many chosen steps lets the page render between them, and opens', async () => {
     const [outcome, count] = await frames(chosen);
-    expect(outcome).toEqual({ kind: 'differs', step: 0 });
+    expect(outcome).toEqual({ kind: 'differs', step: 0, cause: 'correction' });
     expect(count).toBeGreaterThan(100);
     expect(currentTimeline(appStore.getState()).spec.actions).toHaveLength(300);
     expect(appStore.getState().progress).toBeNull();

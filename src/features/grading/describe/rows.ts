@@ -151,8 +151,8 @@ function describeOutcome(item: OpenedItem, outcome: Outcome, options: GradingOpt
   const aboutLink: string[] = [];
   if (slips.length > 0) aboutLink.push(describeLinkMistakes(slips, texts));
   if (hasDamagedScreen) aboutLink.push(texts.links.badScreen);
-  if (outcome.kind === 'task' && outcome.differingStep !== null)
-    aboutLink.push(texts.links.differs(outcome.differingStep));
+  if (outcome.kind === 'task' && outcome.mismatch !== null)
+    aboutLink.push(texts.links.differs[outcome.mismatch.cause](outcome.mismatch.step));
   if (options.strict && aboutLink.length > 0) return refuse(aboutLink.join(texts.betweenSentences));
 
   let grade: Grade;

@@ -6,6 +6,8 @@ import { isTooCostly } from '#features/find-run/model/code/judge.ts';
 import { locateDeviation } from '#features/find-run/model/code/locate-deviation.ts';
 import type { ObservedDeviation } from '#features/find-run/model/code/observations.ts';
 import { judgeWholeAttempt, type TaskVerdict, type WholeAttempt } from '#features/practise/model/judge.ts';
+import type { MismatchCause } from '#scenario/links/link.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** Grades one attempt. This is the long part of grading, so attempts and outcomes are plain data for a worker. */
 
@@ -32,8 +34,8 @@ export interface TaskOutcome {
   readonly kind: 'task';
   readonly state: TaskVerdict['state'];
   readonly moveCount: number;
-  /** The event at which the run is not what the link's author saw. */
-  readonly differingStep: number | null;
+  /** The event at which the run is not what the link's author saw, and why. */
+  readonly mismatch: { readonly step: number; readonly cause: MismatchCause } | null;
 }
 
 export type Outcome = LabOutcome | TaskOutcome | { readonly kind: 'error'; readonly message: string };
@@ -70,8 +72,13 @@ function* gradeProgram(code: string, dueStep: number): Work<LabOutcome> {
 
 function* gradeTask(attempt: WholeAttempt): Work<TaskOutcome> {
   const { verdict, timeline } = yield* judgeWholeAttempt(attempt);
-  const { steps, fingerprint = '' } = attempt.moment;
-  const isSame = steps <= timeline.steps && stateHash(timeline.worldAt(steps)).startsWith(fingerprint);
-  const differingStep = isSame || fingerprint === '' ? null : steps;
-  return { kind: 'task', state: verdict.state, moveCount: verdict.acts.length, differingStep };
+  const mismatch = findMismatch(attempt.moment, timeline);
+  return { kind: 'task', state: verdict.state, moveCount: verdict.acts.length, mismatch };
+}
+
+function findMismatch({ steps, expected }: WholeAttempt['moment'], timeline: Timeline): TaskOutcome['mismatch'] {
+  if (expected === undefined || expected.fingerprint === '') return null;
+
+  const isSame = steps <= timeline.steps && stateHash(timeline.worldAt(steps)) === expected.fingerprint;
+  return isSame ? null : { step: steps, cause: expected.mismatchCause };
 }

@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '#base/result.ts';
 import { US_PER_MS } from '#base/time.ts';
 import type { LinkMoment, LinkParamWarning } from '#scenario/links/handwritten-link.ts';
-import type { PageLink } from '#scenario/links/link.ts';
+import { getMismatchCause, type PageLink } from '#scenario/links/link.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { createTaskScenarioWithActionsOf, createTaskScenarioWithMoves, type WholeAttempt } from './judge.ts';
@@ -18,7 +18,7 @@ export function loadLinkedAttempt(link: PageLink): LoadedAttempt | undefined {
   return loadAttempt(link.view.task, link.scenario, {
     atUs: 0,
     steps: link.position.step,
-    fingerprint: link.fingerprint,
+    expected: { fingerprint: link.fingerprint, mismatchCause: getMismatchCause(link) },
   });
 }
 

@@ -3,6 +3,7 @@ import type { Work } from '#base/work.ts';
 import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '#engine/cluster/types.ts';
 import { parseCondition, type Query } from '#scenario/conditions/compile.ts';
 import { addShorthandActions, type LinkParamWarning } from '#scenario/links/handwritten-link.ts';
+import type { MismatchCause } from '#scenario/links/link.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -214,8 +215,13 @@ export interface WholeAttempt {
   readonly task: PractiseTask;
   /** The task's own cluster, with the moves. */
   readonly scenario: Scenario;
-  /** The run is played at least this far. The fingerprint is the state hash that the link's author saw after `steps`. */
-  readonly moment: { readonly atUs: number; readonly steps: number; readonly fingerprint?: string };
+  /** The run is played at least this far. */
+  readonly moment: {
+    readonly atUs: number;
+    readonly steps: number;
+    /** The state hash that the link's author saw after `steps`, and what another hash would mean. */
+    readonly expected?: { readonly fingerprint: string; readonly mismatchCause: MismatchCause };
+  };
 }
 
 const STEPS_PER_SLICE = 256;
