@@ -64,7 +64,7 @@ export const SWITCHES = {
   catchUpRounds: whole('catchUpRule', 0, 0, 100),
   /** A leader sends entries and answers clients without waiting for its own disk. */
   parallelLeaderWrite: flag('parallelLeaderWrite'),
-  /** A leader keeps sending empty heartbeats while it writes entries to disk. */
+  /** A leader keeps sending heartbeats while it writes to disk. */
   heartbeatsPassDisk: flag('heartbeatWhileWriting'),
   /** A server combines all pending entries into one disk write. Otherwise, each change is written separately. */
   groupCommit: flag('groupCommit'),

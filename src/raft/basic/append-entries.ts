@@ -1,23 +1,27 @@
 import type { ServerId } from '../configuration.ts';
 import { remembersLeader } from '../extensions/contact.ts';
-import { restoreVoteIfCaughtUp, supersededFrom } from '../extensions/disk.ts';
+import { restoreVoteIfCaughtUp, sendPastDisk, supersededFrom } from '../extensions/disk.ts';
 import { replaceLog } from '../extensions/latest-configuration.ts';
 import { type EntryRange, entriesOf, type Log } from '../log.ts';
 import type { AppendEntriesRequest, ConflictHint, InstallSnapshotRequest } from '../messages.ts';
 import type { FollowerCommitValues } from '../rules/basic.ts';
 import { type Decision, rules } from '../rules.ts';
 import type { LeaderTurn } from '../turn.ts';
-import { type Conflict, decideBy, note, recordsDecisions, replaceByCopy, send, sendEarly, type Turn } from '../turn.ts';
+import { type Conflict, decideBy, note, recordsDecisions, replaceByCopy, send, type Turn } from '../turn.ts';
 import { adoptNewerTerm, becomeFollower, commitTo, isStaleRequest } from './all-servers.ts';
 
 /** The AppendEntries RPC (figure 2 of the Raft paper): "invoked by leader to replicate log entries; also used as heartbeat". */
 
 /**
- * Sends these entries to a follower, or a heartbeat if there are none. With `parallelLeaderWrite` entries leave while the
- * leader is still writing them, and with `heartbeatsPassDisk` heartbeats do. But none leaves before the leader's vote for
- * itself is on disk: a leader that forgot its vote could lead the same term again, with another log.
+ * Sends these entries to a follower. With `parallelLeaderWrite` they leave while the leader is still writing, and with
+ * `heartbeatsPassDisk` a heartbeat does, which must then carry only entries that are on disk.
  */
-export function sendAppendEntries(turn: LeaderTurn, follower: ServerId, entries: EntryRange): void {
+export function sendAppendEntries(
+  turn: LeaderTurn,
+  follower: ServerId,
+  entries: EntryRange,
+  isHeartbeat = entries.count === 0,
+): void {
   const leader = turn.server;
   const { first: firstIndex, count } = entries;
   const prevLogIndex = firstIndex - 1;
@@ -35,8 +39,7 @@ export function sendAppendEntries(turn: LeaderTurn, follower: ServerId, entries:
   } as const;
 
   const { parallelLeaderWrite, heartbeatsPassDisk } = turn.config;
-  const mayPassDisk = parallelLeaderWrite || (heartbeatsPassDisk && count === 0);
-  if (mayPassDisk && leader.votesGranted.includes(leader.id)) sendEarly(turn, follower, request, 'atOnce');
+  if (parallelLeaderWrite || (heartbeatsPassDisk && isHeartbeat)) sendPastDisk(turn, leader, follower, request);
   else send(turn, follower, request);
 }
 

@@ -10,7 +10,7 @@ import {
   roundAnswered,
   stepsDownWithoutQuorum,
 } from '../extensions/contact.ts';
-import { heartbeatPassesDisk } from '../extensions/disk.ts';
+import { entriesToResend, heartbeatPassesDisk } from '../extensions/disk.ts';
 import { handleDuplicateInLog } from '../extensions/duplicate-commands.ts';
 import { completesProbe, inFlightAfter, rollBack, sendThroughPipeline } from '../extensions/pipelining.ts';
 import { endSnapshot } from '../extensions/snapshots.ts';
@@ -176,7 +176,7 @@ function replicatesByExtension(turn: LeaderTurn, follower: ServerId, always: boo
     return true;
   }
   if (!always || !heartbeatPassesDisk(turn, leader)) return false;
-  sendAppendEntries(turn, follower, leader.log.range(nextIndex, 0));
+  sendAppendEntries(turn, follower, entriesToResend(leader, follower), true);
   return true;
 }
 

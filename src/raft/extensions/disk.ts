@@ -1,8 +1,10 @@
+import type { ServerId } from '../configuration.ts';
 import type { WriteCompleted } from '../inputs-and-effects.ts';
-import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '../messages.ts';
+import type { EntryRange } from '../log.ts';
+import type { AppendEntriesRequest, Message, PreVoteRequest, RequestVoteRequest } from '../messages.ts';
 import type { Decision } from '../rules.ts';
 import type { Candidate, Leader, Server } from '../server.ts';
-import { decideBy, note, recordsDecisions, replaceByCopy, type Turn } from '../turn.ts';
+import { decideBy, note, recordsDecisions, replaceByCopy, send, sendEarly, type Turn } from '../turn.ts';
 import { keepsLease } from './contact.ts';
 import { mayVoteToTerm, type SupersededEntries } from './state.ts';
 
@@ -50,6 +52,26 @@ export function asksWhileWriting({ config }: Turn, { byTransfer }: Candidate): b
 /** Whether a heartbeat leaves without the entries that the leader's disk is still writing. */
 export function heartbeatPassesDisk({ config }: Turn, { durableIndex, log }: Leader): boolean {
   return config.heartbeatsPassDisk && !config.parallelLeaderWrite && durableIndex < log.lastIndex;
+}
+
+/**
+ * Returns the entries of such a heartbeat: those of the unanswered request, once they are on disk. The disk of a busy
+ * leader may never be idle, and a lost request must still be sent again.
+ */
+export function entriesToResend({ log, nextIndex, awaiting, durableIndex }: Leader, follower: ServerId): EntryRange {
+  const first = nextIndex[follower] ?? 1;
+  const last = awaiting[follower] ?? 0;
+  const isDurable = first <= last && last <= durableIndex;
+  return log.range(first, isDurable ? last - first + 1 : 0);
+}
+
+/**
+ * Sends a request without waiting for the leader's disk, provided that its vote for itself is durable. A leader that
+ * forgot that vote could lead the same term again, with another log.
+ */
+export function sendPastDisk(turn: Turn, leader: Leader, follower: ServerId, request: Message): void {
+  if (leader.votesGranted.includes(leader.id)) sendEarly(turn, follower, request, 'atOnce');
+  else send(turn, follower, request);
 }
 
 /**

@@ -43,8 +43,9 @@ const BASIC_RULES = {
    */
   parallelLeaderWrite: ['P7', '§10.2.1, figure 10.2'],
   /**
-   * With `heartbeatsPassDisk`, a leader keeps sending empty heartbeats while it writes entries. It therefore remains
-   * leader even if its disk is slow or hangs.
+   * With `heartbeatsPassDisk`, a leader keeps sending heartbeats while it writes. It therefore remains leader even if
+   * its disk is slow or hangs. Such a heartbeat repeats an unanswered request if its entries are on disk, and is
+   * otherwise empty.
    */
   heartbeatWhileWriting: ['P135', 'hashicorp/raft'],
   /**

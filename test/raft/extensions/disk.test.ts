@@ -16,7 +16,7 @@ import {
   stepWith,
   timeOut,
 } from '../support.ts';
-import { buildSpec, CLIENT, TestCluster } from '../test-cluster.ts';
+import { buildSpec, CLIENT, ledByS1, TestCluster } from '../test-cluster.ts';
 
 const parallel = { ...baseSettings, parallelLeaderWrite: true };
 const overlap = { ...baseSettings, overlapVoteWrite: true };
@@ -301,5 +301,20 @@ describe('committedIsDurable: Committed durability', () => {
   test('committedIsDurable: is void where a disk was wiped, as nothing survives that', () => {
     const stage = leaderWrites().until(1500).wipe(2).wipe(3).until(1600);
     expect(stage.broken).not.toContain('committedIsDurable');
+  });
+});
+
+describe('heartbeatWhileWriting', () => {
+  const raft = { heartbeatsPassDisk: true, groupCommit: true };
+
+  test('lost entries are sent again although the leader’s disk is never idle', () => {
+    const stage = ledByS1({ raft, write: [6, 6] });
+    for (let ms = 400; ms < 800; ms += 5) {
+      stage.until(ms).ask(1);
+      if (ms === 450) stage.partition([1], [2, 3]);
+      if (ms === 480) stage.heal();
+    }
+
+    expect(stage.raft(1).log.lastIndex - stage.raft(1).commitIndex).toBeLessThan(20);
   });
 });
