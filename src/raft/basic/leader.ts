@@ -156,7 +156,7 @@ function replicateTo(turn: LeaderTurn, follower: ServerId, always: boolean): voi
   const entries = leader.log.range(nextIndex, turn.config.maxEntriesPerAppend);
   const last = entries.count === 0 ? 0 : nextIndex + entries.count - 1;
   if (last !== awaiting) replaceByCopy(turn, leader).awaiting = replacedAt(leader.awaiting, follower, last);
-  sendAppendEntries(turn, follower, entries);
+  sendAppendEntries(turn, follower, entries, always);
 }
 
 /**

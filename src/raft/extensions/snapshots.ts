@@ -2,9 +2,11 @@ import { replacedAt } from '#base/arrays.ts';
 import type { Order } from '../command.ts';
 import type { ServerId } from '../configuration.ts';
 import { latestConfiguration } from '../log.ts';
+import type { InstallSnapshotRequest } from '../messages.ts';
 import type { Decision } from '../rules.ts';
 import type { Leader } from '../server.ts';
 import { decideBy, note, replaceByCopy, send, type Turn } from '../turn.ts';
+import { sendPastDisk } from './disk.ts';
 import { flowOf, type SnapshotData, type SnapshotTransfer } from './state.ts';
 
 /** Snapshots (chapter 5): a server takes one, discards what it covers, and as a leader sends it to followers. */
@@ -72,7 +74,7 @@ export function sendSnapshot(turn: Turn, leader: Leader, follower: ServerId, alw
     const decision = decideBy(turn, 'snapshotNeededRule', values);
     note(turn, () => ({ type: 'SnapshotSendingStarted', follower, lastIndex: chosen.snapshot.lastIndex, decision }));
   }
-  sendChunk(turn, leader, follower, chosen);
+  sendChunk(turn, leader, follower, chosen, always);
 }
 
 /**
@@ -92,19 +94,23 @@ export function endSnapshot(turn: Turn, leader: Leader, follower: ServerId): voi
   note(turn, () => ({ type: 'FlowChanged', follower, to: flowOf(ended, follower) }));
 }
 
-/** Sends as much of the snapshot as one message may carry, from `offset` on. */
+/**
+ * Sends as much of the snapshot as one message may carry, from `offset` on. A snapshot holds committed state only, so a
+ * chunk that serves as a heartbeat may pass the leader's disk.
+ */
 export function sendChunk(
   turn: Turn,
   leader: Leader,
   follower: ServerId,
   { snapshot, offset }: SnapshotTransfer,
+  isHeartbeat = false,
 ): void {
-  const { snapshotChunk } = turn.config;
+  const { snapshotChunk, heartbeatsPassDisk } = turn.config;
   const { data, lastIndex, lastTerm, configuration } = snapshot;
   const left = data.size - offset;
   const count = snapshotChunk === 0 ? left : Math.min(snapshotChunk, left);
 
-  send(turn, follower, {
+  const request: InstallSnapshotRequest = {
     type: 'InstallSnapshotRequest',
     term: leader.currentTerm,
     leaderId: leader.id,
@@ -114,7 +120,9 @@ export function sendChunk(
     offset,
     data: { data, offset, count },
     done: count === left,
-  });
+  };
+  if (isHeartbeat && heartbeatsPassDisk) sendPastDisk(turn, leader, follower, request);
+  else send(turn, follower, request);
 }
 
 /** Drops the chunks of an unfinished snapshot: there is another leader, another term or another snapshot now. */

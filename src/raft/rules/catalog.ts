@@ -44,8 +44,8 @@ const BASIC_RULES = {
   parallelLeaderWrite: ['P7', '§10.2.1, figure 10.2'],
   /**
    * With `heartbeatsPassDisk`, a leader keeps sending heartbeats while it writes. It therefore remains leader even if
-   * its disk is slow or hangs. Such a heartbeat repeats an unanswered request if its entries are on disk, and is
-   * otherwise empty.
+   * its disk is slow or hangs. Such a heartbeat can repeat a chunk of a snapshot or entries that are on disk, but
+   * carries none that are still being written.
    */
   heartbeatWhileWriting: ['P135', 'hashicorp/raft'],
   /**

@@ -317,4 +317,20 @@ describe('heartbeatWhileWriting', () => {
 
     expect(stage.raft(1).log.lastIndex - stage.raft(1).commitIndex).toBeLessThan(20);
   });
+
+  test('a follower that needs a snapshot hears from a leader whose disk hangs', () => {
+    const stage = ledByS1({ raft }).crash(3).ask(1).until(500).snapshot(1);
+    stage.act({ do: 'setDisk', server: 1, speed: 'hangs' }).ask(1).restart(3).until(2000);
+
+    expect(stage.servers.map(({ currentTerm }) => currentTerm)).toEqual([1, 1, 1]);
+    expect(stage.raft(3).snapshot?.lastIndex).toBe(2);
+  });
+
+  test('a follower that lacks entries hears from a leader whose disk hangs while it writes a snapshot', () => {
+    const stage = ledByS1({ raft }).crash(3).ask(1).until(500);
+    stage.act({ do: 'setDisk', server: 1, speed: 'hangs' }).snapshot(1).restart(3).until(2000);
+
+    expect(stage.servers.map(({ currentTerm }) => currentTerm)).toEqual([1, 1, 1]);
+    expect(stage.terms(3)).toEqual([1, 1]);
+  });
 });
