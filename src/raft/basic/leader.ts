@@ -12,7 +12,7 @@ import {
 } from '../extensions/contact.ts';
 import { entriesToResend, heartbeatPassesDisk } from '../extensions/disk.ts';
 import { handleDuplicateInLog } from '../extensions/duplicate-commands.ts';
-import { completesProbe, inFlightAfter, rollBack, sendThroughPipeline } from '../extensions/pipelining.ts';
+import { completesProbe, endPipeline, inFlightAfter, rollBack, sendThroughPipeline } from '../extensions/pipelining.ts';
 import { endSnapshot } from '../extensions/snapshots.ts';
 import { flowOf, NO_PIPELINE, NO_ROUNDS, NO_SNAPSHOT_TRANSFERS } from '../extensions/state.ts';
 import { refusesWhileTransferring, retryOrAbortTransfer, sendTimeoutNowWhenReady } from '../extensions/transfer.ts';
@@ -172,11 +172,14 @@ function replicatesByExtension(turn: LeaderTurn, follower: ServerId, always: boo
   }
   if (leader.installing.length > 0) endSnapshot(turn, leader, follower);
   if (leader.inFlight.length > 0 && flowOf(turn.server, follower) === 'replicate') {
-    sendThroughPipeline(turn, follower, always);
-    return true;
+    if (turn.config.pipelining) {
+      sendThroughPipeline(turn, follower, always);
+      return true;
+    }
+    endPipeline(turn, follower);
   }
   if (!always || !heartbeatPassesDisk(turn, leader)) return false;
-  sendAppendEntries(turn, follower, entriesToResend(leader, follower), true);
+  sendAppendEntries(turn, follower, entriesToResend(turn.server, follower), true);
   return true;
 }
 

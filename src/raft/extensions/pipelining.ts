@@ -75,3 +75,15 @@ export function rollBack(turn: Turn, leader: Leader, from: ServerId, response: A
   next.inFlight = replacedAt(leader.inFlight, from, null);
   return true;
 }
+
+/** The switch was turned off. The leader waits for the last request in flight, and then sends one at a time. */
+export function endPipeline(turn: LeaderTurn, follower: ServerId): void {
+  const leader = turn.server;
+  const lastInFlight = leader.inFlight[follower]?.at(-1) ?? 0;
+  const isAnswered = lastInFlight <= (leader.matchIndex[follower] ?? 0);
+
+  const next = replaceByCopy(turn, leader);
+  next.awaiting = replacedAt(leader.awaiting, follower, isAnswered ? 0 : lastInFlight);
+  next.inFlight = replacedAt(leader.inFlight, follower, null);
+  note(turn, () => ({ type: 'FlowChanged', follower, to: 'probe' }));
+}

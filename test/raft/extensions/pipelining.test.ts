@@ -13,6 +13,7 @@ import {
   receive,
   set,
 } from '../support.ts';
+import { ledByS1 } from '../test-cluster.ts';
 
 const piped = { ...baseSettings, pipelining: true, maxInFlight: 3, maxEntriesPerAppend: 1 };
 
@@ -123,4 +124,18 @@ describe('pipelineWindowRule: flow control', () => {
     expect(flowOf(found.server as Leader, 3)).toBe('replicate');
     expect(appendTo(found, 3)).toMatchObject({ prevLogIndex: 2, entries: { first: 3, count: 1 } });
   });
+});
+
+test('a leader whose pipelining is switched off goes on with one request at a time', () => {
+  const stage = ledByS1({ raft: { pipelining: true, maxInFlight: 2 } })
+    .ask(1)
+    .ask(1)
+    .ask(1)
+    .until(415);
+  stage.drop(1, 2).act({ do: 'setSwitches', server: 1, switches: { pipelining: false } });
+  for (let ms = 420; ms < 600; ms += 20) stage.until(ms).ask(1);
+  stage.until(900);
+
+  expect(stage.servers.map(({ commitIndex }) => commitIndex)).toEqual([13, 13, 13]);
+  expect([2, 3].map((id) => flowOf(stage.raft(1) as Leader, id))).toEqual(['probe', 'probe']);
 });
