@@ -164,10 +164,15 @@ export function newcomerAnswered(turn: Turn, before: Server, from: ServerId): vo
   if (change === null || catchUp === null) return;
   const position = catchUp.servers.indexOf(from);
   if (position < 0) return;
-  const moved =
-    leader.matchIndex[from] !== before.matchIndex[from] || leader.nextIndex[from] !== before.nextIndex[from];
+  const moved = hasProgressed(before, leader, from);
   const progressUs = moved ? replacedAt(catchUp.progressUs, position, turn.localUs) : catchUp.progressUs;
   endRounds(turn, leader, change, { ...catchUp, progressUs });
+}
+
+/** Progress is a step towards the point where the logs match, acknowledged entries, or an acknowledged chunk. */
+function hasProgressed(before: Leader, after: Leader, id: ServerId): boolean {
+  const hasNewChunk = (after.installing[id]?.offset ?? 0) > (before.installing[id]?.offset ?? 0);
+  return hasNewChunk || after.matchIndex[id] !== before.matchIndex[id] || after.nextIndex[id] !== before.nextIndex[id];
 }
 
 /** A round in which nothing was left to send ends at once. */

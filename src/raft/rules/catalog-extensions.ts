@@ -139,6 +139,7 @@ export const EXTENSION_RULES = {
   /**
    * With `catchUpRounds`, a new server gets that many rounds of replication to catch up before it becomes a voter. The
    * change is aborted if the last round takes longer than an election timeout, or if progress stalls for that long.
+   * Each acknowledged chunk of a snapshot counts as progress.
    */
   catchUpRule: ['P95', '§4.2.1, figure 4.5'],
   /** Without `catchUpRounds`, a new voter with an empty log can keep the cluster from committing anything. */

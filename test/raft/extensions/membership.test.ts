@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { haveDisjointQuorums } from '#engine/safety/invariants/configurations.ts';
 import type { Configuration } from '#raft/configuration.ts';
-import { append, follower, receive, requestVote, responseOf } from '../support.ts';
+import { append, follower, receive, requestVote, responseOf, set } from '../support.ts';
 import { manualCluster } from '../test-cluster.ts';
 import {
   changeStatuses,
@@ -314,4 +314,12 @@ test('one answer starts the promotion of several learners that are up to date, e
     .change(1, { kind: 'setVoters', voters: [1, 2, 3, 4, 5] })
     .until(1500);
   expect(changeStatuses(cluster)).toEqual(['OK', 'OK', 'OK']);
+});
+
+test('catchUpRule: acknowledged chunks of a snapshot are progress', () => {
+  const stage = ledByS1WithVoters(3, 4, { raft: { ...singleChanges, catchUpRounds: 3, snapshotChunk: 1 } });
+  for (let key = 0; key < 20; key++) stage.ask(1, set(`k${key}`, 1));
+  stage.until(500).snapshot(1).change(1, { kind: 'addServer', server: 4 }).until(1500);
+
+  expect(changeStatuses(stage)).toEqual(['OK']);
 });
