@@ -8,7 +8,7 @@ import {
   HEARTBEAT_TIMER,
   isClientOrder,
 } from '#engine/cluster/types.ts';
-import { sampleClientCommand, sampleFault } from '#engine/safety/swarm/faults.ts';
+import { faultActions, sampleClientCommand, sampleFault } from '#engine/safety/swarm/faults.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { runActionNow } from '#engine/simulation/actions.ts';
 import { LockstepObserver } from './observer.ts';
@@ -17,6 +17,7 @@ import { INSTANT_DISK, sampleBasicSpec, sampleSlowDisk } from './random-spec.ts'
 const ACTIONS_PER_RUN = 300;
 /** The share of actions that follow the previous one at once, before anything that it has made due. */
 const IMMEDIATE_PERCENT = 20;
+const REPAIRS = ['healAll', 'calm', 'restart', 'resume', 'unfreezeTimer'] as const;
 
 /**
  * Plays a random run with the swarm's faults up to its first difference from the reference, and returns the observer
@@ -56,13 +57,20 @@ function sampleLoggedCommand(run: ClusterRun, spec: ClusterSpec, random: RandomS
   return { ...action, order: { operation, server } };
 }
 
-/** Adds two faults that the swarm lacks: a change of disk speed, and either timer firing in any role. */
+/**
+ * Adds two faults that the swarm lacks: a change of disk speed, and either timer firing in any role. Logs diverge only
+ * if leaders keep being elected and cut off, so repairs and isolated leaders are also more frequent than in the swarm.
+ */
 function sampleFaultActions(run: ClusterRun, spec: ClusterSpec, random: RandomStream): readonly ClusterAction[] {
   const server = random.pick(spec.configuration);
 
-  switch (random.weightedKey({ swarm: 85, timer: 10, disk: 5 })) {
+  switch (random.weightedKey({ swarm: 55, repair: 15, isolateLeader: 15, timer: 10, disk: 5 })) {
     case 'swarm':
       return sampleFault(run, spec, random).actions;
+    case 'repair':
+      return REPAIRS.flatMap((repair) => faultActions(repair, run, spec, random));
+    case 'isolateLeader':
+      return faultActions('isolateLeader', run, spec, random);
     case 'timer':
       return [{ do: 'fireTimer', server, timer: random.pick([ELECTION_TIMER, HEARTBEAT_TIMER]) }];
     case 'disk': {
