@@ -6,7 +6,7 @@ import * as reference from './reference.ts';
 
 export type ServerInput =
   | Incoming
-  | { readonly type: 'electionTimeout' | 'heartbeatTimeout' | 'writeCompleted' | 'crash' | 'wipe' | 'restart' };
+  | { readonly type: 'electionTimeout' | 'heartbeatTimeout' | 'writeCompleted' | 'crash' | 'restart' };
 
 export interface StepEffects {
   /** The messages that leave the server in this step. */
@@ -87,9 +87,6 @@ export class ExpectedServer {
       case 'writeCompleted':
         return this.completeWrite();
       case 'crash':
-        return this.crash();
-      case 'wipe':
-        this.disk = reference.persistentState(reference.initialServer(this.state.id, this.state.peers));
         return this.crash();
       case 'restart':
         this.isUp = true;
@@ -176,7 +173,11 @@ export class ExpectedServer {
     const { from: peer, success, prevLogIndex } = response;
     const { nextIndex, matchIndex } = this.state;
     if (!success && prevLogIndex + 1 !== nextIndex[peer]) return this.countChoice('outdatedRejectionIsIgnored');
-    if (!success && prevLogIndex === matchIndex[peer]) return this.countChoice('nextIndexStaysAboveMatchIndex');
+    if (!success && prevLogIndex === matchIndex[peer]) {
+      // The reference does not go below 1 either.
+      if (prevLogIndex > 0) this.countChoice('nextIndexStaysAboveMatchIndex');
+      return;
+    }
 
     this.adopt(reference.receive(this.state, response));
     if (!success || response.matchIndex >= (this.batchEnds.get(peer) ?? 0)) this.batchEnds.delete(peer);

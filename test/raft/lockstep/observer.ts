@@ -43,10 +43,10 @@ export function supportsLockstep(spec: ClusterSpec): boolean {
   );
 }
 
-/** False for actions that take a run outside basic Raft, such as edits and forced decisions. */
+/** False for actions that take a run outside basic Raft, such as edits, forced decisions and lost disks. */
 function isBasicAction(action: ClusterAction): boolean {
   if (action.do === 'tell') return isClientOrder(action.order) && (action.order.read ?? 'log') === 'log';
-  return action.do !== 'join' && action.do !== 'decide' && action.do !== 'setSwitches';
+  return !['join', 'wipe', 'decide', 'setSwitches'].includes(action.do);
 }
 
 /** Compares every step of every server in one run with the reference. It does not modify the run. */
@@ -100,7 +100,7 @@ export class LockstepObserver {
 
   private findInput({ record }: ClusterRun, host: ServerHost, wasUp: boolean): ServerInput | null {
     const { kind, action, envelope } = record;
-    if (action?.do === 'crash' || action?.do === 'wipe') return { type: action.do };
+    if (action?.do === 'crash') return { type: 'crash' };
     if (action?.do === 'restart' && !wasUp) return { type: 'restart' };
     if (!wasUp || host.paused) return null;
 
