@@ -15,7 +15,7 @@ export interface ClientCall {
   readonly operation: Operation;
 }
 
-export type ClientAnswer = ClientResponse & { readonly to: string };
+type ClientAnswer = ClientResponse & { readonly to: string };
 
 export type Incoming = PeerMessage | ClientCall;
 export type Outgoing = PeerMessage | ClientAnswer;
