@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { at } from '#base/assert.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
 import { CLIENT, manualCluster, type TestCluster } from '../../raft/test-cluster.ts';
@@ -29,7 +30,8 @@ function listDurableIndexes(stage: TestCluster): number[] {
   const indexes: number[] = [];
   while (run.advance(stage.run.nowUs)) {
     const { before, after } = run.record;
-    if (after?.address === 1 && after.disk !== before?.disk) indexes.push(after.disk.log.lastIndex);
+    if (after?.address === 1 && after.disk !== null && after.disk !== before?.disk)
+      indexes.push(after.disk.log.lastIndex);
   }
   return indexes;
 }
@@ -50,7 +52,7 @@ test('writes complete in order when a server resumes, even if a later one is ove
   stage.command(1).command(1).act({ do: 'pause', server: 1 }).until(35);
 
   // Choosing a later step moves the time past the second write, which stays in the queue.
-  stage.ask(1).act({ do: 'takeMessage', message: stage.between(CLIENT, 1)[0] });
+  stage.ask(1).act({ do: 'takeMessage', message: at(stage.between(CLIENT, 1), 0) });
   stage.act({ do: 'resume', server: 1 }).until(200);
 
   expect(listDurableIndexes(stage)).toEqual([0, 1, 2, 3, 4]);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { at } from '#base/assert.ts';
 import { Log } from '#raft/log.ts';
 import { rules } from '#raft/rules.ts';
 import {
@@ -184,8 +185,9 @@ describe('election', () => {
 
   test('electionRule: a vote counts even if its voter’s refusal of an older request came first', () => {
     const stage = manualCluster({ servers: 5 }).timeOut(1).timeOut(1);
-    stage.act({ do: 'deliver', message: stage.between(1, 2)[1] }).deliver(1, 2);
-    const [granted, refused] = stage.between(2, 1);
+    stage.act({ do: 'deliver', message: at(stage.between(1, 2), 1) }).deliver(1, 2);
+    const granted = at(stage.between(2, 1), 0);
+    const refused = at(stage.between(2, 1), 1);
 
     stage.act({ do: 'deliver', message: refused });
     expect(stage.raft(1)).toMatchObject({ currentTerm: 2, votesGranted: [1], votesRefused: [2] });

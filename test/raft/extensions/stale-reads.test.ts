@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { at } from '#base/assert.ts';
 import { formatOperation } from '#engine/cluster/command-text.ts';
 import { buildClientHistory } from '#engine/safety/history.ts';
 import { checkLinearizable } from '#engine/safety/linearizability.ts';
@@ -106,7 +107,7 @@ test('readIndexRule: the rejection of a request from an older term confirms no r
   readAndSettle();
   readAndSettle();
   stage.heartbeat(1).drop(1, 3);
-  const [late] = stage.between(1, 2);
+  const late = at(stage.between(1, 2), 0);
   expect(late.message).toMatchObject({ term: 1, round: 2 });
 
   // S1 wins term 2 and begins its first round, with S3 alone.

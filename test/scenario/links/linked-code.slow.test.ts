@@ -32,7 +32,7 @@ it('never changes a frozen listing', () => {
 it.each([1, 2])('restores the former countVote from listing %i', (listing) => {
   expect(unpackCode([listing, 'p'])).toMatchObject({
     value: expect.stringMatching(
-      /def countPreVote.*\n {2}if voter in answered:\n[^]*def countVote.*\n {2}if voter in answered:\n/,
+      /def countPreVote.*\n {2}if voter in answered:\n[\s\S]*def countVote.*\n {2}if voter in answered:\n/,
     ),
   });
 });
