@@ -74,17 +74,20 @@ export function isQuorum({ voters, old }: Configuration, servers: readonly Serve
   return old === null || countVotersAmong(old, servers) >= majorityOf(old.length);
 }
 
-/** The largest index that `needed` of the `counted` servers hold. `heldBy` says how much a server holds. */
+/**
+ * The largest index that `needed` of the `counted` servers hold, or 0 if there are too few. `heldBy` says how much a
+ * server holds. It may also return clock readings, which are negative after a jump back.
+ */
 export function indexHeldBy(counted: readonly ServerId[], needed: number, heldBy: (id: ServerId) => number): number {
-  let best = 0;
+  let best: number | null = null;
   for (const candidate of counted) {
     const index = heldBy(candidate);
-    if (index <= best) continue;
+    if (best !== null && index <= best) continue;
     let holders = 0;
     for (const id of counted) if (heldBy(id) >= index) holders++;
     if (holders >= needed) best = index;
   }
-  return best;
+  return best ?? 0;
 }
 
 /** The largest index that a majority holds. While the configuration is joint, a majority of the old voters, too. */

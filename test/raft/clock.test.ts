@@ -22,7 +22,7 @@ import {
   type ToyScript,
 } from '../engine/simulation/toy.ts';
 import { ledWithX } from './extensions/reads-support.ts';
-import { type ClusterOptions, TestCluster } from './test-cluster.ts';
+import { type ClusterOptions, ledByS1, TestCluster } from './test-cluster.ts';
 
 const FAST = 1_250_000;
 const SLOW = 800_000;
@@ -166,5 +166,36 @@ describe('clocks', () => {
       .run.world();
     expect(late.hosts[0]?.clock).toMatchObject({ ratePpm: NOMINAL_CLOCK_RATE_PPM });
     expect(readClockAt(late.hosts[0]?.clock ?? null, 50_000)).toBe(40_000);
+  });
+});
+
+describe.each([-60_000_000, 60_000_000])('localClocks: a clock that jumps by %i µs changes no timeout', (jumpUs) => {
+  const jump = (server: number) => ({ do: 'setClock', server, jumpUs }) as const;
+
+  test('CheckQuorum deposes a leader one election timeout after its last contact', () => {
+    const steppedDownAt = (stage: TestCluster) => stage.partition([1], [2, 3]).until(1000).depositions[0]?.atUs;
+    const options = { raft: { checkQuorum: true } };
+
+    expect(steppedDownAt(ledByS1(options).act(jump(1)))).toBe(steppedDownAt(ledByS1(options)));
+  });
+
+  test('stickiness ends one election timeout after the leader was heard', () => {
+    const stage = ledByS1({ raft: { stickiness: true } })
+      .act(jump(3))
+      .crash(1);
+
+    expect(stage.timeOut(2).until(450).raft(3).currentTerm).toBe(1);
+    expect(stage.until(540).timeOut(2).until(560).leaders).toEqual([2]);
+  });
+
+  test('a transfer and a catch-up are given up after one election timeout', () => {
+    const raft = { leadershipTransfer: true, membership: 'single', catchUpRounds: 1 } as const;
+    const stage = ledByS1({ raft, servers: 4, configuration: [1, 2, 3] })
+      .crash(3)
+      .crash(4);
+    stage.change(1, { kind: 'addServer', server: 4 }).transfer(1, 3).act(jump(1)).until(1000);
+
+    expect(stage.of('TransferAborted')).toMatchObject([{ atUs: 570_000 }]);
+    expect(stage.of('ChangeAnswered')).toMatchObject([{ atUs: 570_000, fact: { status: 'TIMEOUT' } }]);
   });
 });

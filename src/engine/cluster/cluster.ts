@@ -1,8 +1,10 @@
 import { at } from '#base/assert.ts';
+import { followClockJump } from '#raft/extensions/clock-jump.ts';
 import { extractDurableState } from '#raft/server.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import { createServerBehaviour } from '../broken-rules/behaviour.ts';
 import { findDecideRefusal } from '../broken-rules/forced-answer.ts';
+import { readClockAt } from '../simulation/clock.ts';
 import { type ActionPlan, getActionPlan } from '../simulation/plan.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import {
@@ -25,6 +27,7 @@ import { createServerContext } from './server-context.ts';
 import {
   type ClientMember,
   type ClusterAction,
+  type ClusterHost,
   type ClusterInput,
   type ClusterMember,
   type ClusterNote,
@@ -208,11 +211,22 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
       const { catchUpBeforeVote } = getServerRaftConfig(spec, address, false, switches);
       return catchUpBeforeVote ? { ...blank, mayVote: 'onceCaughtUp' } : blank;
     },
+    adaptState: (before, after, nowUs) => adaptMember(spec, before, after, nowUs),
     resolveLeader: resolveLeaderPlaceholder,
     refuseOrder: (order) => (isDecideOrder(order) ? findDecideRefusal(order) : null),
     shorten: shortenRequest,
     ...(spec.work !== undefined && { workUs: createSendCost(spec.work) }),
   };
+}
+
+/** Keeps a server's running timeouts true when an action has changed its clock or its switches. */
+function adaptMember(spec: ClusterSpec, before: ClusterHost, after: ClusterHost, nowUs: number): ClusterMember {
+  const { state, address } = after;
+  const jumpUs = readClockAt(after.clock, nowUs) - readClockAt(before.clock, nowUs);
+  if (state.kind !== 'server' || jumpUs === 0) return state;
+
+  const config = getServerRaftConfig(spec, address, false, after.switches);
+  return { ...state, raft: followClockJump(state.raft, jumpUs, config) };
 }
 
 function toSimSettings(spec: ClusterSpec): SimSettings {

@@ -12,6 +12,7 @@ import {
   type Address,
   CLIENT_ADDRESS_BASE,
   type Envelope,
+  type Host,
   type MessageRef,
   type NetworkLink,
   type SimAction,
@@ -458,7 +459,7 @@ function setClock<State, Disk, Message, Note, Order>(
   // Timers measure elapsed time, so a jump of the clock does not affect them.
   const timerClock = clockWithRate(host.clock, sim.nowUs, rate);
   sim.timers.changeClock(sim.timerIndex(server, 0), host, host.clock, timerClock);
-  sim.replace({ ...host, clock: clockWithRate(host.clock, sim.nowUs, rate, jumpUs) });
+  reconfigureHost(sim, host, { ...host, clock: clockWithRate(host.clock, sim.nowUs, rate, jumpUs) });
 }
 
 function setSwitches<State, Disk, Message, Note, Order>(
@@ -468,5 +469,13 @@ function setSwitches<State, Disk, Message, Note, Order>(
   const host = sim.host(server);
   sim.record.address = server;
   sim.emit(server, { type: 'SwitchesSet', switches }, []);
-  sim.replace({ ...host, switches: { ...host.switches, ...switches } });
+  reconfigureHost(sim, host, { ...host, switches: { ...host.switches, ...switches } });
+}
+
+function reconfigureHost<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  before: Host<State, Disk, Message>,
+  after: Host<State, Disk, Message>,
+): void {
+  sim.replace({ ...after, state: sim.protocol.adaptState?.(before, after, sim.nowUs) ?? after.state });
 }

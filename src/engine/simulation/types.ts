@@ -96,6 +96,8 @@ export interface SimProtocol<State, Disk, Message, Note, Order> {
   blankDisk(address: Address): Disk;
   /** Returns the disk of a host that has lost its data, if that differs from a new host's. */
   wipedDisk?(address: Address, switches: HostSwitches | null): Disk;
+  /** Returns a host's state after an action has changed its clock or its switches, if that state depends on them. */
+  adaptState?(before: Host<State, Disk, Message>, after: Host<State, Disk, Message>, nowUs: number): State;
   /**
    * Returns the processing time before a host sends this message. A host processes one message at a time. If absent,
    * sending is instantaneous.

@@ -19,7 +19,7 @@ export function remembersLeader({ config }: Turn): boolean {
 }
 
 /** Whether a leader remembers when each server answered. CheckQuorum, PreVote and stickiness need to know. */
-export function remembersAnswers({ config }: Turn): boolean {
+export function remembersAnswers({ config }: Pick<Turn, 'config'>): boolean {
   return config.checkQuorum || config.stickiness || config.preVote;
 }
 

@@ -245,7 +245,8 @@ export const EXTENSION_RULES = {
   /** Without a majority no new command is committed, and nothing that was committed is lost. */
   noMajority: ['P58', '§3.5'],
   /**
-   * A server reads only its own clock, which also drives its timers. A clock can run fast or slow, but never backwards.
+   * A server reads only its own clock, which also drives its timers. A clock can run fast or slow. If it jumps, leases
+   * and the timestamps of sessions are affected, but no timeout is.
    */
   localClocks: ['P59', '§6.4.1'],
   /** A frozen server keeps its memory. Its timers keep running, and any that have expired fire when it resumes. */
