@@ -149,9 +149,11 @@ function findHighestOnMajority(turn: ServerTurn, [others, own]: Arguments): numb
   const table = asType(others, 'table', 'others');
   turn.details?.push({ kind: 'value', value: { ...table, items: table.items.with(toHost(id), own) } });
 
-  return quorumIndex(configuration, (voter) =>
+  const highest = quorumIndex(configuration, (voter) =>
     voter === id ? asNumber(own, 'own') : asNumber(readTable(table, toHost(voter)), 'others[…]'),
   );
+  // Some programs use -1 for "nothing yet", which is no index.
+  return Math.max(0, highest);
 }
 
 function getEntry({ log }: ServerTurn, [value]: Arguments): EntryValue {
