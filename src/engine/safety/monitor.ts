@@ -93,7 +93,7 @@ export class InvariantMonitor {
     const isEdit = (record.action !== null || this.openEdit !== null) && this.observeEdit(run);
     if (!isEdit && before !== after && before !== null && after !== null) {
       if (after.address > CLIENT_ADDRESS_BASE) this.checkAnswers(before, after, run);
-      else this.checkHosts(before, after, run);
+      else this.checkServerStep(before, after, run);
       if (before.clock !== after.clock)
         recordClockChange(run.hosts, this.atUs, hasClockJumped(before, after, this.atUs), this.facts);
     }
@@ -187,6 +187,21 @@ export class InvariantMonitor {
       this.openEdit = { before: first, after };
     else this.checkHosts(first, after, run);
     return true;
+  }
+
+  /**
+   * With an instant disk, one step can append, apply and compact an entry. Such a step is checked in parts, as it would
+   * be with a slow disk, so that the checks see the entry.
+   */
+  private checkServerStep(before: ClusterHost, after: ClusterHost, run: ClusterRun): void {
+    let checked = before;
+    if (before.disk?.log.baseIndex !== after.disk?.log.baseIndex) {
+      for (const host of run.record.midway) {
+        this.checkHosts(checked, host, run);
+        checked = host;
+      }
+    }
+    this.checkHosts(checked, after, run);
   }
 
   private checkHosts(before: ClusterHost, after: ClusterHost, { hosts, record }: ClusterRun): void {

@@ -58,6 +58,8 @@ export interface StepRecord<State, Disk, Message, Order> {
   address: Address | null;
   before: Host<State, Disk, Message> | null;
   after: Host<State, Disk, Message> | null;
+  /** The host as it was before each write that completed within this step, because its disk takes no time. */
+  readonly midway: Host<State, Disk, Message>[];
   /** The message delivered or lost in this step. */
   envelope: Envelope<Message> | null;
   /** The messages sent in this step. */
@@ -73,6 +75,7 @@ export function createStepRecord<State, Disk, Message, Order>(): StepRecord<Stat
     address: null,
     before: null,
     after: null,
+    midway: [],
     envelope: null,
     sent: [],
     action: null,

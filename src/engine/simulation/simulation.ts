@@ -216,6 +216,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     record.address = null;
     record.before = null;
     record.after = null;
+    while (record.midway.length > 0) record.midway.pop();
     record.envelope = null;
     while (record.sent.length > 0) record.sent.pop();
     record.action = null;
@@ -367,7 +368,9 @@ export class Simulation<State, Disk, Message, Note, Order>
       this.sendAfterWrite(address, this.host(address).writes.length - 1, waiting);
 
     if (persisted === null) return;
-    const localUs = readClockAt(this.host(address).clock, this.nowUs);
+    const host = this.host(address);
+    this.record.midway.push(host);
+    const localUs = readClockAt(host.clock, this.nowUs);
     this.stepHost(address, { type: 'Written', disk: persisted, localUs, step: this.step });
   }
 

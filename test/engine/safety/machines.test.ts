@@ -14,7 +14,7 @@ function after(...values: readonly number[]): StateMachine {
   return applyCommands(values.map(set), rules).machine;
 }
 
-test('the state after entries that were compacted as they were applied is unknown until it is observed', () => {
+test('the state after unknown entries is unknown until it is observed', () => {
   const machines = new ReferenceMachines(rules);
   machines.apply(set(1));
   machines.skip();

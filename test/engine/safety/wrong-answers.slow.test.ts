@@ -135,7 +135,7 @@ test('at every response the monitor agrees with a check of the whole history', (
   expect(runs).toBeGreaterThanOrEqual(Math.floor(HISTORIES / 100));
 });
 
-test('reports nothing for entries that were applied and compacted in one step, whose commands are unknown', () => {
+test('reports nothing for entries that were applied and compacted in one step', () => {
   // With these seeds, the sessions that would show which commands ran have already expired.
   for (const seed of [7013, 7875]) expect(runSwarm(seed).violations).toEqual([]);
 });

@@ -1,20 +1,13 @@
-import { type Command, NO_OP, type Operation, type SessionStamp, type Value } from '#raft/command.ts';
+import type { Command, Operation, SessionStamp, Value } from '#raft/command.ts';
 import type { Entry } from '#raft/log.ts';
-import type { Server } from '#raft/server.ts';
-import { isRequestFromClient, requestToCommand } from '../../cluster/client-requests.ts';
-import { getServerRaftConfig } from '../../cluster/cluster.ts';
 import { EMPTY_STATE_MACHINE, type StateMachine, StateMachineDraft } from '../../cluster/machine.ts';
 import type { CachedResponse, CommandResult, SessionRules } from '../../cluster/sessions.ts';
-import type { ClusterSpec, ClusterStep } from '../../cluster/types.ts';
-import { readClockAt } from '../../simulation/clock.ts';
-import { StepKind } from '../../simulation/simulation-core.ts';
 import type { ServerChange } from '../change.ts';
 import { applyToKeyValue, isKeyOperation } from '../linearizability.ts';
 import type { RewindableList, RewindableMap } from './journal.ts';
 
 /** The other recorded facts that a replay depends on. */
 interface ReplaySources {
-  readonly spec: ClusterSpec;
   readonly machines: Pick<ReferenceMachines, 'at'>;
   readonly applied: RewindableList<{ readonly entry: Entry } | null>;
   /** The index at which each client command was first applied. */
@@ -72,15 +65,12 @@ export class LogReplay {
   }
 
   /** Replays the entries that this server is the first to apply. */
-  replayApplied({ after, was, is, step }: ServerChange, known: ReplaySources): void {
+  replayApplied({ after, was, is }: ServerChange, known: ReplaySources): void {
     if (is.lastApplied <= this.count || after.state.kind !== 'server') return;
     const { machine } = after.state;
     for (let index = this.count + 1; index <= is.lastApplied; index++) {
-      const entry =
-        known.applied.at(index - 1)?.entry ??
-        was.log.entryAt(index) ??
-        (step && reconstructCompactedEntry(index, was, step, known));
-      if (entry === null || !this.replayEntry(index, entry, is.lastApplied, known))
+      const entry = known.applied.at(index - 1)?.entry ?? was.log.entryAt(index);
+      if (entry === undefined || !this.replayEntry(index, entry, is.lastApplied, known))
         return this.resetFromMachine(machine, is.lastApplied);
     }
   }
@@ -181,27 +171,6 @@ function isDuplicate(index: number, { tag }: Extract<Command, { kind: 'client' }
 }
 
 /**
- * Reconstructs an entry from the step's input. A sole voter can append, apply and compact an entry in one step, so that
- * no log ever shows it.
- */
-function reconstructCompactedEntry(
-  index: number,
-  was: Server,
-  step: ClusterStep,
-  { spec }: ReplaySources,
-): Entry | null {
-  const { atUs, kind, envelope, after } = step;
-  if (after?.state.kind !== 'server' || index !== was.log.lastIndex + 1) return null;
-  const term = after.state.raft.currentTerm;
-  // A sole voter appends an entry on a timer only when it elects itself, so the entry is the new leader's no-op.
-  if (kind === StepKind.timer) return { term, command: NO_OP };
-  if (envelope === null || envelope.message.type === 'ClientResponse' || !isRequestFromClient(envelope.message))
-    return null;
-  const config = getServerRaftConfig(spec, after.address, false);
-  return { term, command: requestToCommand(envelope.message, envelope.from, readClockAt(after.clock, atUs), config) };
-}
-
-/**
  * The cache keeps the requested machines of this many recent indexes, and older ones whose index is a multiple of it.
  */
 const CACHE_WINDOW = 64;
@@ -249,7 +218,7 @@ export class ReferenceMachines {
     this.commands.push(isKnown ? command : null);
   }
 
-  /** Skips the next index, whose entry was compacted in the same step that applied it. */
+  /** Skips the next index, whose entry is unknown, for example because an initial snapshot covers it. */
   skip(): void {
     this.commands.push(null);
   }

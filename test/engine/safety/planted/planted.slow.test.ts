@@ -15,17 +15,11 @@ const CASES = Object.entries(PLANTED_FAULTS).flatMap(([invariant, faults]) =>
   faults.map((fault) => [invariant, fault.name, fault] as const),
 );
 
-const compactsAtOnce = ({ disks, snapshotEntries }: Setting): boolean => disks === 'instant' && snapshotEntries === 1;
-
 /**
  * Real violations that the monitor does not report, by invariant and position in `PLANTED_FAULTS`. The test fails as soon
  * as one is reported, so that its row gets deleted.
  */
 const KNOWN_MISSES: readonly (readonly [InvariantName, position: number, isMissed: (setting: Setting) => boolean])[] = [
-  ['stateMachineSafety', 1, compactsAtOnce],
-  ['exactlyOnce', 0, compactsAtOnce],
-  ['oneChangeAtATime', 1, compactsAtOnce],
-  ['majoritiesOverlap', 1, compactsAtOnce],
   ['matchIndexIsTrue', 1, ({ snapshotEntries }) => snapshotEntries > 0],
 ];
 
