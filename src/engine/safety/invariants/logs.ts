@@ -154,6 +154,7 @@ function logsAgreeAt(leader: Server, follower: Server, index: number): boolean {
   if (follower.currentTerm > leader.currentTerm) return true;
   // Exempt a follower that knows that it lost its log. Its next response tells the leader so.
   if (follower.mayVote === 'onceCaughtUp') return true;
+  if (index > follower.log.lastIndex) return false;
   if (index < leader.log.baseIndex || index < follower.log.baseIndex) return true;
   return leader.log.termAt(index) === follower.log.termAt(index);
 }

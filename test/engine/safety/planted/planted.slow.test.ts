@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import type { InvariantName } from '#engine/safety/invariants.ts';
 import { set } from '../../../raft/support.ts';
 import type { ClusterOptions } from '../../../raft/test-cluster.ts';
 import { PLANTED_FAULTS } from './faults.ts';
@@ -14,14 +13,6 @@ type Setting = (typeof SETTINGS)[number];
 const CASES = Object.entries(PLANTED_FAULTS).flatMap(([invariant, faults]) =>
   faults.map((fault) => [invariant, fault.name, fault] as const),
 );
-
-/**
- * Real violations that the monitor does not report, by invariant and position in `PLANTED_FAULTS`. The test fails as soon
- * as one is reported, so that its row gets deleted.
- */
-const KNOWN_MISSES: readonly (readonly [InvariantName, position: number, isMissed: (setting: Setting) => boolean])[] = [
-  ['matchIndexIsTrue', 1, ({ snapshotEntries }) => snapshotEntries > 0],
-];
 
 /** Returns a cluster in the state that `PlantedFault.plant` expects. */
 function prepareCluster({ disks, snapshotEntries }: Setting, options: ClusterOptions = {}): ScriptedCluster {
@@ -49,11 +40,6 @@ describe.each(SETTINGS)('with $disks disks and snapshotEntries $snapshotEntries'
 
     fault.plant(cluster);
 
-    const isKnownMiss = KNOWN_MISSES.some(
-      ([name, position, isMissed]) =>
-        name === invariant && PLANTED_FAULTS[name][position] === fault && isMissed(setting),
-    );
-    if (isKnownMiss) expect(cluster.broken, 'a row of KNOWN_MISSES is obsolete').not.toContain(invariant);
-    else expect(cluster.broken).toContain(invariant);
+    expect(cluster.broken).toContain(invariant);
   });
 });
