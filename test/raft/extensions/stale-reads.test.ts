@@ -5,7 +5,7 @@ import { buildClientHistory } from '#engine/safety/history.ts';
 import { checkLinearizable } from '#engine/safety/linearizability.ts';
 import type { ReadMode } from '#raft/command.ts';
 import { set } from '../support.ts';
-import { CLIENT, type ClusterOptions, type TestCluster } from '../test-cluster.ts';
+import { CLIENT, type ClusterOptions, ledByS1, type TestCluster } from '../test-cluster.ts';
 import { deposedS1, ledWithX, manualWithX, readOutcomes } from './reads-support.ts';
 
 /** Returns the linearizability verdict on everything that the client saw, including permitted stale reads. */
@@ -121,4 +121,26 @@ test('readIndexRule: the rejection of a request from an older term confirms no r
 
   expect(stage.broken).toEqual([]);
   expect(stage.finished).toHaveLength(answered);
+});
+
+test('a stale read is reported long after an earlier one that another order explained', () => {
+  const raft = { reads: 'readIndex' } as const;
+  const stage = ledByS1({ raft, clients: 2, brokenRules: { answerBeforeRound: true } });
+  const replaceLeader = (old: number, next: number) => stage.partition([old], [next, 3]).timeOut(next);
+  const readAt = (server: number) =>
+    stage.act({ do: 'tell', address: CLIENT + 1, order: { operation: { kind: 'get', key: 'x' }, server } });
+
+  // The answer to x=1 is late, so x=1 may be ordered after x=2, and reading it is harmless.
+  stage.ask(1, set('x', 1)).until(435);
+  stage.act({ do: 'delay', message: at(stage.between(1, CLIENT), 0), byUs: 100_000 });
+  replaceLeader(1, 2).until(470).ask(2, set('x', 2)).until(560);
+  readAt(1).until(600).heal();
+  expect(stage.broken).toEqual([]);
+
+  for (let ms = 700; ms < 6000; ms += 25) stage.until(ms).ask(2, set('x', 3));
+  stage.until(6100);
+  replaceLeader(2, 1).until(6150).ask(1, set('x', 4)).until(6200);
+  readAt(2).until(6250);
+
+  expect(stage.broken).toEqual(['linearizability']);
 });

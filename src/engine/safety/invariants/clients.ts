@@ -49,12 +49,15 @@ function checkAnswer(answer: ClientAnswer, facts: MonitorFacts, report: Violatio
   if (outcome !== 'ok' || result === null || !isKeyOperation(operation)) return;
   const earlier = findAnswerBeforeStart(facts.answers, operation.key, finished);
   const logIndex = findLinearizationIndex(finished, operation, earlier?.index ?? 0, facts.replay);
-  const isInDispute = facts.disputes.count > 0 && facts.disputes.at(operation.key)?.hasOtherOrder === true;
-  if (typeof logIndex === 'number' && !isInDispute) {
-    // Local reads carry no guarantee, so they do not constrain other answers.
+
+  if (typeof logIndex === 'number') {
+    // Local reads carry no guarantee, so they do not constrain other answers. Those of a key in dispute do, because the
+    // log order decides again when the search gives up.
     if (read !== 'local') recordAnswer(facts.answers, operation.key, logIndex, client, finished);
-    return;
+    const isInDispute = facts.disputes.count > 0 && facts.disputes.at(operation.key)?.hasOtherOrder === true;
+    if (!isInDispute) return;
   }
+
   const contradicting = logIndex === null && earlier !== null ? findNewerAnswer(earlier, finished, facts) : null;
   if (read !== 'local') tryOtherOrders(answer, operation.key, { place: logIndex, contradicting }, facts, report);
   else if (contradicting !== null) reportAnswer(answer, contradicting, 'localRead', report);
