@@ -3,11 +3,9 @@ import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '../cluster
 import type { ServerChange } from './change.ts';
 import type { MonitorFacts } from './facts/facts.ts';
 
-/**
- * Why a stale read is permitted: it was a local read, or a lease relied on stickiness or clock accuracy that the
- * settings do not provide.
- */
-export type StaleReadExcuse = 'localRead' | 'leaseWithoutStickiness' | 'leaseByWrongClocks';
+/** Why a stale read is permitted: it was a local read, or the scenario broke an assumption of leases. */
+export type StaleReadExcuse = 'localRead' | LeaseExcuse;
+export type LeaseExcuse = 'leaseWithoutStickiness' | 'leaseByWrongClocks' | 'leaseWithEarlyElection';
 
 /** The further ways in which the invariants with several clauses can fail. */
 export type InvariantClause =

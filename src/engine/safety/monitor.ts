@@ -12,7 +12,7 @@ import {
 import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
 import { messagesInFlight } from '../simulation/world.ts';
 import { firstChangedLogIndex, type ServerChange } from './change.ts';
-import { hasClockJumped, recordClockChange } from './facts/clocks.ts';
+import { recordLeaseAssumptions } from './facts/leases.ts';
 import { type FactCounts, MonitorFacts } from './facts/facts.ts';
 import { RewindableList } from './facts/journal.ts';
 import type { Counterexample } from './invariant.ts';
@@ -94,8 +94,8 @@ export class InvariantMonitor {
     if (!isEdit && before !== after && before !== null && after !== null) {
       if (after.address > CLIENT_ADDRESS_BASE) this.checkAnswers(before, after, run);
       else this.checkServerStep(before, after, run);
-      if (before.clock !== after.clock)
-        recordClockChange(run.hosts, this.atUs, hasClockJumped(before, after, this.atUs), this.facts);
+      // Only an action or a timer can break an assumption of leases, and most steps deliver a message.
+      if (record.envelope === null) recordLeaseAssumptions(before, after, run, this.facts);
     }
 
     if (after !== null) {
@@ -271,7 +271,6 @@ export function createInvariantMonitor(
   invariants = INVARIANTS_IN_CHECK_ORDER,
 ): InvariantMonitor {
   const facts = MonitorFacts.create(spec, world.hosts);
-  recordClockChange(world.hosts, world.nowUs, false, facts);
   const monitor = new InvariantMonitor(facts, groupChecks(invariants), [], new RewindableList());
   for (const host of world.hosts) monitor.recordInitialState(host, blankHost(spec, host), world.hosts);
   for (const { from, to, message } of messagesInFlight(world)) {

@@ -313,8 +313,8 @@ export const EXTENSION_RULES = {
   /**
    * With `lease`, a leader answers reads without contacting the other servers. The lease runs from the start of the
    * last round that a majority acknowledged. It lasts for one election timeout, minus an allowance for clock drift, and
-   * is suspended during a transfer. Leases are safe only if `stickiness` is on and the clocks stay within that
-   * allowance.
+   * is suspended during a transfer. Leases are safe only if `stickiness` is on, the clocks stay within that allowance
+   * and are not set back, and no election timer fires early.
    */
   leaseRule: ['P132', '§6.4.1, figure 6.3'],
   /**

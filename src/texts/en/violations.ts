@@ -111,7 +111,9 @@ export const findings = {
 export const allowances = {
   localRead: 'The settings allow this: a local read is answered without asking a majority.',
   leaseWithoutStickiness:
-    'This can happen with these settings. A lease needs servers that ignore candidates, and that option is off.',
+    'This can happen with these settings. A lease needs servers that ignore candidates, and that option was off.',
   leaseByWrongClocks:
-    'The settings allow this: a lease relies on accurate clocks, and these clocks drift by more than the configured limit.',
+    'The settings allow this: a lease relies on accurate clocks, and a clock was set back or drifted by more than the configured limit.',
+  leaseWithEarlyElection:
+    'The settings allow this: a lease relies on followers that wait for a full election timeout, and one was made to time out early.',
 } as const satisfies { readonly [name in StaleReadExcuse]: string };

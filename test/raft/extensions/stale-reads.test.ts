@@ -144,3 +144,42 @@ test('a stale read is reported long after an earlier one that another order expl
 
   expect(stage.broken).toEqual(['linearizability']);
 });
+
+describe('leaseRule: the settings get the blame for a stale read', () => {
+  const listExcuses = (stage: TestCluster) => stage.staleReads.map(({ allowedBy }) => allowedBy);
+
+  const PATIENT = [[100], [9000], new Array<number>(20).fill(9000)];
+
+  /** S3 has lost contact, so S2 needs only its own consent to replace S1 during the lease. */
+  function leasedToS1(): TestCluster {
+    const stage = ledWithX({ ...LEASES, timeouts: PATIENT }).partition([1, 2], [3]);
+    return stage.until(600).partition([1], [2, 3]);
+  }
+
+  test('for as long as the leader’s clock was set back', () => {
+    const stage = leasedToS1();
+    stage.act({ do: 'setClock', server: 1, jumpUs: -5_000_000 });
+    stage.until(3000).ask(2, set('x', 9));
+    stage.until(3100).read(1).until(3200);
+
+    expect(listExcuses(stage)).toEqual(['leaseByWrongClocks']);
+    expect(stage.violations).toEqual([]);
+  });
+
+  test('if an election timer is fired early', () => {
+    const stage = leasedToS1().timeOut(2).until(625);
+    stage.ask(2, set('x', 9)).until(670).read(1).until(700);
+
+    expect(listExcuses(stage)).toEqual(['leaseWithEarlyElection']);
+    expect(stage.violations).toEqual([]);
+  });
+
+  test('if stickiness was off for a moment', () => {
+    const setStickiness = (stickiness: boolean) => ({ do: 'setSwitches', server: 2, switches: { stickiness } }) as const;
+    const stage = leasedToS1().act(setStickiness(false)).timeOut(3).until(615);
+    stage.act(setStickiness(true)).until(625).ask(3, set('x', 9)).until(670).read(1).until(700);
+
+    expect(listExcuses(stage)).toEqual(['leaseWithoutStickiness']);
+    expect(stage.violations).toEqual([]);
+  });
+});

@@ -5,7 +5,7 @@ import type { Switches } from '#raft/switches.ts';
 import { createSessionRules } from '../../cluster/sessions.ts';
 import type { ClusterHost, ClusterSpec } from '../../cluster/types.ts';
 import type { ObservedAnswers } from './answers.ts';
-import type { UnsafeLeasePeriod } from './clocks.ts';
+import type { LeaseExcuse } from '../invariant.ts';
 import { ElectedLeaders, VoteHistory } from './elections.ts';
 import { RequiredEntries, SeenEntries } from './entries.ts';
 import { RewindableList, RewindableMap } from './journal.ts';
@@ -46,7 +46,7 @@ const KINDS = [
   'replay',
   'answers',
   'disputes',
-  'unsafeLeasePeriods',
+  'leasesUnsafeUntilUs',
 ] as const;
 
 /** The history that the invariant checks accumulate during a run. */
@@ -77,8 +77,8 @@ export class MonitorFacts {
   readonly answers: ObservedAnswers = new RewindableMap();
   /** The keys for which clients got an answer that the log order does not explain. */
   readonly disputes = new RewindableMap<string, LinearizabilityDispute>();
-  /** The periods in which the clocks diverged more than leases tolerate. */
-  readonly unsafeLeasePeriods = new RewindableList<UnsafeLeasePeriod>();
+  /** Until when a lease may be wrong, by the assumption that the run has broken. */
+  readonly leasesUnsafeUntilUs = new RewindableMap<LeaseExcuse, number>();
 
   constructor(spec: ClusterSpec, first: readonly ClusterHost[], machines: ReferenceMachines) {
     this.spec = spec;

@@ -1,7 +1,6 @@
 import { lowerBound } from '#base/arrays.ts';
 import type { Mutable } from '#base/mutable.ts';
 import type { Operation } from '#raft/command.ts';
-import { getServerRaftConfig } from '../../cluster/cluster.ts';
 import { formatOperation } from '../../cluster/command-text.ts';
 import type { ClusterHost, FinishedOperation } from '../../cluster/types.ts';
 import {
@@ -12,7 +11,7 @@ import {
   type ObservedAnswer,
   recordAnswer,
 } from '../facts/answers.ts';
-import { wereLeasesUnsafe } from '../facts/clocks.ts';
+import { findLeaseExcuse } from '../facts/leases.ts';
 import type { LinearizabilityDispute, MonitorFacts } from '../facts/facts.ts';
 import {
   buildClientHistory,
@@ -118,7 +117,10 @@ function tryOtherOrders(
   if (isWrong) reported = [...reported, name];
   else hasOtherOrder = true;
   facts.disputes.set(key, { hasOtherOrder, effort, reported });
-  if (isWrong) reportAnswer(answer, contradicting, findStaleReadExcuse(answer, facts), report);
+  if (!isWrong) return;
+
+  const excuse = finished.read === 'lease' ? findLeaseExcuse(answer.hosts, finished.startedAtUs, facts) : null;
+  reportAnswer(answer, contradicting, excuse, report);
 }
 
 /**
@@ -179,16 +181,6 @@ function findFirstConflictingCall(
   };
   const found = others[lowerBound(0, others.length, isPossibleWith) - 1] ?? null;
   return { found, places };
-}
-
-/** Returns why the settings permit a stale read, or null if they do not. */
-function findStaleReadExcuse({ finished, hosts }: ClientAnswer, facts: MonitorFacts): StaleReadExcuse | null {
-  const { read, startedAtUs, finishedAtUs } = finished;
-  if (read !== 'lease') return null;
-  const lacksStickiness = ({ address, state, switches }: ClusterHost): boolean =>
-    state.kind === 'server' && !getServerRaftConfig(facts.spec, address, false, switches).stickiness;
-  if (hosts.some(lacksStickiness)) return 'leaseWithoutStickiness';
-  return wereLeasesUnsafe(facts, startedAtUs, finishedAtUs) ? 'leaseByWrongClocks' : null;
 }
 
 function reportAnswer(
