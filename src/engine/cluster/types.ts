@@ -230,7 +230,7 @@ export interface FinishedOperation {
   /** Step numbers order events that have the same time. They are not part of the state hash. */
   readonly startedStep: number;
   readonly finishedStep: number;
-  /** `failed` only if the command was definitely not appended. */
+  /** `failed` only if every attempt was refused. A duplicate that the network made may still be appended. */
   readonly outcome: 'ok' | 'failed' | 'unknown';
   readonly reason: FieldValue<typeof reason>;
   readonly result: CommandResult | null;

@@ -259,8 +259,9 @@ export const EXTENSION_RULES = {
    */
   leaderOnlyRule: ['P120', '§6.2'],
   /**
-   * A server that does not know who the leader is refuses the command. Once a command has been appended, its outcome
-   * may be reported as unknown, but never as a failure.
+   * A server that does not know who the leader is refuses the command. A leader that steps down reports the outcome of
+   * its open commands as unknown, never as a failure. A client's "failed" assumes that the network has duplicated none
+   * of the command's messages: otherwise one copy can be refused and the other committed.
    */
   noFalseFailure: ['P121', '§6.2'],
   /**
@@ -282,7 +283,8 @@ export const EXTENSION_RULES = {
   sessionRule: ['P125', '§6.3, figure 6.1'],
   /**
    * If a command arrives twice, the second copy is skipped by the state machine, and the client gets the original
-   * reply. With `scanLog` the leader looks for the command in its log instead.
+   * reply. With `scanLog` the leader looks for the command in its log instead. It cannot find an entry that a snapshot
+   * covers, so with snapshots a command can run twice.
    */
   duplicateCommandRule: ['P126', '§6.3'],
   /**
@@ -304,6 +306,8 @@ export const EXTENSION_RULES = {
    * With `readIndex`, a leader must first have committed an entry from its own term. It records its commit index and
    * waits for a majority to acknowledge a new round of AppendEntries. It answers the read once it has applied the
    * recorded index. One round can serve many reads. The reply to a request from an older term acknowledges no round.
+   * Neither does a reply to InstallSnapshot, so a read that needs that follower waits until it has the snapshot, as a
+   * write does.
    */
   readIndexRule: ['P130', '§6.4'],
   /**
