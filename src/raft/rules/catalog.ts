@@ -28,8 +28,8 @@ const BASIC_RULES = {
    */
   newLeaderState: ['P4', 'figure 3.1'],
   /**
-   * A message that depends on a disk write is sent only when the write is durable. Otherwise a crash could erase the
-   * state that the message reported.
+   * A message that depends on a disk write is sent only when the write is durable, and unless a switch says otherwise,
+   * so is every later message. Otherwise a crash could erase the state that the message reported.
    */
   writeBeforeReply: ['P5', 'figure 3.1, §3.8'],
   /**
@@ -99,8 +99,8 @@ const BASIC_RULES = {
   // Election
   /**
    * A server resets its election timer when it hears from the current leader, grants a vote, starts an election or
-   * pre-vote, or steps down. Refusing a vote does not reset the timer. When the timer expires, any voter other than the
-   * leader starts an election.
+   * pre-vote, or steps down as leader. Refusing a vote does not reset the timer. When the timer expires, any voter
+   * other than the leader starts an election.
    */
   electionTimeoutRule: ['P17', 'figure 3.1, §9.5'],
   /**
@@ -134,7 +134,10 @@ const BASIC_RULES = {
    * refusal of an earlier request arrived first.
    */
   electionRule: ['P23', '§3.4'],
-  /** Until the election ends, a candidate keeps resending its vote request to voters that have not replied. */
+  /**
+   * Until the election ends, a candidate resends its vote request in each heartbeat interval to voters that have not
+   * replied.
+   */
   repeatVoteRequests: ['P24', '§3.3, §3.4'],
   /** If no candidate gets a majority, each waits for its election timeout and starts an election in the next term. */
   splitVote: ['P25', '§3.4, §9.2'],
@@ -213,7 +216,10 @@ const BASIC_RULES = {
    * lets the leader skip the whole term.
    */
   conflictHint: ['P44', '§3.5, 6.824'],
-  /** A leader retries a request until the follower replies. This does not hold up the other followers. */
+  /**
+   * A leader retries a request with each heartbeat until the follower replies. This does not hold up the other
+   * followers.
+   */
   repeatAppendRequests: ['P45', '§3.5'],
   /**
    * A leader sends something to every follower in each heartbeat interval, which should be well below the shortest
@@ -226,8 +232,8 @@ const BASIC_RULES = {
    */
   pipelineRollbackRule: ['P47', '§10.2.2, etcd'],
   /**
-   * Until a leader knows where a follower's log ends, it sends one request at a time. After that, at most `maxInFlight`
-   * requests can be in flight.
+   * Without `pipelining`, or until it knows where a follower's log ends, a leader sends one request with entries at a
+   * time. Otherwise at most `maxInFlight` requests can be in flight.
    */
   pipelineWindowRule: ['P48', 'etcd'],
 
