@@ -199,3 +199,20 @@ describe.each([-60_000_000, 60_000_000])('localClocks: a clock that jumps by %i 
     expect(stage.of('ChangeAnswered')).toMatchObject([{ atUs: 570_000, fact: { status: 'TIMEOUT' } }]);
   });
 });
+
+describe('frozenServer: a timer that has run out during a pause is not lost', () => {
+  const overdue = () => new TestCluster({ servers: 1, timeouts: [[150]] }).act({ do: 'pause', server: 1 }).until(900);
+  const timer = { server: 1, timer: ELECTION_TIMER };
+
+  test('if it is frozen before it can fire', () => {
+    const stage = overdue().act({ do: 'resume', server: 1 }, { do: 'freezeTimer', ...timer });
+
+    expect(stage.act({ do: 'unfreezeTimer', ...timer }).until(901).leaders).toEqual([1]);
+  });
+
+  test('if the clock is slowed down', () => {
+    const stage = overdue().act({ do: 'setClock', server: 1, ratePpm: 500_000 }, { do: 'resume', server: 1 });
+
+    expect(stage.until(901).leaders).toEqual([1]);
+  });
+});

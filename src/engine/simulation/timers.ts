@@ -13,7 +13,7 @@ const UNKNOWN = -1;
 /**
  * The timers of all hosts, indexed by `host * timers per host + timer`. Delays are measured on the host's clock, due
  * times in virtual time. A suspended timer is parked: with its due time if the host is paused, or with its remaining
- * time if the timer is frozen.
+ * time if the timer is frozen. A negative value means that it is not parked, so that of an overdue timer stops at 0.
  */
 export class HostTimers {
   readonly perHost: number;
@@ -157,7 +157,7 @@ export class HostTimers {
 
   freeze(index: number, nowUs: number, clock: HostClock): void {
     const due = this.dueUs[index] as number;
-    this.parkedUs[index] = due === Infinity ? -1 : readClockAt(clock, due) - readClockAt(clock, nowUs);
+    this.parkedUs[index] = due === Infinity ? -1 : Math.max(0, readClockAt(clock, due) - readClockAt(clock, nowUs));
     this.setDue(index, Infinity);
   }
 
@@ -173,11 +173,11 @@ export class HostTimers {
       const index = from + timer;
       const due = this.dueUs[index] as number;
       const parked = this.parkedUs[index] as number;
-      if (due !== Infinity) this.setDue(index, localToVirtualTime(is, readClockAt(was, due)));
+      if (due !== Infinity) this.setDue(index, Math.max(0, localToVirtualTime(is, readClockAt(was, due))));
       // A paused host's parked due time must be converted. A frozen timer's remaining time is on the host's clock and
       // stays.
       else if (parked >= 0 && host.frozen[timer] !== true)
-        this.parkedUs[index] = localToVirtualTime(is, readClockAt(was, parked));
+        this.parkedUs[index] = Math.max(0, localToVirtualTime(is, readClockAt(was, parked)));
     }
   }
 }
