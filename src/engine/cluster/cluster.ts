@@ -1,5 +1,6 @@
 import { at } from '#base/assert.ts';
 import { followClockJump } from '#raft/extensions/clock-jump.ts';
+import { followSwitches } from '#raft/extensions/contact.ts';
 import { extractDurableState } from '#raft/server.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import { createServerBehaviour } from '../broken-rules/behaviour.ts';
@@ -222,11 +223,16 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
 /** Keeps a server's running timeouts true when an action has changed its clock or its switches. */
 function adaptMember(spec: ClusterSpec, before: ClusterHost, after: ClusterHost, nowUs: number): ClusterMember {
   const { state, address } = after;
-  const jumpUs = readClockAt(after.clock, nowUs) - readClockAt(before.clock, nowUs);
-  if (state.kind !== 'server' || jumpUs === 0) return state;
+  if (state.kind !== 'server') return state;
 
   const config = getServerRaftConfig(spec, address, false, after.switches);
-  return { ...state, raft: followClockJump(state.raft, jumpUs, config) };
+  const localUs = readClockAt(after.clock, nowUs);
+  const jumpUs = localUs - readClockAt(before.clock, nowUs);
+  if (jumpUs !== 0) return { ...state, raft: followClockJump(state.raft, jumpUs, config) };
+
+  const configBefore = getServerRaftConfig(spec, address, false, before.switches);
+  const raft = followSwitches(state.raft, configBefore, config, localUs);
+  return raft === state.raft ? state : { ...state, raft };
 }
 
 function toSimSettings(spec: ClusterSpec): SimSettings {

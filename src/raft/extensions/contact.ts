@@ -23,6 +23,14 @@ export function remembersAnswers({ config }: Pick<Turn, 'config'>): boolean {
   return config.checkQuorum || config.stickiness || config.preVote;
 }
 
+/** Returns the server after its switches have changed. A leader that begins to remember answers starts as if just elected. */
+export function followSwitches(server: Server, before: RaftConfig, config: RaftConfig, localUs: number): Server {
+  if (server.role !== 'leader' || remembersAnswers({ config: before }) || !remembersAnswers({ config })) return server;
+  const next = cloneServer(server);
+  next.heardUs = server.heardUs.map(() => localUs);
+  return next;
+}
+
 /**
  * How long ago the server heard from a leader or, if it leads itself, from a majority. Null if it knows no leader, or if it
  * does not remember such times.

@@ -184,3 +184,10 @@ describe('a server in contact with a leader', () => {
     expect(stage.broken).toEqual([]);
   });
 });
+
+test('checkQuorumRule: a leader at which the switch is turned on has an election timeout to hear from a majority', () => {
+  const switchedOn = () => ledByS1().act({ do: 'setSwitches', server: 1, switches: { checkQuorum: true } });
+
+  expect(switchedOn().until(1000).depositions).toEqual([]);
+  expect(switchedOn().partition([1], [2, 3]).until(1000).depositions).toMatchObject([{ atUs: 570_000 }]);
+});
