@@ -7,11 +7,13 @@ test('the retry of a read in a session is no violation, although its entry is co
   const raft = { sessions: 'sessions', snapshotEntries: 2, noOpOnElection: false } as const;
   const stage = manualCluster({ raft }).elect(1, 2).settle(1, 2, 3).ask(1, set('x', 0)).settle(1, 2, 3, CLIENT);
 
+  // The client gives up on this command, so its session forgets the result when the read is applied with it.
+  stage.command(1, { kind: 'add', key: 'x', amount: 1 }).dropAll();
+
   // With this many open commands the search for another order gives up, so the log order decides.
   for (let bit = 1; bit < 16; bit++) stage.ask(3, { kind: 'add', key: 'x', amount: 2 ** bit }).drop(CLIENT, 3);
 
-  // The client gives up on this command, so its session forgets the result when the read is applied with it.
-  stage.command(1, { kind: 'add', key: 'x', amount: 1 }).dropAll().until(1500).ask(1, { kind: 'get', key: 'x' });
+  stage.until(1500).ask(1, { kind: 'get', key: 'x' });
   stage.act({ do: 'duplicate', message: at(stage.between(CLIENT, 1), 0) }).deliver(CLIENT, 1);
   stage.heartbeat(1).settle(1, 2).drop(1, CLIENT).drop(1, CLIENT);
   stage.deliver(CLIENT, 1).settle(1, 2, CLIENT);
