@@ -28,8 +28,9 @@ export function getChoiceTime<State, Disk, Message, Note, Order>(
   return dueUs === null ? null : Math.max(nowUs, dueUs);
 }
 
+/** The write of a hanging disk is never due, so it cannot be chosen. */
 function itemDueTime<Disk, Message>(item: QueueItem<Disk, Message> | null, nowUs: number): number | null {
-  if (item === null) return null;
+  if (item === null || item.dueAtUs === Infinity) return null;
   return item.kind === 'envelope' && item.held ? nowUs + item.dueAtUs : item.dueAtUs;
 }
 

@@ -81,7 +81,7 @@ export const eventWords = {
     notNextServer: 'it is not the next server',
     notInFlight: 'the message is not in flight',
     timerNotRunning: 'this timer is not running',
-    notNextWrite: 'this write is not next in the disk’s queue',
+    notNextWrite: 'the disk is not about to finish this write',
     alreadyCrashed: 'it has already crashed',
     running: 'it is running',
     notRunning: 'it is not running',

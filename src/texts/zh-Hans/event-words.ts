@@ -73,7 +73,7 @@ export const eventWords = {
     notNextServer: '它不是下一台服务器',
     notInFlight: '消息不在途中',
     timerNotRunning: '这个定时器没有运行',
-    notNextWrite: '这不是磁盘的下一次写入',
+    notNextWrite: '磁盘不会紧接着完成这次写入',
     alreadyCrashed: '它已崩溃',
     running: '它在运行',
     notRunning: '它没有运行',

@@ -131,3 +131,15 @@ describe('a chosen step', () => {
     }
   });
 });
+
+test('choosing the write of a hanging disk is ignored, and the run goes on', () => {
+  const sim = createToySimulation([
+    [atTime(0), { do: 'setDisk', server: 3, speed: 'hangs' }],
+    [atTime(0), orderAction(3, setTimerEffect(1, 50), persistEffect)],
+    [atTime(1), { do: 'takeWrite', server: 3, write: 1 }],
+  ]);
+  while (sim.advance(1_000_000));
+
+  expect(sim.step).toBe(4);
+  expect(sim.host(3).writes).toHaveLength(1);
+});

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { listStepChoices } from '#engine/simulation/choice.ts';
 import StoryPane from '#features/debugger/story/story-pane.tsx';
+import { performActions } from '#page/commands/action-command.ts';
 import { startManualScheduling, stopManualScheduling } from '#page/layout/panes.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { en } from '../../english.ts';
@@ -91,4 +92,14 @@ it('ends when playback starts or the user leaves', async () => {
   act(() => app().play());
   expect(screen.queryByRole('region', { name: en.choices.region })).toBeNull();
   act(() => app().pause());
+});
+
+it('does not offer the write of a hanging disk', async () => {
+  act(() => {
+    performActions({ do: 'setDisk', server: 1, speed: 'hangs' }, { do: 'fireTimer', server: 1, timer: 0 });
+  });
+  const region = await scheduling();
+
+  expect(listStepChoices(timeline().worldAt(2))).toContainEqual({ do: 'takeWrite', server: 1, write: 1 });
+  expect(within(within(region).getByRole('region', { name: 'S1' })).getAllByRole('button')).toHaveLength(2);
 });

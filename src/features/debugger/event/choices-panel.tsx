@@ -23,6 +23,12 @@ import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { describeStepPreview } from './describe-choices.ts';
 import { chooseNextEvent, undoLastChoice } from './scheduling.ts';
 
+/** The engine lists such a write, because links store a choice as its position in that list. */
+function isHangingWrite({ hosts }: World, choice: StepChoice): boolean {
+  if (choice.do !== 'takeWrite') return false;
+  return hosts[choice.server - 1]?.writes.find(({ ordinal }) => ordinal === choice.write)?.dueAtUs === Infinity;
+}
+
 /** Lists all possible next events, grouped by host, each with a preview of its effect. */
 export default function ChoicesPanel() {
   const texts = useFeatureTexts(getDebuggerTexts);
@@ -32,7 +38,7 @@ export default function ChoicesPanel() {
   const heading = useRef<HTMLHeadingElement>(null);
   const panel = useRef<HTMLElement>(null);
   const world = timeline.worldAt(step);
-  const possible = useMemo(() => listStepChoices(world), [world]);
+  const possible = useMemo(() => listStepChoices(world).filter((choice) => !isHangingWrite(world, choice)), [world]);
   const refocus = useRefocusRow(panel, heading);
 
   const take = (index: number): void => {
