@@ -23,9 +23,12 @@ export function remembersAnswers({ config }: Pick<Turn, 'config'>): boolean {
   return config.checkQuorum || config.stickiness || config.preVote;
 }
 
-/** Returns the server after its switches have changed. A leader that begins to remember answers starts as if just elected. */
+/**
+ * Returns the server after its switches have changed. A leader may not have remembered any answers before `checkQuorum`
+ * was turned on, so it counts from that moment, as after an election.
+ */
 export function followSwitches(server: Server, before: RaftConfig, config: RaftConfig, localUs: number): Server {
-  if (server.role !== 'leader' || remembersAnswers({ config: before }) || !remembersAnswers({ config })) return server;
+  if (server.role !== 'leader' || before.checkQuorum || !config.checkQuorum) return server;
   const next = cloneServer(server);
   next.heardUs = server.heardUs.map(() => localUs);
   return next;
