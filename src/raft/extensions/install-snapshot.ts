@@ -85,7 +85,10 @@ function partialFor(turn: Turn, request: InstallSnapshotRequest): PartialSnapsho
     dropPartial(turn);
   }
   if (lastConfig === null) return null;
-  return { leaderId, snapshot: { lastIndex, lastTerm, configuration: lastConfig, data: data.data }, received: 0 };
+
+  // The initial configuration is not in the log, so a server that was added later may have taken a snapshot without one.
+  const configuration = lastConfig.voters.length > 0 ? lastConfig : turn.server.baseConfiguration;
+  return { leaderId, snapshot: { lastIndex, lastTerm, configuration, data: data.data }, received: 0 };
 }
 
 /** The whole snapshot is here. It replaces the state machine and the part of the log that it covers. */

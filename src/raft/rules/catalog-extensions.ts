@@ -190,7 +190,8 @@ export const EXTENSION_RULES = {
   replaceServer: ['P106', '§4.4'],
   /**
    * A snapshot contains the committed configuration as of its last index. Any newer, uncommitted configuration stays in
-   * the log.
+   * the log. A server that was added later does not know the initial configuration, so its snapshot may have none. The
+   * receiver then keeps its own.
    */
   snapshotConfiguration: ['P107', '§5.1'],
 

@@ -162,6 +162,17 @@ describe('a configuration in the log', () => {
     expect(stage.broken).toEqual([]);
   });
 
+  test('snapshotConfiguration: a voter keeps the initial configuration if the snapshot of a new server has none', () => {
+    const stage = manualWithVoters(3, 4).command(1).settle(1, 2);
+    stage.change(1, { kind: 'addServer', server: 4 }).settle(1, 4).snapshot(4).dropAll().elect(4, 2, 3);
+    expect(stage.raft(4).snapshot).toMatchObject({ lastIndex: 2, configuration: withVoters() });
+
+    while (stage.raft(3).snapshot === null) stage.exchange(4, 3);
+    expect(votersSeenBy(stage, 3)).toEqual([1, 2, 3]);
+    expect(votersSeenBy(stage.reboot(3), 3)).toEqual([1, 2, 3]);
+    expect(stage.broken).toEqual([]);
+  });
+
   test('snapshotConfiguration: whoever gets a snapshot uses its configuration, and stands on it', () => {
     const stage = ledByS1WithVoters(3, 4).ask(1).until(600).change(1, { kind: 'addLearner', server: 4 }).until(800);
     stage.crash(4).change(1, { kind: 'removeServer', server: 3 }).until(1200).snapshot(1).restart(4).until(1800);
