@@ -203,7 +203,8 @@ export function giveUpSlowNewcomers(turn: LeaderTurn): void {
 
   // A learner can be up to date from the start. Its first round still ends only with an answer, which may never come.
   const behind = catchUp.progressUs.filter((_, position) => !hasCaughtUp(leader, catchUp, position));
-  const lastProgressUs = behind.length === 0 ? catchUp.startedUs : Math.min(...behind);
+  // Before this round began, a server may have had nothing to do but wait for the others.
+  const lastProgressUs = behind.length === 0 ? catchUp.startedUs : Math.max(catchUp.startedUs, Math.min(...behind));
 
   const decision = decideSlowness(turn, catchUp, lastProgressUs);
   const { values, brokenBy, outcome } = decision;

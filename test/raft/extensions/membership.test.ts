@@ -334,3 +334,13 @@ test('catchUpRule: acknowledged chunks of a snapshot are progress', () => {
 
   expect(changeStatuses(stage)).toEqual(['OK']);
 });
+
+test('catchUpRule: waiting for a slower new server is not a lack of progress', () => {
+  const raft = { ...singleChanges, membership: 'joint', catchUpRounds: 3, maxEntriesPerAppend: 1 } as const;
+  const stage = manualWithVoters(1, 3, { raft }).change(1, { kind: 'setVoters', voters: [1, 2, 3] });
+  stage.settle(1, 2).until(100).exchange(1, 3);
+  // S3 ends the first round just after a new entry, which S2 has had no time to acknowledge.
+  stage.until(200).command(1).exchange(1, 3).heartbeat(1).settle(1, 2, 3);
+
+  expect(changeStatuses(stage)).toEqual(['OK']);
+});
