@@ -228,7 +228,9 @@ export const readRules = {
 
   leaseRule: allOf({
     hasCommittedInTerm,
-    leaseIsRunning: (v: { localUs: number; leaseUntilUs: number }) => v.localUs < v.leaseUntilUs,
+    /** 0 means that there never was a lease, which also holds for a clock that has jumped back to before 0. */
+    leaseIsRunning: (v: { localUs: number; leaseUntilUs: number }) =>
+      v.leaseUntilUs !== 0 && v.localUs < v.leaseUntilUs,
     /** The leader has not asked another server to take over. */
     keepsLeadership: (v: { mayBeReplaced: boolean }) => !v.mayBeReplaced,
   }),

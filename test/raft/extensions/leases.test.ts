@@ -37,6 +37,11 @@ describe('leases', () => {
     expect(late).toMatchObject({ rounds: { confirmed: 1, leaseUntilUs: 250 * MS } });
   });
 
+  test('leaseRule: a leader that never had a lease has none, even if its clock is negative', () => {
+    const unleased = leader({ term: 2, log: [1, 2], commit: 2, match: [2, 2, 0] });
+    expect(servesRead(receiveRead(unleased, -100, 'lease').effects)).toBe(false);
+  });
+
   test('leaseRule: is shorter than an election timeout by what clocks may drift', () => {
     const drifting = { ...config, clockDriftPercent: 20 };
     expect(leased(120, drifting).rounds.leaseUntilUs).toBe(225 * MS);

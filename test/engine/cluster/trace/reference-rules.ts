@@ -133,7 +133,10 @@ const REFERENCE_RULES: { readonly [R in RuleId]: (v: ValueReader) => boolean } =
     v.n('readIndex') <= v.n('lastApplied'),
   followerReadRule: (v) => v.n('lastApplied') >= Math.max(v.n('readIndex'), v.n('minIndex')),
   leaseRule: (v) =>
-    v.n('termAtCommitIndex') === v.n('currentTerm') && v.n('leaseUntilUs') > v.n('localUs') && !v.is('mayBeReplaced'),
+    v.n('termAtCommitIndex') === v.n('currentTerm') &&
+    v.n('leaseUntilUs') !== 0 &&
+    v.n('leaseUntilUs') > v.n('localUs') &&
+    !v.is('mayBeReplaced'),
   monotonicReadRule: (v) => v.n('minIndex') <= v.n('lastApplied'),
 };
 
