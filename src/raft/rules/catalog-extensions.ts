@@ -27,7 +27,7 @@ export const EXTENSION_RULES = {
   preVoteRule: ['P66', '§9.6, §4.2.3'],
   /** A pre-vote compares the logs in the same way as a vote. */
   preVoteLogCheck: ['P67', '§9.6, NuRaft 134'],
-  /** Requesting or granting a pre-vote does not affect a server's term, vote, disk or timers. */
+  /** Requesting or granting a pre-vote does not affect a server's term, vote or disk. Granting one resets no timer. */
   preVoteChangesNothing: ['P68', '§9.6'],
   /** A pre-candidate that hears from the leader of its term becomes a follower again. */
   preCandidateFollows: ['P69', '§9.6'],
