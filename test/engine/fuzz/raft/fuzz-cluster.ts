@@ -1,0 +1,23 @@
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { RAFT_ASSUMPTIONS } from '../assumptions.ts';
+import { CheckedRun, type FuzzResult } from '../checked-run.ts';
+import { RAFT_CHECKS } from '../checks/index.ts';
+import { Adversary } from './adversary.ts';
+import { checkRecovery } from './recovery.ts';
+import { sampleFuzzSpec } from './settings.ts';
+
+/** A random stream that the swarm does not use. */
+const FUZZ_STREAM = 40;
+const EXPLAINED_PERCENT = 5;
+
+/** Samples a cluster, subjects it to random faults, repairs it and expects it to work again. */
+export function fuzzRaftCluster(seed: number): FuzzResult {
+  const random = new RandomStream(seed, FUZZ_STREAM);
+  const spec = sampleFuzzSpec(seed, random);
+  const checked = new CheckedRun(spec, RAFT_CHECKS, random.chance(EXPLAINED_PERCENT));
+
+  return checked.play(() => {
+    new Adversary(checked, random).injectFaults();
+    if (checked.holds(RAFT_ASSUMPTIONS)) checkRecovery(checked);
+  });
+}
