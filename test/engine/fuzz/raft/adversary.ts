@@ -5,16 +5,13 @@ import type { ServerId } from '#raft/configuration.ts';
 import { FLAG_NAMES } from '#raft/switches.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import type { ServerStep } from '../server-step.ts';
-import { ACTION_MOVES } from './action-moves.ts';
 import { Agenda } from './agenda.ts';
-import { COMBINED_MOVES } from './combined-moves.ts';
 import { MessageCollector, replayLateMessages } from './late-messages.ts';
 import { isBetweenDistinctHosts } from './links.ts';
 import type { Move, MoveContext } from './move.ts';
+import type { WeightedMoves } from './moves.ts';
 import { findTrigger, type Trigger } from './triggers.ts';
 import { Workload } from './workload.ts';
-
-const ALL_MOVES: readonly Move[] = [...Object.values(ACTION_MOVES), ...Object.values(COMBINED_MOVES)];
 
 /** Keeps a run cheap, and its actions within the limit of a scenario file. */
 const MAX_STEPS = 12_000;
@@ -27,11 +24,11 @@ interface Tactic {
   strikesLeft: number;
 }
 
-/** Drives the faulty phase of a run, with a random subset of the moves. */
+/** Drives the faulty phase of a run. */
 export class Adversary {
   private readonly checked: CheckedRun;
   private readonly context: MoveContext;
-  private readonly moves: readonly (readonly [weight: number, move: Move])[];
+  private readonly moves: WeightedMoves;
   private readonly tacticPercent: number;
   private readonly probesReads: boolean;
   private readonly tactics = new Map<string, Tactic>();
@@ -42,14 +39,13 @@ export class Adversary {
   private agendaUs = 0;
   private isActive = true;
 
-  constructor(checked: CheckedRun, random: RandomStream) {
+  constructor(checked: CheckedRun, moves: WeightedMoves, random: RandomStream) {
     const { run, spec } = checked;
     const changingFlags = Array.from({ length: random.between(1, 4) }, () => random.pick(FLAG_NAMES));
     this.checked = checked;
     this.context = { run, spec, random, timeoutUs: spec.electionTimeout.lowUs, changingFlags };
 
-    const chosen = ALL_MOVES.filter(({ percent }) => random.chance(percent));
-    this.moves = [...chosen, ACTION_MOVES.restart].map((move) => [random.pick([1, 1, 4]), move]);
+    this.moves = moves;
     this.tacticPercent = random.pick([0, 15, 40]);
     this.probesReads = random.chance(50);
 

@@ -6,7 +6,7 @@ import { replayLateMessages } from './late-messages.ts';
 import { listServerIds, type Move, type MoveContext } from './move.ts';
 
 /** Sequences of actions that matter to Raft, and that single random actions would rarely form. */
-export const COMBINED_MOVES: Readonly<Record<string, Move>> = {
+export const COMBINED_MOVES = {
   reboot: {
     percent: 25,
     sample: (_, server) => [
@@ -18,7 +18,7 @@ export const COMBINED_MOVES: Readonly<Record<string, Move>> = {
   cutFromLeader: { percent: 20, sample: cutFromLeader, undo: healAll },
   replayTo: { percent: 50, sample: (context, server) => replayLateMessages(context, ({ to }) => to === server) },
   replayFrom: { percent: 50, sample: (context, server) => replayLateMessages(context, ({ from }) => from === server) },
-};
+} satisfies Record<string, Move>;
 
 function isolate({ run }: MoveContext, server: ServerId): ClusterAction[] {
   const others = listServerIds(run).filter((id) => id !== server);

@@ -3,6 +3,8 @@ import { RAFT_ASSUMPTIONS } from '../assumptions.ts';
 import { CheckedRun, type FuzzResult } from '../checked-run.ts';
 import { RAFT_CHECKS } from '../checks/index.ts';
 import { Adversary } from './adversary.ts';
+import { sampleFocus } from './focus.ts';
+import { sampleMoves } from './moves.ts';
 import { checkRecovery } from './recovery.ts';
 import { sampleFuzzSpec } from './settings.ts';
 
@@ -13,11 +15,13 @@ const EXPLAINED_PERCENT = 5;
 /** Samples a cluster, subjects it to random faults, repairs it and expects it to work again. */
 export function fuzzRaftCluster(seed: number): FuzzResult {
   const random = new RandomStream(seed, FUZZ_STREAM);
-  const spec = sampleFuzzSpec(seed, random);
+  const focus = sampleFocus(random);
+  const spec = sampleFuzzSpec(seed, focus?.switches ?? {}, random);
+  const moves = sampleMoves(focus?.moves ?? [], random);
   const checked = new CheckedRun(spec, RAFT_CHECKS, random.chance(EXPLAINED_PERCENT));
 
   return checked.play(() => {
-    new Adversary(checked, random).injectFaults();
+    new Adversary(checked, moves, random).injectFaults();
     if (checked.holds(RAFT_ASSUMPTIONS)) checkRecovery(checked);
   });
 }

@@ -41,14 +41,14 @@ const SWITCH_SAMPLERS: { readonly [Name in SwitchName]: SwitchSampler<Name> | 's
 };
 
 /** Samples a cluster without actions, starting from one of the swarm's. */
-export function sampleFuzzSpec(seed: number, random: RandomStream): ClusterSpec {
+export function sampleFuzzSpec(seed: number, fixed: Partial<Switches>, random: RandomStream): ClusterSpec {
   const spec = sampleMembership(sampleSmallCluster(seed, random), random);
   const timeoutUs = spec.electionTimeout.lowUs;
 
   const work = { commandUs: random.between(0, timeoutUs / 200), entryUs: random.between(1, timeoutUs / 1000) };
   return {
     ...spec,
-    raft: sampleSwitches(spec.raft, random),
+    raft: { ...sampleSwitches(spec.raft, random), ...fixed },
     newcomer: { link: at(spec.links, 0), writeLatency: at(spec.writeLatency, 0) },
     ...(random.chance(15) && { serverFlags: spec.writeLatency.map(() => sampleFlags(random)) }),
     ...(random.chance(15) && { work }),

@@ -1,0 +1,37 @@
+import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import type { Switches } from '#raft/switches.ts';
+import type { MoveName } from './moves.ts';
+
+/** A mechanism on which a run concentrates. Independent choices would rarely bring all that it involves together. */
+export interface Focus {
+  /** The switches that turn the mechanism on. */
+  readonly switches: Partial<Switches>;
+  /** The moves that disturb it. The run uses most of these, and fewer of the others. */
+  readonly moves: readonly MoveName[];
+}
+
+const FOCUSES: Readonly<Record<string, Focus>> = {
+  disks: { switches: {}, moves: ['setDisk', 'pause', 'takeWrite', 'reboot', 'Submit'] },
+  elections: { switches: {}, moves: ['fireTimer', 'isolate', 'reboot', 'setSwitches', 'replayTo', 'replayFrom'] },
+  leases: {
+    switches: { reads: 'lease', stickiness: true },
+    moves: ['isolate', 'cutFromLeader', 'reboot', 'pause', 'replayTo', 'replayFrom'],
+  },
+  transfers: {
+    switches: { leadershipTransfer: true, reads: 'lease', stickiness: true },
+    moves: ['TransferLeadership', 'cutFromLeader', 'reboot', 'replayTo', 'replayFrom'],
+  },
+  lostDisks: {
+    switches: { catchUpBeforeVote: true },
+    moves: ['wipe', 'TransferLeadership', 'ChangeConfiguration', 'replayTo', 'replayFrom'],
+  },
+  catchUp: {
+    switches: { membership: 'joint', stickiness: true, catchUpRounds: 2, snapshotEntries: 5, snapshotChunk: 1 },
+    moves: ['join', 'ChangeConfiguration', 'setLink', 'setDisk', 'replayFrom'],
+  },
+};
+
+/** Returns null for the runs that have no focus. */
+export function sampleFocus(random: RandomStream): Focus | null {
+  return random.chance(60) ? random.pick(Object.values(FOCUSES)) : null;
+}

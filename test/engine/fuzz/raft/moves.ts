@@ -1,0 +1,23 @@
+import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { ACTION_MOVES } from './action-moves.ts';
+import { COMBINED_MOVES } from './combined-moves.ts';
+import type { Move } from './move.ts';
+
+const MOVES = { ...ACTION_MOVES, ...COMBINED_MOVES };
+export type MoveName = keyof typeof MOVES;
+const MOVE_NAMES = Object.keys(MOVES) as MoveName[];
+
+export type WeightedMoves = readonly (readonly [weight: number, move: Move])[];
+
+const FAVOURED_PERCENT = 75;
+
+/** Chooses the moves of one run. A subset reaches states that the other moves would keep destroying. */
+export function sampleMoves(favoured: readonly MoveName[], random: RandomStream): WeightedMoves {
+  const divisor = favoured.length === 0 ? 1 : random.pick([2, 8]);
+  const isChosen = (name: MoveName): boolean =>
+    favoured.includes(name) ? random.chance(FAVOURED_PERCENT) : random.between(1, 100 * divisor) <= MOVES[name].percent;
+
+  const chosen = MOVE_NAMES.filter(isChosen);
+  if (chosen.length === 0) chosen.push('crash');
+  return chosen.map((name) => [random.pick([1, 1, 4]), MOVES[name]]);
+}
