@@ -84,8 +84,8 @@ let seed = first;
 let steps = 0;
 for (; seed <= last && readProcessorSeconds() < maxSeconds; seed++) {
   for (const [family, play] of families) {
-    const { spec, findings, steps: taken } = play(seed);
-    steps += taken;
+    const { spec, findings, finalWorld } = play(seed);
+    steps += finalWorld.step;
     for (const finding of findings) recordFailure(`${family}.${finding.check}`, { seed, spec, finding });
   }
 }

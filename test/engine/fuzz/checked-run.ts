@@ -1,5 +1,5 @@
 import { openClusterRun } from '#engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterPlacedAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { runActionNow } from '#engine/simulation/actions.ts';
 import { type Assumption, listBrokenByAction, listBrokenBySettings } from './assumptions.ts';
 import type { Check, Finding, Observer } from './check.ts';
@@ -8,7 +8,7 @@ import { type ServerStep, ServerStepReader } from './server-step.ts';
 export interface FuzzResult {
   /** The settings and all actions, from which the engine replays the run. */
   readonly spec: ClusterSpec;
-  readonly steps: number;
+  readonly finalWorld: World;
   readonly findings: readonly Finding[];
 }
 
@@ -50,7 +50,7 @@ export class CheckedRun {
     }
 
     const spec = { ...this.spec, actions: this.actions };
-    return { spec, steps: this.run.step, findings: [...this.findings.values()] };
+    return { spec, finalWorld: this.run.world(), findings: [...this.findings.values()] };
   }
 
   /** Adds an observer that judges nothing, and so needs no assumption. */

@@ -12,8 +12,10 @@ export const checkQuorum: Check = {
   name: 'checkQuorum',
   assumes: ['serversFollowRaft'],
   start: ({ report }) =>
-    observeLeaders(() => {
+    observeLeaders((election) => {
       let contactUs = new Map<ServerId, number>();
+      /** A leader need not have kept the times of earlier answers, so it may count from here. */
+      let enabledSinceUs = election.config.checkQuorum ? election.elapsedUs : null;
 
       return (step, leader) => {
         const { id, is, was, config, elapsedUs, isHeartbeat } = step;
@@ -24,13 +26,20 @@ export const checkQuorum: Check = {
 
         const respondent = findRespondent(step);
         if (respondent !== null && contactUs.has(respondent)) contactUs.set(respondent, elapsedUs);
-        if (!isHeartbeat || !config.checkQuorum) return;
 
-        const recent = [...contactUs].filter(([, heardUs]) => elapsedUs - heardUs < config.electionTimeoutUs);
-        const hasQuorum = isQuorum(leader.configuration, [id, ...recent.map(([follower]) => follower)]);
-        const stepsDown = is.role !== 'leader';
-        if (stepsDown && hasQuorum) report(`S${id} steps down although a majority answers it`, 'early');
-        if (!stepsDown && !hasQuorum) report(`S${id} keeps leading although no majority answers it`, 'late');
+        if (!config.checkQuorum) enabledSinceUs = null;
+        if (!isHeartbeat || !config.checkQuorum) return;
+        enabledSinceUs ??= elapsedUs;
+
+        const isRecent = (timeUs: number): boolean => elapsedUs - timeUs < config.electionTimeoutUs;
+        const responsive = [...contactUs].filter(([, heardUs]) => isRecent(heardUs)).map(([follower]) => follower);
+        const hasQuorum = isQuorum(leader.configuration, [id, ...responsive]);
+
+        if (is.role !== 'leader') {
+          if (hasQuorum) report(`S${id} steps down although a majority answers it`, 'early');
+        } else if (!hasQuorum && !isRecent(enabledSinceUs)) {
+          report(`S${id} keeps leading although no majority answers it`, 'late');
+        }
       };
     }),
 };

@@ -7,8 +7,8 @@ import {
   type ClusterOrder,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
-  isClientOrder,
 } from '#engine/cluster/types.ts';
+import type { ProcessOrder } from '#engine/protocols/process.ts';
 import {
   faultActions,
   sampleClientCommand,
@@ -24,13 +24,11 @@ import { type RuleId, rules } from '#raft/rules.ts';
 import { sampleEdit } from './edits.ts';
 import { type ActionSampler, listServerIds, type Move, type MoveContext, pickAtMostOne } from './move.ts';
 
-/** Every action of the simulator, with `tell` split into the kinds of orders. */
-export type ActionKind = Exclude<ClusterAction['do'], 'tell'> | Exclude<ClusterOrder, ClientOrder>['type'] | 'Submit';
-
-export function getActionKind(action: ClusterAction): ActionKind {
-  if (action.do !== 'tell') return action.do;
-  return isClientOrder(action.order) ? 'Submit' : action.order.type;
-}
+/** Every action of the simulator, with `tell` split into the kinds of orders that a Raft scenario can give. */
+export type ActionKind =
+  | Exclude<ClusterAction['do'], 'tell'>
+  | Exclude<ClusterOrder, ClientOrder | ProcessOrder>['type']
+  | 'Submit';
 
 const MAX_SERVERS = 7;
 const RULE_IDS = Object.keys(rules) as RuleId[];
@@ -116,8 +114,6 @@ export const ACTION_MOVES: { readonly [Kind in ActionKind]: Move } = {
       ...(random.chance(20) && { isLasting: true }),
     })),
   },
-  /** Only the processes of small protocols act on this order. A Raft server must ignore it. */
-  Act: { percent: 3, sample: tell(() => ({ type: 'Act', what: 'send', to: null })) },
 };
 
 /** The swarm's samplers choose among the first `servers` hosts. */

@@ -6,10 +6,11 @@ import { FLAG_NAMES } from '#raft/switches.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import type { ServerStep } from '../server-step.ts';
 import { Agenda } from './agenda.ts';
+import type { Focus } from './focus.ts';
 import { MessageCollector, replayLateMessages } from './late-messages.ts';
 import { isBetweenDistinctHosts } from './links.ts';
 import type { Move, MoveContext } from './move.ts';
-import type { WeightedMoves } from './moves.ts';
+import { sampleMoves, type WeightedMoves } from './moves.ts';
 import { findTrigger, type Trigger } from './triggers.ts';
 import { Workload } from './workload.ts';
 
@@ -39,13 +40,13 @@ export class Adversary {
   private agendaUs = 0;
   private isActive = true;
 
-  constructor(checked: CheckedRun, moves: WeightedMoves, random: RandomStream) {
+  constructor(checked: CheckedRun, focus: Focus, random: RandomStream) {
     const { run, spec } = checked;
-    const changingFlags = Array.from({ length: random.between(1, 4) }, () => random.pick(FLAG_NAMES));
+    const changingFlags = focus.flags ?? Array.from({ length: random.between(1, 4) }, () => random.pick(FLAG_NAMES));
     this.checked = checked;
     this.context = { run, spec, random, timeoutUs: spec.electionTimeout.lowUs, changingFlags };
 
-    this.moves = moves;
+    this.moves = sampleMoves(focus.moves, random);
     this.tacticPercent = random.pick([0, 15, 40]);
     this.probesReads = random.chance(50);
 

@@ -1,5 +1,5 @@
 import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
-import type { Switches } from '#raft/switches.ts';
+import type { FlagName, Switches } from '#raft/switches.ts';
 import type { MoveName } from './moves.ts';
 
 /** A mechanism on which a run concentrates. Independent choices would rarely bring all that it involves together. */
@@ -8,6 +8,8 @@ export interface Focus {
   readonly switches: Partial<Switches>;
   /** The moves that disturb it. The run uses most of these, and fewer of the others. */
   readonly moves: readonly MoveName[];
+  /** The flags that `setSwitches` changes. By default, each run picks a few. */
+  readonly flags?: readonly FlagName[];
 }
 
 const FOCUSES: Readonly<Record<string, Focus>> = {
@@ -16,6 +18,11 @@ const FOCUSES: Readonly<Record<string, Focus>> = {
   leases: {
     switches: { reads: 'lease', stickiness: true },
     moves: ['isolate', 'cutFromLeader', 'reboot', 'pause', 'replayTo', 'replayFrom'],
+  },
+  unsoundLeases: {
+    switches: { reads: 'lease', stickiness: true },
+    moves: ['isolate', 'fireTimer', 'setClock', 'setSwitches'],
+    flags: ['stickiness'],
   },
   transfers: {
     switches: { leadershipTransfer: true, reads: 'lease', stickiness: true },
@@ -31,7 +38,8 @@ const FOCUSES: Readonly<Record<string, Focus>> = {
   },
 };
 
-/** Returns null for the runs that have no focus. */
-export function sampleFocus(random: RandomStream): Focus | null {
-  return random.chance(60) ? random.pick(Object.values(FOCUSES)) : null;
+const NO_FOCUS: Focus = { switches: {}, moves: [] };
+
+export function sampleFocus(random: RandomStream): Focus {
+  return random.chance(60) ? random.pick(Object.values(FOCUSES)) : NO_FOCUS;
 }

@@ -4,7 +4,6 @@ import { CheckedRun, type FuzzResult } from '../checked-run.ts';
 import { RAFT_CHECKS } from '../checks/index.ts';
 import { Adversary } from './adversary.ts';
 import { sampleFocus } from './focus.ts';
-import { sampleMoves } from './moves.ts';
 import { checkRecovery } from './recovery.ts';
 import { sampleFuzzSpec } from './settings.ts';
 
@@ -16,12 +15,11 @@ const EXPLAINED_PERCENT = 5;
 export function fuzzRaftCluster(seed: number): FuzzResult {
   const random = new RandomStream(seed, FUZZ_STREAM);
   const focus = sampleFocus(random);
-  const spec = sampleFuzzSpec(seed, focus?.switches ?? {}, random);
-  const moves = sampleMoves(focus?.moves ?? [], random);
+  const spec = sampleFuzzSpec(seed, focus.switches, random);
   const checked = new CheckedRun(spec, RAFT_CHECKS, random.chance(EXPLAINED_PERCENT));
 
   return checked.play(() => {
-    new Adversary(checked, moves, random).injectFaults();
+    new Adversary(checked, focus, random).injectFaults();
     if (checked.holds(RAFT_ASSUMPTIONS)) checkRecovery(checked);
   });
 }
