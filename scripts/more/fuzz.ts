@@ -2,6 +2,7 @@
 // test/engine/fuzz after each step.
 //
 //   --seconds N     stops after N seconds of processor time
+//   --bail          stops after the first failing run
 //   --family NAME   plays only this kind of run
 //   --save FOLDER   writes the shortest failing run of each check as a scenario file
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -33,6 +34,7 @@ const { values } = parseArgs({
   options: {
     seeds: { type: 'string' },
     seconds: { type: 'string' },
+    bail: { type: 'boolean', default: false },
     family: { type: 'string' },
     save: { type: 'string' },
   },
@@ -80,9 +82,13 @@ function save(folder: string, name: string, { seed, spec, finding }: Failure): v
   console.log(`  npm run sim -- story ${file} --until ${Math.ceil(finding.atUs / 1000)}ms`);
 }
 
+function shouldStop(): boolean {
+  return readProcessorSeconds() >= maxSeconds || (values.bail && tallies.size > 0);
+}
+
 let seed = first;
 let steps = 0;
-for (; seed <= last && readProcessorSeconds() < maxSeconds; seed++) {
+for (; seed <= last && !shouldStop(); seed++) {
   for (const [family, play] of families) {
     const { spec, findings, finalWorld } = play(seed);
     steps += finalWorld.step;

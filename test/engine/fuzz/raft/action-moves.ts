@@ -21,6 +21,7 @@ import type { DiskSpeed, MessageRef, StepChoice } from '#engine/simulation/types
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { type RuleId, rules } from '#raft/rules.ts';
+import { FLAG_NAMES } from '#raft/switches.ts';
 import { sampleEdit } from './edits.ts';
 import { type ActionSampler, listServerIds, type Move, type MoveContext, pickAtMostOne } from './move.ts';
 
@@ -199,7 +200,7 @@ function changeDisk({ random, timeoutUs }: MoveContext, server: ServerId): Clust
 
 /** Inverts a flag of the server, and sometimes gives all other servers the same value. */
 function toggleFlag({ run, spec, random, changingFlags }: MoveContext, target: ServerId): ClusterAction[] {
-  const flag = random.pick(changingFlags);
+  const flag = random.pick(random.chance(80) ? changingFlags : FLAG_NAMES);
   const wasOn = getServerRaftConfig(spec, target, false, run.host(target).switches)[flag];
 
   const servers = random.chance(40) ? listServerIds(run) : [target];

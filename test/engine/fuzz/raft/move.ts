@@ -9,7 +9,7 @@ export interface MoveContext {
   readonly random: RandomStream;
   /** The shortest election timeout, which is the unit of all delays. */
   readonly timeoutUs: number;
-  /** The flags that this run changes. With few of them, each changes often. */
+  /** The flags that this run mostly changes. With few of them, each changes often. */
   readonly changingFlags: readonly FlagName[];
 }
 

@@ -27,7 +27,7 @@ const SWITCH_SAMPLERS: { readonly [Name in SwitchName]: SwitchSampler<Name> | 's
   maxInFlight: 'swarm',
   overlapVoteWrite: 'swarm',
   catchUpBeforeVote: (random) => random.chance(50),
-  reads: (random, { reads }) => (random.chance(4) ? 'local' : reads),
+  reads: (random, { reads }) => (random.chance(8) ? 'local' : reads),
   clockDriftPercent: 'swarm',
   monotonicReads: 'swarm',
   snapshotEntries: (random, { snapshotEntries }) => (random.chance(10) ? random.pick([1, 3]) : snapshotEntries),
