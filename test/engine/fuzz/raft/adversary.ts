@@ -63,7 +63,8 @@ export class Adversary {
     this.planRoutines();
 
     while (this.nowUs < endUs && run.step < MAX_STEPS) {
-      if (checked.advance(agenda.nextAtUs)) continue;
+      // A task goes before the events of its own instant, so that it can come between two of them.
+      if (agenda.nextAtUs > run.nowUs && checked.advance(agenda.nextAtUs - 1)) continue;
       this.agendaUs = agenda.nextAtUs;
       agenda.performNext();
     }

@@ -38,8 +38,13 @@ const FOCUSES: Readonly<Record<string, Focus>> = {
   },
 };
 
-const NO_FOCUS: Focus = { switches: {}, moves: [] };
-
+/** Combines up to two focuses, because many faults lie where mechanisms meet. */
 export function sampleFocus(random: RandomStream): Focus {
-  return random.chance(60) ? random.pick(Object.values(FOCUSES)) : NO_FOCUS;
+  const focuses = Array.from({ length: random.between(0, 2) }, () => random.pick(Object.values(FOCUSES)));
+  return focuses.reduce((combined, focus) => ({
+    ...combined,
+    ...focus,
+    switches: { ...combined.switches, ...focus.switches },
+    moves: [...combined.moves, ...focus.moves],
+  }), { switches: {}, moves: [] });
 }

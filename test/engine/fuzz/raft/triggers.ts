@@ -17,7 +17,7 @@ export function findTrigger(step: ServerStep): Trigger | null {
   return kind === null ? null : { kind, server: step.id };
 }
 
-function classifyChange({ before, after, was, is, received }: ServerStep): string | null {
+function classifyChange({ before, after, was, is, action, received }: ServerStep): string | null {
   if (!before.up) return 'restarted';
   if (was.role !== is.role) return `${was.role} became ${is.role}`;
   if (was.currentTerm !== is.currentTerm) return 'new term';
@@ -31,7 +31,7 @@ function classifyChange({ before, after, was, is, received }: ServerStep): strin
   }
 
   if (after.writes.length > before.writes.length) return before.writes.length === 0 ? 'write began' : 'write queued';
-  if (received === null) return null;
+  if (received === null) return action?.do ?? null;
 
   const messageKind = classifyMessage(received.message);
   return ROUTINE_MESSAGES.has(messageKind) ? null : `received ${messageKind}`;
