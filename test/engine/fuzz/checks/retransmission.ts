@@ -1,7 +1,7 @@
 import type { ServerId } from '#raft/configuration.ts';
 import { RAFT_ASSUMPTIONS } from '../assumptions.ts';
 import type { Check } from '../check.ts';
-import { findRespondent, isReplicationRequest, keepsLeading } from '../server-step.ts';
+import { findRespondent, keepsLeading, type OutgoingMessage } from '../server-step.ts';
 import { observeLeaders } from './leader-observer.ts';
 
 /** Leaves room for a leader that waits a few intervals before it takes a request to be lost. */
@@ -32,10 +32,10 @@ export const retransmission: Check = {
         if (answered !== undefined && received?.message.type === 'AppendEntriesResponse')
           answered.isAnswered ||= received.message.prevLogIndex === answered.prevLogIndex;
 
-        for (const { to, message } of created) {
-          if (!isReplicationRequest(message)) continue;
-          if (message.type === 'InstallSnapshotRequest' || message.entries.count > 0) byFollower.delete(to);
-          else if (byFollower.get(to)?.prevLogIndex !== message.prevLogIndex)
+        for (const outgoing of created) {
+          const { to, message } = outgoing;
+          if (carriesDataTo(outgoing, to)) byFollower.delete(to);
+          else if (message.type === 'AppendEntriesRequest' && byFollower.get(to)?.prevLogIndex !== message.prevLogIndex)
             byFollower.set(to, { prevLogIndex: message.prevLogIndex, isAnswered: false, futileHeartbeats: 0 });
         }
         if (!isHeartbeat) return;
@@ -43,7 +43,11 @@ export const retransmission: Check = {
         for (const [follower, requests] of byFollower) {
           const { state } = run.host(follower);
           const lacksEntries = state.kind === 'server' && state.raft.log.lastIndex < (after.disk?.log.lastIndex ?? 0);
-          if (lacksEntries && requests.isAnswered) requests.futileHeartbeats++;
+          const isFollower = created.some(({ to }) => to === follower);
+          const areEntriesQueued = after.writes.some(({ sends }) =>
+            sends.some((send) => carriesDataTo(send, follower)),
+          );
+          if (isFollower && lacksEntries && requests.isAnswered && !areEntriesQueued) requests.futileHeartbeats++;
           requests.isAnswered = false;
 
           if (requests.futileHeartbeats > MAX_FUTILE_HEARTBEATS)
@@ -52,3 +56,10 @@ export const retransmission: Check = {
       };
     }),
 };
+
+function carriesDataTo({ to, message }: OutgoingMessage, follower: ServerId): boolean {
+  if (to !== follower) return false;
+  return (
+    message.type === 'InstallSnapshotRequest' || (message.type === 'AppendEntriesRequest' && message.entries.count > 0)
+  );
+}

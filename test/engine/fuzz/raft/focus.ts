@@ -41,10 +41,13 @@ const FOCUSES: Readonly<Record<string, Focus>> = {
 /** Combines up to two focuses, because many faults lie where mechanisms meet. */
 export function sampleFocus(random: RandomStream): Focus {
   const focuses = Array.from({ length: random.between(0, 2) }, () => random.pick(Object.values(FOCUSES)));
-  return focuses.reduce((combined, focus) => ({
-    ...combined,
-    ...focus,
-    switches: { ...combined.switches, ...focus.switches },
-    moves: [...combined.moves, ...focus.moves],
-  }), { switches: {}, moves: [] });
+  return focuses.reduce(
+    (combined, focus) => ({
+      ...combined,
+      ...focus,
+      switches: { ...combined.switches, ...focus.switches },
+      moves: [...combined.moves, ...focus.moves],
+    }),
+    { switches: {}, moves: [] },
+  );
 }

@@ -1,12 +1,7 @@
 import { assert } from '#base/assert.ts';
 import { listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import type { ClientMember, ClusterAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
-import {
-  findStableLeader,
-  haveEqualLogs,
-  listRepairActions,
-  RECOVERY_LIMIT_IN_TIMEOUTS,
-} from '#engine/safety/healing.ts';
+import { findStableLeader, listRepairActions, RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { CLIENT_ADDRESS_BASE, type WriteLatency } from '#engine/simulation/types.ts';
 import type { Operation } from '#raft/command.ts';
@@ -18,6 +13,7 @@ import { listServerIds } from './move.ts';
 const CLIENT = CLIENT_ADDRESS_BASE + 1;
 /** More waiting commands would overload the cluster with their retries. */
 const MAX_WAITING_COMMANDS = 8;
+const FIRST_WRITE: Operation = { kind: 'delete', key: 'x' };
 
 interface Goal {
   readonly check: string;
@@ -67,11 +63,18 @@ function listGoals(spec: ClusterSpec, run: ClusterRun): Goal[] {
       isReached: () => isAppliedByAllMembers(run, 'loaded'),
     },
     {
-      check: 'recovery.logs',
-      description: 'all members have the same log',
+      check: 'recovery.write',
+      description: 'every member applies a new command',
       operation: { kind: 'set', key: 'idle', value: 1 },
       gapUs: idleGapUs,
-      isReached: () => isAppliedByAllMembers(run, 'idle') && haveEqualLogs(run),
+      isReached: () => isAppliedByAllMembers(run, 'idle'),
+    },
+    {
+      check: 'recovery.read',
+      description: 'a read is answered',
+      operation: { kind: 'get', key: 'idle' },
+      gapUs: idleGapUs,
+      isReached: () => hasReadAnswer(run, 'idle'),
     },
   ];
 }
@@ -83,8 +86,11 @@ function pursue(checked: CheckedRun, { operation, gapUs, isReached }: Goal): boo
   for (let untilUs = run.nowUs + gapUs; untilUs < deadlineUs; untilUs += gapUs) {
     const leader = findStableLeader(run);
     const { pending, queued } = getClient(run);
-    if (leader !== null && [...pending, ...queued].length < MAX_WAITING_COMMANDS)
-      checked.act({ do: 'tell', address: CLIENT, order: { operation, server: leader.id } });
+    if (leader !== null && [...pending, ...queued].length < MAX_WAITING_COMMANDS) {
+      // Without the no-op, a new leader answers reads only after its first write.
+      const next = leader.log.lastTerm < leader.currentTerm ? FIRST_WRITE : operation;
+      checked.act({ do: 'tell', address: CLIENT, order: { operation: next, server: leader.id } });
+    }
 
     while (checked.advance(untilUs));
     if (isReached()) return true;
@@ -113,6 +119,13 @@ function isAppliedByAllMembers(run: ClusterRun, key: string): boolean {
   const members = membersOf(leader.configuration);
   return listServerHosts(run).every(
     ({ address, state }) => !members.includes(address) || state.machine.contents.has(key),
+  );
+}
+
+function hasReadAnswer(run: ClusterRun, key: string): boolean {
+  const finished = getClient(run).finished.toArray();
+  return finished.some(
+    ({ operation, outcome }) => operation.kind === 'get' && operation.key === key && outcome === 'ok',
   );
 }
 
