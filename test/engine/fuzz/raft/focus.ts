@@ -38,16 +38,18 @@ const FOCUSES: Readonly<Record<string, Focus>> = {
   },
 };
 
+const NO_FOCUS: Focus = { switches: {}, moves: [] };
+
 /** Combines up to two focuses, because many faults lie where mechanisms meet. */
 export function sampleFocus(random: RandomStream): Focus {
-  const focuses = Array.from({ length: random.between(0, 2) }, () => random.pick(Object.values(FOCUSES)));
-  return focuses.reduce(
-    (combined, focus) => ({
-      ...combined,
-      ...focus,
-      switches: { ...combined.switches, ...focus.switches },
-      moves: [...combined.moves, ...focus.moves],
-    }),
-    { switches: {}, moves: [] },
-  );
+  const pickFocus = (): Focus => (random.chance(55) ? random.pick(Object.values(FOCUSES)) : NO_FOCUS);
+  const first = pickFocus();
+  const second = pickFocus();
+
+  return {
+    ...first,
+    ...second,
+    switches: { ...first.switches, ...second.switches },
+    moves: [...first.moves, ...second.moves],
+  };
 }
