@@ -48,7 +48,7 @@ export class Adversary {
 
     this.moves = sampleMoves(focus.moves, random);
     this.tacticPercent = random.pick([0, 15, 40]);
-    this.probesReads = random.chance(50);
+    this.probesReads = random.chance(65);
 
     this.workload = new Workload(this.context);
     this.collector = new MessageCollector(this.context);
@@ -78,12 +78,12 @@ export class Adversary {
   private planRoutines(): void {
     const { context, workload } = this;
     const { random, timeoutUs } = context;
-    const maxMoveGapUs = timeoutUs * random.pick([1, 3, 6]);
+    const maxMoveGapUs = timeoutUs * random.pick([1, 4, 8]);
     const maxReplayGapUs = timeoutUs * random.pick([1, 4, 16]);
 
     this.repeat(
       () => random.between(1, maxMoveGapUs),
-      () => this.makeMove(random.weighted(this.moves), this.pickTarget()),
+      () => this.makeRandomMoves(),
     );
     this.repeat(
       () => random.between(1, maxReplayGapUs),
@@ -150,6 +150,14 @@ export class Adversary {
       aimsAtTrigger: random.chance(70),
     }));
     return { moves, strikesLeft: MAX_STRIKES_PER_TRIGGER };
+  }
+
+  /** Several faults at one server and instant defeat mechanisms that tolerate each of them alone. */
+  private makeRandomMoves(): void {
+    const { random } = this.context;
+    const server = this.pickTarget();
+    const count = random.pick([1, 1, 2, 3]);
+    for (let made = 0; made < count; made++) this.makeMove(random.weighted(this.moves), server);
   }
 
   private pickTarget(): ServerId {

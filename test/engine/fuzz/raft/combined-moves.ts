@@ -1,5 +1,5 @@
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
-import type { ClusterAction } from '#engine/cluster/types.ts';
+import { type ClusterAction, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { healAll } from './action-moves.ts';
 import { replayLateMessages } from './late-messages.ts';
@@ -16,6 +16,7 @@ export const COMBINED_MOVES = {
   },
   isolate: { percent: 35, sample: isolate, undo: healAll },
   cutFromLeader: { percent: 20, sample: cutFromLeader, undo: healAll },
+  timeOutOthers: { percent: 5, sample: timeOutOthers },
   replayTo: { percent: 50, sample: (context, server) => replayLateMessages(context, ({ to }) => to === server) },
   replayFrom: { percent: 50, sample: (context, server) => replayLateMessages(context, ({ from }) => from === server) },
 } satisfies Record<string, Move>;
@@ -23,6 +24,11 @@ export const COMBINED_MOVES = {
 function isolate({ run }: MoveContext, server: ServerId): ClusterAction[] {
   const others = listServerIds(run).filter((id) => id !== server);
   return others.length === 0 ? [] : [{ do: 'partition', groups: [[server], others] }];
+}
+
+function timeOutOthers({ run }: MoveContext, excepted: ServerId): ClusterAction[] {
+  const others = listServerIds(run).filter((id) => id !== excepted);
+  return others.map((server) => ({ do: 'fireTimer', server, timer: ELECTION_TIMER }));
 }
 
 function cutFromLeader({ run }: MoveContext, server: ServerId): ClusterAction[] {

@@ -21,7 +21,7 @@ const FOCUSES: Readonly<Record<string, Focus>> = {
   },
   unsoundLeases: {
     switches: { reads: 'lease', stickiness: true },
-    moves: ['isolate', 'fireTimer', 'setClock', 'setSwitches'],
+    moves: ['isolate', 'timeOutOthers', 'setClock', 'setSwitches'],
     flags: ['stickiness'],
   },
   transfers: {
