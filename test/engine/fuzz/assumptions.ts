@@ -17,7 +17,10 @@ export type Assumption =
   | 'disksKeepData'
   /** Single-server changes are ordered only with `commitBeforeChange` (P90). */
   | 'changesAreGuarded'
-  /** With leases, stickiness is on, the clocks stay within their allowance, and no election timer fires early (P132). */
+  /**
+   * With leases, stickiness is on, the clocks stay within their allowance and are not set back, and no election timer
+   * fires early (P132).
+   */
   | 'leasesAreSound'
   /** With `scanLog`, no snapshot removes a command from the log (P126). */
   | 'scannedLogIsComplete';
@@ -46,7 +49,7 @@ export function listBrokenByAction(action: ClusterAction, spec: ClusterSpec, run
     case 'fireTimer':
       return usesLeases && action.timer === ELECTION_TIMER ? ['leasesAreSound'] : [];
     case 'setClock':
-      return usesLeases && action.jumpUs !== undefined ? ['leasesAreSound'] : listBrokenBySettings(spec, run);
+      return usesLeases && (action.jumpUs ?? 0) < 0 ? ['leasesAreSound'] : listBrokenBySettings(spec, run);
     case 'setSwitches':
     case 'join':
       return listBrokenBySettings(spec, run);
