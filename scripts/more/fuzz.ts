@@ -10,13 +10,14 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { formatFixedMs } from '#base/time.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
 import type { Finding } from '../../test/engine/fuzz/check.ts';
 import { FAMILIES } from '../../test/engine/fuzz/families.ts';
 import { formatRunAsScenario } from '../../test/engine/fuzz/scenario-file.ts';
 import { parseSeedRange } from '../lib/seed-range.ts';
 
 const DEFAULT_SEEDS = '1..2000';
-const ALL_SEEDS = `1..${0xffffffff}`;
+const ALL_SEEDS = `1..${LIMITS.seed}`;
 const MAX_LISTED_SEEDS = 8;
 
 interface Failure {

@@ -11,7 +11,7 @@ export interface Check {
   start(context: CheckContext): Observer;
 }
 
-export interface CheckContext {
+interface CheckContext {
   readonly spec: ClusterSpec;
   readonly run: ClusterRun;
   /** The assumptions that the run has broken so far. */

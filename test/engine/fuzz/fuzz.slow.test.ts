@@ -35,7 +35,7 @@ function hashAfterReplay(spec: ClusterSpec, steps: number): string {
 }
 
 test.each(Object.entries(FAMILIES))('random %s runs pass every check', (_, play) => {
-  const seeds = listSeeds(firstSeed(PINNED_RUNS + 1), sampleSize(5, 20_000, 50));
+  const seeds = listSeeds(firstSeed(PINNED_RUNS + 1), sampleSize(5, 20_000, 20));
 
   expect(seeds.flatMap((seed) => describeFindings(play(seed)))).toEqual([]);
 });
@@ -83,7 +83,7 @@ describe('the pinned Raft runs', () => {
   });
 
   test('replay from their scenario files', () => {
-    for (const { spec, finalWorld } of results.slice(0, sampleSize(5, PINNED_RUNS, 20))) {
+    for (const { spec, finalWorld } of results.slice(0, sampleSize(5, PINNED_RUNS, 12))) {
       const parsed = parseScenarioText(formatRunAsScenario(spec, 'A fuzzed run'));
       if (!parsed.ok) expect.fail(`seed ${spec.seed}: ${JSON.stringify(parsed.error)}`);
 

@@ -134,7 +134,7 @@ export function isReplicationRequest(
   return message?.type === 'AppendEntriesRequest' || message?.type === 'InstallSnapshotRequest';
 }
 
-export function isReplicationResponse(
+function isReplicationResponse(
   message: WireMessage | undefined,
 ): message is Extract<WireMessage, { type: 'AppendEntriesResponse' | 'InstallSnapshotResponse' }> {
   return message?.type === 'AppendEntriesResponse' || message?.type === 'InstallSnapshotResponse';

@@ -79,7 +79,7 @@ export const ACTION_MOVES: { readonly [Kind in ActionKind]: Move } = {
     ),
   },
   decide: {
-    percent: 3,
+    percent: 7,
     sample: onMessage((message, { random }) => ({ do: 'decide', message, answer: random.chance(50) })),
   },
 
@@ -105,9 +105,9 @@ export const ACTION_MOVES: { readonly [Kind in ActionKind]: Move } = {
   TransferLeadership: { percent: 50, sample: transferLeadership },
   ChangeConfiguration: { percent: 60, sample: changeConfiguration },
   TakeSnapshot: { percent: 15, sample: tell(() => ({ type: 'TakeSnapshot' })) },
-  Edit: { percent: 4, sample: tell((context, server) => ({ type: 'Edit', edit: sampleEdit(context, server) })) },
+  Edit: { percent: 7, sample: tell((context, server) => ({ type: 'Edit', edit: sampleEdit(context, server) })) },
   Decide: {
-    percent: 4,
+    percent: 7,
     sample: tell(({ random }) => ({
       type: 'Decide',
       rule: random.pick(RULE_IDS),
@@ -130,14 +130,15 @@ function tell(sampleOrder: (context: MoveContext, server: ServerId) => ClusterOr
   return (context, server) => [{ do: 'tell', address: server, order: sampleOrder(context, server) }];
 }
 
-/** Acts on a message that travels to or from the server. */
+/** Acts on a message that travels to or from the server or, in an idle network, on any other. */
 function onMessage(
   createAction: (message: MessageRef, context: MoveContext) => ClusterAction,
   matches: (envelope: ClusterEnvelope) => boolean = () => true,
 ): ActionSampler {
   return (context, server) => {
-    const travelling = messagesInFlight(context.run.world()).filter(({ held }) => !held);
-    const candidates = travelling.filter(({ from, to }) => from === server || to === server).filter(matches);
+    const all = messagesInFlight(context.run.world()).filter(matches);
+    const nearby = all.filter(({ from, to, held }) => !held && (from === server || to === server));
+    const candidates = nearby.length > 0 ? nearby : all;
     return pickAtMostOne(candidates, context.random).map((envelope) => createAction(toMessageRef(envelope), context));
   };
 }
@@ -145,12 +146,7 @@ function onMessage(
 function takeStep(kind: StepChoice['do']): ActionSampler {
   return ({ run, random }) => {
     const choices = listStepChoices(run.world()).filter((choice) => choice.do === kind);
-    const isHanging = (choice: StepChoice) =>
-      choice.do === 'takeWrite' && run.host(choice.server).diskSpeed === 'hangs';
-    return pickAtMostOne(
-      choices.filter((choice) => !isHanging(choice)),
-      random,
-    );
+    return pickAtMostOne(choices, random);
   };
 }
 
