@@ -21,6 +21,8 @@ export const catchUp: Check = {
   start: ({ report }) =>
     observeLeaders(() => {
       let newcomers = new Map<ServerId, Newcomer>();
+      /** Until a later round begins, a server may have had nothing to do but wait for the others. */
+      let roundStartUs = 0;
 
       return (step, leader) => {
         const { id, was, config, elapsedUs, isHeartbeat } = step;
@@ -39,6 +41,7 @@ export const catchUp: Check = {
         const newcomer = respondent === null ? undefined : newcomers.get(respondent);
         if (newcomer !== undefined) newcomer.answerUs = elapsedUs;
         if (newcomer !== undefined && acknowledgesMore(step, was, leader)) newcomer.progressUs = elapsedUs;
+        if (current?.round !== was.change?.catchUp?.round) roundStartUs = elapsedUs;
         if (!isHeartbeat) return;
 
         const isLongAgo = (timeUs: number): boolean => elapsedUs - timeUs >= config.electionTimeoutUs;
@@ -50,7 +53,8 @@ export const catchUp: Check = {
 
         for (const [server, { answerUs }] of newcomers) {
           const isBehind = (leader.matchIndex[server] ?? 0) < current.endIndex;
-          if (isBehind && isLongAgo(answerUs)) report(`S${id} keeps waiting for S${server}, which is silent`, 'late');
+          if (isBehind && isLongAgo(Math.max(answerUs, roundStartUs)))
+            report(`S${id} keeps waiting for S${server}, which is silent`, 'late');
         }
       };
     }),

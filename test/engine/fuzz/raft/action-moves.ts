@@ -79,7 +79,7 @@ export const ACTION_MOVES: { readonly [Kind in ActionKind]: Move } = {
     ),
   },
   decide: {
-    percent: 7,
+    percent: 2,
     sample: onMessage((message, { random }) => ({ do: 'decide', message, answer: random.chance(50) })),
   },
 
@@ -105,9 +105,9 @@ export const ACTION_MOVES: { readonly [Kind in ActionKind]: Move } = {
   TransferLeadership: { percent: 50, sample: transferLeadership },
   ChangeConfiguration: { percent: 60, sample: changeConfiguration },
   TakeSnapshot: { percent: 15, sample: tell(() => ({ type: 'TakeSnapshot' })) },
-  Edit: { percent: 7, sample: tell((context, server) => ({ type: 'Edit', edit: sampleEdit(context, server) })) },
+  Edit: { percent: 4, sample: tell((context, server) => ({ type: 'Edit', edit: sampleEdit(context, server) })) },
   Decide: {
-    percent: 7,
+    percent: 4,
     sample: tell(({ random }) => ({
       type: 'Decide',
       rule: random.pick(RULE_IDS),

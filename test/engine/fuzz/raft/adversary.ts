@@ -46,7 +46,7 @@ export class Adversary {
     this.checked = checked;
     this.context = { run, spec, random, timeoutUs: spec.electionTimeout.lowUs, changingFlags };
 
-    this.moves = sampleMoves(focus.moves, random);
+    this.moves = sampleMoves(spec.seed, focus.moves, random);
     this.tacticPercent = random.pick([0, 15, 40]);
     this.probesReads = random.chance(65);
 
