@@ -175,8 +175,9 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
 
   private collectAcceptance(from: Address): void {
     if (!this.addAnswerAndCheckMajority(from)) return;
-    const { answers, accepted } = this.values;
-    const value = String(accepted?.[1]);
+    // The value comes from the proposer's state, because `forget` can erase the acceptor's during an attempt.
+    const { answers, found, wish } = this.values;
+    const value = found?.[1] ?? String(wish);
     this.update({ phase: 'idle' });
     this.learn(value, () => {
       this.note('decides', { answers, value });

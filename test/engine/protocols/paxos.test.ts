@@ -3,7 +3,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { actionAtMs } from '../safety/spec.ts';
 import { listChosenValues, paxosSpec, processOrder } from './paxos-runs.ts';
-import { simulateProtocol } from './support.ts';
+import { simulateProtocol, simulateScenario } from './support.ts';
 
 describe('paxos', () => {
   it('asks for promises first, and only then for a value', async () => {
@@ -25,6 +25,16 @@ describe('paxos', () => {
     ]);
     const forgetful = await simulateProtocol('paxos', 'off', 300);
     expect(forgetful.values('chosen', 300)).toEqual(['x=1', 'x=2', 'x=2']);
+  });
+
+  it('announces the proposed value even if the proposer forgets that it has accepted it', async () => {
+    const actions = [
+      { at: 0, do: 'act', server: 'S1', what: 'propose a' },
+      { at: 25, do: 'act', server: 'S1', what: 'forget' },
+    ] as const;
+    const run = await simulateScenario({ servers: 3, lesson: { protocol: 'paxos' }, actions }, 100);
+
+    expect(run.values('chosen', 100)).toEqual(['a', 'a', 'a']);
   });
 
   it('chooses nothing while two proposers outbid each other, until one becomes coordinator', async () => {

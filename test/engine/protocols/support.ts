@@ -1,6 +1,7 @@
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import type { ProcessMember, ProcessNote } from '#engine/protocols/process.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causality.ts';
@@ -81,4 +82,13 @@ export async function simulateProtocol(
   untilMs: number,
 ): Promise<SimulatedProtocol> {
   return new SimulatedProtocol(await loadScene(id, variant), untilMs);
+}
+
+/** Simulates a scenario without clients, in which every message takes 10 ms. */
+export async function simulateScenario(
+  fields: Pick<Scenario, 'servers' | 'lesson' | 'actions'>,
+  untilMs: number,
+): Promise<SimulatedProtocol> {
+  await loadProtocol(fields);
+  return new SimulatedProtocol({ raftlight: 1, clients: 0, network: { latencyMs: 10 }, ...fields }, untilMs);
 }
