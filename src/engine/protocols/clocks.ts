@@ -37,8 +37,9 @@ export function driftingClocksProtocol(setting: ProtocolSetting): SmallProtocol 
       if (receiver === null || receiver === turn.me) return;
       turn.send(receiver, event?.message ?? `from ${what}`, { arrival: event?.arrival ?? `${what}′` });
     },
-    Received: (turn, { message: { name, values } }) => {
-      if (name === 'TIME') correct(turn, (values['us'] as number) - correctedTime(turn));
+    Received: (turn, { message: { values } }) => {
+      // The name does not identify the server's broadcast, because a scenario can call its own message TIME.
+      if ('us' in values) correct(turn, (values['us'] as number) - correctedTime(turn));
       else readClock(turn, String(values['arrival']));
     },
   });

@@ -3,7 +3,7 @@ import { readClockAt } from '#engine/simulation/clock.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { getLogicalClocks } from '#timeline/causality/causality.ts';
-import { SimulatedProtocol, simulateProtocol } from './support.ts';
+import { SimulatedProtocol, simulateProtocol, simulateScenario } from './support.ts';
 
 /** How far the clocks of p1 and p2 are apart at a time. */
 function gapMs(run: SimulatedProtocol, ms: number): number {
@@ -29,6 +29,15 @@ describe('clocks', () => {
     const read = run.events().flatMap(({ fact }) => (fact.type === 'Did' && fact.deed === 'readsClock' ? [fact] : []));
     expect(read.map(({ event, values }) => `${event} ${String(values['us'])}`)).toEqual(['x 1898800', 'y 1876050']);
     expect(getLogicalClocks(run.timeline).compare(run.stepOf('x'), run.stepOf('y'))).toBe('before');
+  });
+
+  it('are not set by an event whose message is called TIME', async () => {
+    const events = [{ name: 'x', to: 'S3', message: 'TIME', arrival: 'y' }];
+    const actions = [{ at: 0, do: 'act', server: 'S2', what: 'x' }] as const;
+    const run = await simulateScenario({ servers: 3, lesson: { protocol: 'drifting-clocks', events }, actions }, 50);
+
+    expect(run.values('offsetUs', 50)).toEqual([0, 0, 0]);
+    expect(run.processEvents('readsClock')).toEqual(['0 S2 readsClock', '10 S3 readsClock']);
   });
 
   it('converge on their average, which one faulty clock skews', async () => {
