@@ -27,6 +27,8 @@ export function driftingClocksProtocol(setting: ProtocolSetting): SmallProtocol 
     fresh: () => ({ offsetUs: 0 }),
     Started: (turn) => (turn.me === SERVER ? turn.setTimer(FIRST_TIMER, everyUs) : undefined),
     TimerFired: (turn) => {
+      // A `fireTimer` action can fire a timer that was never set.
+      if (turn.me !== SERVER) return;
       turn.sendToAll(otherProcesses(SERVER, setting), 'TIME', { us: turn.nowUs });
       turn.setTimer(FIRST_TIMER, everyUs);
     },

@@ -40,6 +40,14 @@ describe('clocks', () => {
     expect(run.processEvents('readsClock')).toEqual(['0 S2 readsClock', '10 S3 readsClock']);
   });
 
+  it('are set only by S1, even if the timer of another process is fired', async () => {
+    const lesson = { protocol: 'drifting-clocks', numbers: { everyMs: 100 } } as const;
+    const actions = [{ at: 5, do: 'fireTimer', server: 'S2', timer: 'election' }] as const;
+    const run = await simulateScenario({ servers: 3, lesson, actions }, 150);
+
+    expect(run.sent('TIME')).toEqual(['100 S1>S2', '100 S1>S3']);
+  });
+
   it('converge on their average, which one faulty clock skews', async () => {
     const run = await simulateProtocol('averaging-clocks', null, 300);
     expect(run.values('offsetUs', 110)).toEqual([5000, 5000, 5000, 5000]);
