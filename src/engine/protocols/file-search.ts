@@ -217,7 +217,10 @@ class FileSearchRules {
     if (hub === gone) return turn.note(question === null ? 'losesHub' : 'hubIsSilent', { gone });
     turn.update({ hub });
     turn.note('changesHub', { gone, hub });
-    if (turn.values.hasFile) turn.sendRequest(hub, 'PUBLISH');
+
+    // One retry is enough. Otherwise every periodic PUBLISH would add another, for as long as no hub answers.
+    const isPublishing = turn.values.pending.some(([message]) => message === 'PUBLISH');
+    if (turn.values.hasFile && !isPublishing) turn.sendRequest(hub, 'PUBLISH');
     if (question !== null) turn.sendRequest(hub, 'QUERY', question, { question, hops: this.hops });
   }
 }

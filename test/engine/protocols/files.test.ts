@@ -115,6 +115,15 @@ describe('file search', () => {
     expect(processValue(run, 1, 'hasFile')).toBe(isFound);
   });
 
+  it('does not multiply its retries while no hub answers', () => {
+    const numbers = { 'hub S1': 1, 'hub S2': 1 };
+    const run = open(fileSearchProtocol, { processes: 3, numbers, start: (address) => (address === 3 ? 15 : 0) });
+    for (const server of [1, 2]) runActionNow(run, { do: 'crash', server });
+
+    runUntil(run, 20_500 * MS);
+    expect(processValue(run, 3, 'pending')).toHaveLength(1);
+  });
+
   it('measures the cost of each system from its own run', async () => {
     const costs = await Promise.all(
       [null, 'flooding', 'super-peers', 'tracker'].map(async (variant) =>
