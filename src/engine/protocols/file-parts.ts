@@ -116,6 +116,7 @@ class FilePartsRules {
       case 'HELLO':
         turn.note('meets', { from });
         turn.acknowledge(from, 'HAVE', { parts });
+        this.unchokeIfRestarted(turn, from, values['parts'] as PartNumbers);
         return this.updatePeerParts(turn, from, values['parts'] as PartNumbers);
       case 'HAVE':
         if (String(values['parts']) !== '') turn.note('hearsOfParts', { from, parts: values['parts'] ?? null });
@@ -141,6 +142,14 @@ class FilePartsRules {
     const { parts } = turn.values;
     turn.note('learnsPeers', { asked: peers });
     turn.sendToAll(peers, 'HELLO', { parts });
+  }
+
+  /** A peer that has lost parts has restarted. It does not know that it is being served, and needs a new UNCHOKE. */
+  private unchokeIfRestarted(turn: FilePartsTurn, from: Address, parts: PartNumbers): void {
+    const { peers, serves } = turn.values;
+    const knownParts = peers.find(([peer]) => peer === from)?.[1] ?? [];
+    const hasLostParts = knownParts.some((part) => !parts.includes(part));
+    if (hasLostParts && serves.includes(from)) turn.send(from, 'UNCHOKE');
   }
 
   /** Records which parts another peer has. */

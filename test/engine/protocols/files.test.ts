@@ -139,6 +139,21 @@ describe('file search', () => {
 });
 
 describe('a file in parts', () => {
+  it('serves a machine again that restarts half way through its download', () => {
+    const start = (address: Address): number => (address === 2 ? 15 : 0);
+    const run = open(bitTorrentProtocol, { processes: 3, numbers: { tracker: 3 }, start });
+    search(run, 1);
+    runUntil(run, 130 * MS);
+    expect(processValue(run, 1, 'parts')).toHaveLength(2);
+
+    runActionNow(run, { do: 'crash', server: 1 });
+    runUntil(run, 300 * MS);
+    runActionNow(run, { do: 'restart', server: 1 });
+    search(run, 1);
+    runUntil(run, 2000 * MS);
+    expect(processValue(run, 1, 'parts')).toEqual([1, 2, 3, 4]);
+  });
+
   it('delivers every part to every machine, even if one that serves parts crashes', () => {
     for (let seed = 1; seed <= 40; seed++) {
       const dice = new RandomStream(seed);
