@@ -30,7 +30,7 @@ export function processOrder(server: number, what: string): ClusterAction {
 /**
  * Tracks every value that a majority has accepted under one proposal number, no matter when each server accepted it.
  */
-class ChosenValueTracker {
+export class ChosenValueTracker {
   readonly values = new Set<unknown>();
   private readonly acceptors = new Map<unknown, Set<number>>();
   private readonly majority: number;
