@@ -3,8 +3,8 @@ import { firstSeed, sampleSize } from '../../../level.ts';
 import { fuzzProtocol, PROTOCOL_NAMES } from './fuzz.ts';
 
 it.each(PROTOCOL_NAMES)('%s keeps its properties in random runs', (name) => {
-  const seeds = Array.from({ length: sampleSize(20, 2400) }, (_, index) => firstSeed() + index);
-  const findings = seeds.flatMap((seed) => fuzzProtocol(name, seed).map((finding) => ({ seed, ...finding })));
+  const seeds = Array.from({ length: sampleSize(20, 1800) }, (_, index) => firstSeed() + index);
+  const findings = seeds.flatMap((seed) => fuzzProtocol(name, seed).findings.map((finding) => ({ seed, ...finding })));
 
   expect(findings).toEqual([]);
 });

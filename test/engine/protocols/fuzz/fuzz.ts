@@ -1,6 +1,9 @@
+import { at } from '#base/assert.ts';
 import type { ProtocolName } from '#engine/protocols/index.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import type { NetworkLink } from '#engine/simulation/types.ts';
+import type { Finding } from '../../fuzz/check.ts';
+import type { FuzzResult } from '../../fuzz/checked-run.ts';
 import { createTestSpec } from '../../safety/spec.ts';
 import { BULLY, LOCK_SERVER, PAXOS, RING } from './coordination.ts';
 import { ALL_FAULTS, endFaults, FAULTS, type FaultKind } from './faults.ts';
@@ -29,21 +32,13 @@ const SETTLE_US = 4000 * MS;
 /** More open requests than this, long after the last action, mean that retries multiply. */
 const MAX_PENDING = 15;
 
-export interface ProtocolFinding {
-  /** The protocol and its failed property, such as `ring.termination`. */
-  readonly check: string;
-  readonly step: number;
-  readonly atUs: number;
-  readonly detail: string;
-}
-
-/** Plays one random run of every small protocol. */
-export function fuzzSmallProtocols(seed: number): readonly ProtocolFinding[] {
-  return PROTOCOL_NAMES.flatMap((name) => fuzzProtocol(name, seed));
+/** Plays one random run for the fuzz command. Consecutive seeds take the protocols in turn. */
+export function fuzzSmallProtocol(seed: number): FuzzResult {
+  return fuzzProtocol(at(PROTOCOL_NAMES, seed % PROTOCOL_NAMES.length), seed);
 }
 
 /** Plays one random run. If it breaks the protocol's assumptions, only exceptions, hangs and floods are findings. */
-export function fuzzProtocol(name: ProtocolName, seed: number): readonly ProtocolFinding[] {
+export function fuzzProtocol(name: ProtocolName, seed: number): FuzzResult {
   const model = MODELS[name];
   const random = new RandomStream(seed, PROTOCOL_NAMES.indexOf(name));
   const keepsAssumptions = random.chance(65);
@@ -61,17 +56,19 @@ export function fuzzProtocol(name: ProtocolName, seed: number): readonly Protoco
   const spec = createTestSpec({ seed, servers: processes, clients: 0, links, smallProtocol });
   const trial = new Trial(spec, plan, keepsAssumptions);
 
+  const findings: Finding[] = [];
   try {
     playActions(trial, plan, faults, random);
     endFaults(trial, link);
     trial.runFor(SETTLE_US);
     verifyNoBacklog(trial);
     if (keepsAssumptions) plan.checkEnd(trial);
-    return [];
   } catch (error) {
     const check = error instanceof PropertyViolation ? error.check : 'exception';
-    return [{ check: `${name}.${check}`, step: trial.run.step, atUs: trial.run.nowUs, detail: String(error) }];
+    findings.push({ check: `${name}.${check}`, step: trial.run.step, atUs: trial.run.nowUs, detail: String(error) });
   }
+
+  return { spec: { ...spec, actions: trial.actions }, finalWorld: trial.run.world(), findings };
 }
 
 function playActions(trial: Trial, plan: TrialPlan, faults: readonly FaultKind[], random: RandomStream): void {

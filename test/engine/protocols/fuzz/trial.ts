@@ -1,5 +1,5 @@
 import { openClusterRun } from '#engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
 import type { ProcessNote, ProcessValues, ProtocolSetting, SmallProtocol } from '#engine/protocols/process.ts';
 import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { getActionTime, runActionStep } from '#engine/simulation/actions.ts';
@@ -56,6 +56,8 @@ export class Trial {
   readonly keepsAssumptions: boolean;
   /** All events that the processes have emitted so far. */
   readonly notes: (ProcessNote & { readonly address: Address })[] = [];
+  /** The actions taken so far, from which the engine can replay the run. */
+  readonly actions: ClusterPlacedAction[] = [];
   private readonly plan: TrialPlan;
   private waitedUntilUs = 0;
 
@@ -86,6 +88,9 @@ export class Trial {
   }
 
   take(action: ClusterAction): void {
+    const { step, nowUs } = this.run;
+    this.actions.push({ place: this.nowUs > nowUs ? { atUs: this.nowUs } : { afterStep: step }, action });
+
     runActionStep(this.run, action, getActionTime(this.run, action, this.nowUs));
     this.observeStep();
   }
