@@ -89,6 +89,7 @@ export const CORRECT_VARIATIONS = {
     'count.add': 'voteCount += 1',
     'count.majority': 'if 2 * voteCount > len(peers) + 1:',
   }),
+  'keeps each voter’s first answer': editCode({ 'count.repeated': 'if voter in answered:' }),
   'does not await replies': editCode({ 'send.awaited': null, 'ack.replicate': null }),
   'applies at the next heartbeat': editCode({
     'commit.apply': null,
@@ -167,6 +168,7 @@ export const CORRECT_PRE_VOTE_VARIATIONS = {
   'is silent about a pre-vote while it has a leader': editPreVoteCode({
     'preVote.refuse': 'if not hasRecentContact():\n  reply(currentTerm, false)\nreturn',
   }),
+  'keeps each voter’s first answer to a pre-vote': editPreVoteCode({ 'preCount.repeated': 'if voter in answered:' }),
   'repeats a failed election without pre-votes': editPreVoteCode({ 'timeout.again': 'return startElection()' }),
   'waits four times as long': editPreVoteCode({ 'timer.start': 'electionTimer.start(4 * randomTimeout())' }),
 };

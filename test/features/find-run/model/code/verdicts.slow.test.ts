@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { omit } from '#base/omit.ts';
 import { runToCompletion, withProgress } from '#base/work.ts';
@@ -174,4 +175,11 @@ it('counts the same steps each time, whatever else runs while the judging is sus
 
   expect(alone.spentSteps).toBeGreaterThan(0);
   expect(interrupted.spentSteps).toBe(alone.spentSteps);
+});
+
+it('finds nothing in the listing of earlier versions, which keeps each voter’s first answer', () => {
+  const { finding, observations } = judge(readFileSync('test/compat/programs/listing.py', 'utf8'));
+
+  expect(finding).toBeNull();
+  expect(observations.deviations).toEqual([]);
 });
