@@ -18,7 +18,7 @@ import { readClockAt } from '#engine/simulation/clock.ts';
 import { type Address, CLIENT_ADDRESS_BASE, type NetworkLink } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Configuration, ServerId } from '#raft/configuration.ts';
-import { rememberStart } from '#raft/extensions/contact.ts';
+import { rememberStart } from '#raft/extensions/lease.ts';
 import type { Input } from '#raft/inputs-and-effects.ts';
 import type { Message } from '#raft/messages.ts';
 import type { Note } from '#raft/notes.ts';

@@ -1,7 +1,7 @@
 import { appended, replacedAt } from '#base/arrays.ts';
 import type { RequestTag } from '#raft/command.ts';
 import { membersOf } from '#raft/configuration.ts';
-import { rememberStart } from '#raft/extensions/contact.ts';
+import { rememberStart } from '#raft/extensions/lease.ts';
 import type { Effect, Input } from '#raft/inputs-and-effects.ts';
 import type { Message } from '#raft/messages.ts';
 import type { Note } from '#raft/notes.ts';

@@ -2,10 +2,10 @@ import type { ServerId } from '#raft/configuration.ts';
 import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '../cluster/types.ts';
 import type { ServerChange } from './change.ts';
 import type { MonitorFacts } from './facts/facts.ts';
+import type { LeaseExcuse } from './facts/leases.ts';
 
 /** Why a stale read is permitted: it was a local read, or the scenario broke an assumption of leases. */
 export type StaleReadExcuse = 'localRead' | LeaseExcuse;
-export type LeaseExcuse = 'leaseWithoutStickiness' | 'leaseByWrongClocks' | 'leaseWithEarlyElection';
 
 /** The further ways in which the invariants with several clauses can fail. */
 export type InvariantClause =

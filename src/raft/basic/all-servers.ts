@@ -1,6 +1,6 @@
 import type { ServerId } from '../configuration.ts';
-import { staysBoundByLease } from '../extensions/contact.ts';
 import { abandonChange } from '../extensions/latest-configuration.ts';
+import { staysBoundByLease } from '../extensions/lease.ts';
 import { considerSnapshot, dropPartial } from '../extensions/snapshots.ts';
 import type { Message, PreVoteRequest } from '../messages.ts';
 import type { RoleTransition } from '../notes.ts';

@@ -4,7 +4,6 @@ import { type Command, NO_OP, type RequestTag } from '../command.ts';
 import { type Configuration, membersOf, type ServerId } from '../configuration.ts';
 import {
   beginRound,
-  keepsLease,
   rememberAnswer,
   remembersAnswers,
   roundAnswered,
@@ -12,6 +11,7 @@ import {
 } from '../extensions/contact.ts';
 import { entriesToResend, heartbeatPassesDisk } from '../extensions/disk.ts';
 import { handleDuplicateInLog } from '../extensions/duplicate-commands.ts';
+import { keepsLease } from '../extensions/lease.ts';
 import { completesProbe, endPipeline, inFlightAfter, rollBack, sendThroughPipeline } from '../extensions/pipelining.ts';
 import { endSnapshot } from '../extensions/snapshots.ts';
 import { flowOf, NO_PIPELINE, NO_ROUNDS, NO_SNAPSHOT_TRANSFERS } from '../extensions/state.ts';

@@ -5,7 +5,7 @@ import type { AppendEntriesRequest, Message, PreVoteRequest, RequestVoteRequest 
 import type { Decision } from '../rules.ts';
 import type { Candidate, Leader, Server } from '../server.ts';
 import { decideBy, note, recordsDecisions, replaceByCopy, send, sendEarly, type Turn } from '../turn.ts';
-import { keepsLease } from './contact.ts';
+import { keepsLease } from './lease.ts';
 import { mayVoteToTerm, type SupersededEntries } from './state.ts';
 
 /** A server's own disk: how far the log is known to be on it, and what a server must not do after its disk was emptied. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ELECTION_TIMER } from '#engine/cluster/types.ts';
-import { rememberStart } from '#raft/extensions/contact.ts';
+import { rememberStart } from '#raft/extensions/lease.ts';
 import type { Leader } from '#raft/server.ts';
 import {
   append,

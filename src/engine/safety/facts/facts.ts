@@ -5,10 +5,10 @@ import type { Switches } from '#raft/switches.ts';
 import { createSessionRules } from '../../cluster/sessions.ts';
 import type { ClusterHost, ClusterSpec } from '../../cluster/types.ts';
 import type { ObservedAnswers } from './answers.ts';
-import type { LeaseExcuse } from '../invariant.ts';
 import { ElectedLeaders, VoteHistory } from './elections.ts';
 import { RequiredEntries, SeenEntries } from './entries.ts';
 import { RewindableList, RewindableMap } from './journal.ts';
+import type { LeaseExcuse } from './leases.ts';
 import { LogReplay, ReferenceMachines } from './replay.ts';
 
 /** An entry that a leader committed, and the configuration whose majority had to store it. */

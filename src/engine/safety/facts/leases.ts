@@ -2,10 +2,11 @@ import { getServerRaftConfig } from '../../cluster/cluster.ts';
 import { getRaftState, isServerHost } from '../../cluster/hosts.ts';
 import type { ClusterHost, ClusterRun, ClusterSpec } from '../../cluster/types.ts';
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '../../simulation/clock.ts';
-import type { LeaseExcuse } from '../invariant.ts';
 import type { RewindableMap } from './journal.ts';
 
 /** What leases assume: stickiness, clocks that keep pace, and election timers that run their time (§6.4.1). */
+
+export type LeaseExcuse = 'leaseWithoutStickiness' | 'leaseByWrongClocks' | 'leaseWithEarlyElection';
 
 interface LeaseFacts {
   readonly spec: ClusterSpec;

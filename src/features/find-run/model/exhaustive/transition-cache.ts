@@ -5,7 +5,7 @@ import { type ClusterSpec, ELECTION_TIMER, HEARTBEAT_TIMER } from '#engine/clust
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import type { Command } from '#raft/command.ts';
 import type { ConfigurationChange, ServerId } from '#raft/configuration.ts';
-import { rememberStart } from '#raft/extensions/contact.ts';
+import { rememberStart } from '#raft/extensions/lease.ts';
 import type { Input } from '#raft/inputs-and-effects.ts';
 import { cloneServer, extractDurableState, type Server } from '#raft/server.ts';
 import type { RaftConfig } from '#raft/switches.ts';
