@@ -233,7 +233,7 @@ function resume<State, Disk, Message, Note, Order>(
 
   for (const item of host.inbox) {
     if (item.kind === 'write') continue;
-    sim.queue.push(item.from === server ? resumeUnsent(item, sim.nowUs) : { ...item, dueAtUs: sim.nowUs });
+    sim.queue.push(item.from === server ? resumeUnsent(sim, item) : { ...item, dueAtUs: sim.nowUs });
   }
 
   // The writes that waited complete now. A later write may be overdue, and must not overtake them.
@@ -246,10 +246,14 @@ function resume<State, Disk, Message, Note, Order>(
   sim.replace({ ...host, paused: false, writes, inbox: [] });
 }
 
-/** Reschedules a message whose sender was paused before it had finished sending. */
-function resumeUnsent<Message>(envelope: Envelope<Message>, nowUs: number): Envelope<Message> {
-  const later = releaseEnvelope(envelope, nowUs);
-  return { ...later, sentAtUs: later.arriveAtUs - later.roadUs };
+/** Reschedules a message whose sender was paused before it had finished sending. Its link may be cut by now. */
+function resumeUnsent<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  envelope: Envelope<Message>,
+): Envelope<Message> {
+  const later = releaseEnvelope(envelope, sim.nowUs);
+  const doomed = later.doomed || getLink(sim, later.from, later.to).cut;
+  return { ...later, sentAtUs: later.arriveAtUs - later.roadUs, doomed };
 }
 
 function getLink<State, Disk, Message, Note, Order>(

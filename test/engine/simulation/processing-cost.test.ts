@@ -56,6 +56,18 @@ describe('a host with a processing cost for sending', () => {
     expect(getRecordedInputs(runToyScript(script, { letterUs }), 2)).toEqual(['1210 S1 abc', '1310 S1 d']);
   });
 
+  test('loses an unsent message on a link that was cut during a pause', () => {
+    const script: ToyScript = [
+      [atTime(0), orderAction(1, sendEffect(2, 'abc'), sendEffect(3, 'd'))],
+      [atTime(100), { do: 'pause', server: 1 }],
+      [atTime(200), { do: 'cut', from: 1, to: 2 }],
+      [atTime(1000), { do: 'resume', server: 1 }],
+    ];
+    const sim = runToyScript(script, { letterUs });
+    expect(getRecordedInputs(sim, 2)).toEqual([]);
+    expect(getRecordedInputs(sim, 3)).toEqual(['1310 S1 d']);
+  });
+
   test('is equally busy when a run resumes from a stored state', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'abc'))],
