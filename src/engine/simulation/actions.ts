@@ -233,7 +233,7 @@ function resume<State, Disk, Message, Note, Order>(
 
   for (const item of host.inbox) {
     if (item.kind === 'write') continue;
-    sim.queue.push(item.from === server ? resumeUnsent(sim, item) : { ...item, dueAtUs: sim.nowUs });
+    sim.queue.push(item.held ? resumeUnsent(sim, item) : { ...item, dueAtUs: sim.nowUs });
   }
 
   // The writes that waited complete now. A later write may be overdue, and must not overtake them.

@@ -107,6 +107,15 @@ describe('a pause', () => {
     expect(getRecordedInputs(runToyScript(script), 1)).toEqual(['500 timer 0', '500 S2 a', '500 S2 b', '900 timer 1']);
   });
 
+  test('queues a message from the host itself like any other', () => {
+    const script: ToyScript = [
+      [atTime(0), orderAction(1, sendEffect(1, 'a'))],
+      [atTime(5), pause],
+      [atTime(500), resume],
+    ];
+    expect(getRecordedInputs(runToyScript(script), 1)).toEqual(['500 S1 a']);
+  });
+
   test('keeps a frozen timer frozen', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, setTimerEffect(0, 100))],
