@@ -243,6 +243,7 @@ function toSimSettings(spec: ClusterSpec): SimSettings {
     writeLatency: spec.writeLatency,
     scriptedTimers: spec.scriptedTimeouts.map((delays) => [delays, []]),
     holdMessages: spec.holdMessages,
+    freezeTimers: spec.freezeTimers,
     sendsWaitForDisk,
     drawsOnce: drawsTimeouts === 'once',
     timerStepUs: spec.timeoutStepUs ?? 0,

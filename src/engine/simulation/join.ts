@@ -36,7 +36,7 @@ export function addServerToNetwork<State, Disk, Message, Note, Order>(
   const position = sim.serverCount;
   const disk = sim.protocol.blankDisk(server);
   const state = sim.protocol.restart(server, disk);
-  const frozen = sim.protocol.timers.map(() => false);
+  const frozen = sim.protocol.timers.map(() => sim.settings.freezeTimers);
   const before = sim.hosts.length;
   sim.links = insertHostIntoMatrix<NetworkLink>(sim.links, before, position, sim.settings.newcomer.link);
   sim.sentCounts = insertHostIntoMatrix(sim.sentCounts, before, position, 0);

@@ -298,6 +298,8 @@ export interface SimSettings {
   readonly scriptedTimers: readonly (readonly (readonly number[])[])[];
   /** Every message is held when it is sent. */
   readonly holdMessages: boolean;
+  /** Whether a server that joins starts with frozen timers. */
+  readonly freezeTimers: boolean;
   /** Whether outgoing messages wait for the host's pending writes. */
   readonly sendsWaitForDisk: boolean;
   /** Whether each timer reuses its first delay instead of sampling a new one. */

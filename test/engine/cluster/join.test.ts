@@ -45,3 +45,9 @@ test('with catchUpBeforeVote, a server that joins votes at once, because it has 
 
   expect(stage.elect(1, 2).leaders).toEqual([1]);
 });
+
+test('a server that joins has frozen timers if the scenario freezes them', () => {
+  const stage = manualCluster({ raft }).act({ do: 'join', server: 4 }).until(1000);
+
+  expect(stage.of('TimerFired')).toEqual([]);
+});

@@ -88,6 +88,7 @@ function toSettings(options: ToyOptions): SimSettings {
     writeLatency: new Array(options.hosts ?? 3).fill({ lowUs, highUs }),
     scriptedTimers: options.scripted ?? [],
     holdMessages: options.hold ?? false,
+    freezeTimers: false,
     sendsWaitForDisk: options.patient ?? true,
     drawsOnce: false,
     timerStepUs: options.stepUs ?? 0,
