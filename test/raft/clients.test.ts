@@ -113,6 +113,13 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
     expect(refused.of('OperationRetried')).toMatchObject([{ atUs: 70_000, fact: { retries: 1 } }]);
   });
 
+  test('clientRetry: can ask any of the initial servers after one that has joined', () => {
+    const stage = manualCluster({ raft: { clientRetries: 1 }, clientTimeout: 100 }).act({ do: 'join', server: 4 });
+    for (let request = 0; request < 20; request++) stage.ask(4);
+    const retries = stage.until(100).of('OperationRetried');
+    expect(new Set(retries.map(({ fact }) => fact.to))).toEqual(new Set([1, 2, 3]));
+  });
+
   test('clientRetry: an old refusal does not count for the attempt that is under way', () => {
     const stage = manualCluster({ raft: { clientRetries: 4 }, clientTimeout: 100 })
       .ask(1)

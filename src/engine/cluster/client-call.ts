@@ -50,7 +50,10 @@ export function emitClientNote({ explain, effects }: ClientTurn, build: () => Cl
   if (explain) effects.push({ type: 'Note', note: build(), causes: [] });
 }
 
-/** Picks the server to ask when the client knows no leader: a random one other than `excluded` (0 excludes none). */
+/**
+ * Picks the server to ask when the client knows no leader: a random one of the initial servers, other than `excluded`
+ * (0 excludes none).
+ */
 function pickRandomServer(
   { client: { address }, spec }: CallContext,
   request: number,
@@ -58,7 +61,7 @@ function pickRandomServer(
   excluded: ServerId,
 ): ServerId {
   const bits = randomBits(spec.seed, RandomPurpose.clientTarget, address, retries, request);
-  if (excluded === 0 || spec.servers === 1) return bitsToRange(bits, 1, spec.servers);
+  if (excluded === 0 || excluded > spec.servers || spec.servers === 1) return bitsToRange(bits, 1, spec.servers);
   const picked = bitsToRange(bits, 1, spec.servers - 1);
   return picked < excluded ? picked : picked + 1;
 }
