@@ -16,6 +16,7 @@ import {
 import type { SmallProtocol } from '../protocols/process.ts';
 import { clockAtRate, NOMINAL_CLOCK_RATE_PPM } from '../simulation/clock.ts';
 import { createHost } from '../simulation/join.ts';
+import { compareItems } from '../simulation/queue.ts';
 import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
 import { INITIAL_PLAN_PROGRESS } from '../simulation/world.ts';
 import { createClient } from './client.ts';
@@ -63,7 +64,7 @@ export function createInitialWorld(spec: ClusterSpec): World {
     step: 0,
     hosts,
     links: spec.links,
-    queue: envelopes.filter((envelope) => !envelope.held).sort((a, b) => a.dueAtUs - b.dueAtUs),
+    queue: envelopes.filter((envelope) => !envelope.held).sort(compareItems),
     held: envelopes.filter((envelope) => envelope.held),
     timerDueUs: new Array<number>(timers).fill(Infinity),
     timerParkedUs: new Array<number>(timers).fill(-1),

@@ -19,7 +19,7 @@ function comesBefore<Disk, Message>(a: QueueItem<Disk, Message>, b: QueueItem<Di
   return a.ordinal !== b.ordinal ? a.ordinal < b.ordinal : a.copy < b.copy;
 }
 
-function compareItems<Disk, Message>(a: QueueItem<Disk, Message>, b: QueueItem<Disk, Message>): number {
+export function compareItems<Disk, Message>(a: QueueItem<Disk, Message>, b: QueueItem<Disk, Message>): number {
   if (a === b) return 0;
   return comesBefore(a, b) ? -1 : 1;
 }
