@@ -419,9 +419,10 @@ export class Timeline {
 
   /** Like `branch`, but takes the whole action list, which must include every action applied up to `step`. */
   branchWithActionList(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
-    const taken = this.expandedActionsUntil(step);
-    const engine = createEngine({ ...this.getSegment(step).engine.spec, actions });
-    const world: World = { ...this.worldAt(step), actionsDone: computePlanProgress(engine.plan, taken) };
+    const { spec, plan } = this.getSegment(step).engine;
+    const engine = createEngine({ ...spec, actions });
+    const shared = this.worldAt(step);
+    const world: World = { ...shared, actionsDone: computePlanProgress(engine.plan, plan, shared.actionsDone) };
     const sharedSegments = this.segments.filter((segment) => segment.fromStep < step || segment === this.segments[0]);
     const monitor = this.monitorAt(step);
     return new Timeline([...sharedSegments, { fromStep: step, engine, world, mark: monitor.mark() }], monitor, this);

@@ -117,11 +117,13 @@ export function listTakenActions<Order>(plan: ActionPlan<Order>, done: PlanProgr
   return byTime.concat(plan.byStep.slice(0, done.byStep), byEvent);
 }
 
-/** Returns the progress in a plan in which exactly these actions have been taken. */
+/** Returns the progress in `plan` of a run that has come as far as `done` in its `previous` plan. */
 export function computePlanProgress<Order>(
   plan: ActionPlan<Order>,
-  taken: readonly ScheduledAction<Order>[],
+  previous: ActionPlan<Order>,
+  done: PlanProgress,
 ): PlanProgress {
+  const taken = listTakenActions(previous, done);
   // Fast path: with a steady load, both lists start with the same long prefix.
   let prefixLength = 0;
   while (prefixLength < taken.length && taken[prefixLength] === plan.byTime[prefixLength]) prefixLength++;
@@ -129,12 +131,16 @@ export function computePlanProgress<Order>(
   const count = (list: readonly ScheduledAction<Order>[]): number =>
     list.filter((placed) => isTaken.has(placed)).length;
   const takenAfterPrefix = isTaken.size === 0 ? 0 : count(plan.byTime.slice(prefixLength));
+
+  // An action that waits for an event keeps the matches that it has counted, and its turn if it is about to run.
+  const previousIndexOf = new Map(previous.byEvent.map((placed, index) => [placed, index]));
+  const previousIndexes = plan.byEvent.map((placed) => previousIndexOf.get(placed) ?? -1);
   return {
     byTime: prefixLength + takenAfterPrefix,
     byStep: count(plan.byStep),
-    matches: plan.byEvent.map((placed) => (isTaken.has(placed) ? placed.place.when.nth : 0)),
-    taken: plan.byEvent.map((placed) => isTaken.has(placed)),
-    ready: [],
+    matches: previousIndexes.map((index) => done.matches[index] ?? 0),
+    taken: previousIndexes.map((index) => done.taken[index] ?? false),
+    ready: done.ready.map((index) => previousIndexes.indexOf(index)).filter((index) => index >= 0),
   };
 }
 

@@ -1,12 +1,7 @@
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { runActionNow } from '#engine/simulation/actions.ts';
-import {
-  computePlanProgress,
-  getActionPlan,
-  listTakenActions,
-  listTakenActionsUnexpanded,
-} from '#engine/simulation/plan.ts';
+import { computePlanProgress, getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
 import { isWithinScript, listScriptReleases } from '#timeline/source-map.ts';
 
@@ -35,6 +30,6 @@ export function branchWith({ spec, world }: TrialStartState, added: readonly Clu
   const placed = added.map((action) => ({ place: { afterStep: world.step }, action }));
   const actions = [...listTakenActionsUnexpanded(plan, world.actionsDone), ...placed];
 
-  const actionsDone = computePlanProgress(getActionPlan(actions), listTakenActions(plan, world.actionsDone));
+  const actionsDone = computePlanProgress(getActionPlan(actions), plan, world.actionsDone);
   return { spec: { ...spec, actions }, world: { ...world, actionsDone } };
 }
