@@ -12,9 +12,9 @@ import {
 import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
 import { messagesInFlight } from '../simulation/world.ts';
 import { firstChangedLogIndex, type ServerChange } from './change.ts';
-import { recordLeaseAssumptions } from './facts/leases.ts';
 import { type FactCounts, MonitorFacts } from './facts/facts.ts';
 import { RewindableList } from './facts/journal.ts';
+import { recordLeaseAssumptions } from './facts/leases.ts';
 import type { Counterexample } from './invariant.ts';
 import { INVARIANTS_IN_CHECK_ORDER, type InvariantName, listCountedInvariants, type Violation } from './invariants.ts';
 

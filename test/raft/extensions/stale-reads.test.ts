@@ -175,7 +175,8 @@ describe('leaseRule: the settings get the blame for a stale read', () => {
   });
 
   test('if stickiness was off for a moment', () => {
-    const setStickiness = (stickiness: boolean) => ({ do: 'setSwitches', server: 2, switches: { stickiness } }) as const;
+    const setStickiness = (stickiness: boolean) =>
+      ({ do: 'setSwitches', server: 2, switches: { stickiness } }) as const;
     const stage = leasedToS1().act(setStickiness(false)).timeOut(3).until(615);
     stage.act(setStickiness(true)).until(625).ask(3, set('x', 9)).until(670).read(1).until(700);
 

@@ -11,8 +11,8 @@ import {
   type ObservedAnswer,
   recordAnswer,
 } from '../facts/answers.ts';
-import { findLeaseExcuse } from '../facts/leases.ts';
 import type { LinearizabilityDispute, MonitorFacts } from '../facts/facts.ts';
+import { findLeaseExcuse } from '../facts/leases.ts';
 import {
   buildClientHistory,
   formatCallId,
