@@ -4,7 +4,7 @@
 //   --seconds N     stops after N seconds of processor time
 //   --bail          stops after the first failing run
 //   --family NAME   plays only this kind of run
-//   --save FOLDER   writes the shortest failing run of each check as a scenario file
+//   --save FOLDER   writes the shortest failing Raft run of each check as a scenario file
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -77,6 +77,11 @@ function recordFailure(name: string, failure: Failure): void {
 }
 
 function save(folder: string, name: string, { seed, spec, finding }: Failure): void {
+  if (spec.smallProtocol !== undefined) {
+    console.log(`  a small protocol's run is not saved; repeat it with --seeds ${seed}..${seed}`);
+    return;
+  }
+
   const file = join(folder, `${name}-${seed}.json`);
   mkdirSync(folder, { recursive: true });
   writeFileSync(file, formatRunAsScenario(spec, `${name} fails in step ${finding.step}`, finding.step));
