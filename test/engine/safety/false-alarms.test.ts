@@ -21,3 +21,17 @@ test('the retry of a read in a session is no violation, although its entry is co
   expect(stage.finished.at(-1)).toMatchObject({ operation: { kind: 'get' }, result: { value: 1 } });
   expect(stage.violations).toEqual([]);
 });
+
+test('a stale read that the settings permit does not make a later, correct read a violation', () => {
+  const stage = manualCluster({ raft: { reads: 'lease', stickiness: false, noOpOnElection: true } });
+  stage.elect(1, 2).settle(1, 2, 3);
+
+  // The two writes overlap, so the stale read alone could be explained by the opposite order.
+  stage.command(1, set('x', 1)).settle(1, 2, 3);
+  stage.timeOut(2).settle(2, 3).command(2, set('x', 2)).settle(2, 3, CLIENT).deliver(1, CLIENT);
+  stage.read(1).exchange(CLIENT, 1).read(2, 'log').settle(2, 3, CLIENT);
+
+  expect(stage.finished.slice(2)).toMatchObject([{ result: { value: 1 } }, { result: { value: 2 } }]);
+  expect(stage.violations).toEqual([]);
+  expect(stage.staleReads).toMatchObject([{ servers: [1], allowedBy: 'leaseWithoutStickiness' }]);
+});

@@ -102,7 +102,11 @@ function tryOtherOrders(
   // applied may still produce the result that the client received.
   let isWrong = byLog.place === null && finished.index <= facts.replay.count;
 
-  if (effort < MAX_STATES_PER_KEY) {
+  const excuse = finished.read === 'lease' ? findLeaseExcuse(answer.hosts, finished.startedAtUs, facts) : null;
+  // If another order explained such a read, a later answer that follows the log would take the blame for it.
+  const isPermittedStaleRead = excuse !== null && contradicting !== null;
+
+  if (effort < MAX_STATES_PER_KEY && !isPermittedStaleRead) {
     const history = historyForKey(key, answer.hosts, reported, facts);
     const { verdict, places } = checkLinearizable(history, MAX_STATES_PER_SEARCH);
     effort += places;
@@ -119,7 +123,6 @@ function tryOtherOrders(
   facts.disputes.set(key, { hasOtherOrder, effort, reported });
   if (!isWrong) return;
 
-  const excuse = finished.read === 'lease' ? findLeaseExcuse(answer.hosts, finished.startedAtUs, facts) : null;
   reportAnswer(answer, contradicting, excuse, report);
 }
 
