@@ -44,3 +44,9 @@ export function hasLostEntries({ was, firstNew }: ServerChange): boolean {
 export function hasWonElection({ was, is }: ServerChange): boolean {
   return is.role === 'leader' && (was.role !== 'leader' || was.currentTerm !== is.currentTerm);
 }
+
+/** Whether the server committed entries as leader. A removed leader steps down in the same step. */
+export function hasCommittedAsLeader({ was, is, ran }: ServerChange): boolean {
+  if (!ran || is.commitIndex <= was.commitIndex) return false;
+  return is.role === 'leader' || (was.role === 'leader' && was.currentTerm === is.currentTerm);
+}

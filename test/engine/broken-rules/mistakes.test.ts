@@ -120,3 +120,14 @@ describe('a follower that is behind', () => {
     expect(broken.broken).toEqual([]);
   });
 });
+
+test('commitOldTerm: the commit is a violation even if it makes the leader step down', () => {
+  const stage = manualWithVoters(2, 2, {
+    brokenRules: { commitOldTerm: true },
+    raft: { membership: 'single', noOpOnElection: false, commitBeforeChange: false },
+  });
+  stage.change(1, { kind: 'removeServer', server: 1 }).dropAll().reboot(1).elect(1, 2).settle(1, 2);
+
+  expect(stage.raft(1)).toMatchObject({ role: 'follower', currentTerm: 2, commitIndex: 1 });
+  expect(stage.broken).toEqual(['commitOwnTerm']);
+});

@@ -1,6 +1,6 @@
 import type { Server } from '#raft/server.ts';
 import { hasKnownHandlers } from '../../cluster/run-traits.ts';
-import { hasLostEntries, hasWonElection } from '../change.ts';
+import { hasCommittedAsLeader, hasLostEntries, hasWonElection } from '../change.ts';
 import { type ElectedLeaders, logHoldsEntry } from '../facts/elections.ts';
 import { entriesEqual, type RequiredEntries, type RequiredEntry } from '../facts/entries.ts';
 import type { InvariantClause, InvariantTable, ViolationReporter } from '../invariant.ts';
@@ -60,8 +60,9 @@ export const COMMIT_INVARIANTS = {
   commitOwnTerm: {
     title: 'Commit only current-term entries',
     statement: 'A leader counts copies only for entries from its own term.',
-    check({ was, is, ran }, _, report) {
-      if (is.role !== 'leader' || !ran || is.commitIndex <= was.commitIndex) return;
+    check(change, _, report) {
+      if (!hasCommittedAsLeader(change)) return;
+      const { is } = change;
       const entryTerm = is.log.termAt(is.commitIndex) ?? null;
       if (entryTerm === is.currentTerm) return;
       const values = { entryTerm, currentTerm: is.currentTerm };

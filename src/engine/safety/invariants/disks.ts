@@ -2,7 +2,7 @@ import { type Configuration, isQuorum, type ServerId, votersOf } from '#raft/con
 import type { AppendEntriesResponse } from '#raft/messages.ts';
 import type { Durable } from '#raft/server.ts';
 import type { ClusterHost } from '../../cluster/types.ts';
-import { firstChangedLogIndex, type ServerChange } from '../change.ts';
+import { firstChangedLogIndex, hasCommittedAsLeader, type ServerChange } from '../change.ts';
 import type { CommittedEntry, MonitorFacts } from '../facts/facts.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
@@ -80,8 +80,9 @@ function committedFrom(index: number, durables: MonitorFacts['durable']): readon
   return found;
 }
 
-function checkCommit({ was, is, ran, hosts }: ServerChange, facts: MonitorFacts, report: ViolationReporter): void {
-  if (!ran || is.role !== 'leader' || is.commitIndex <= was.commitIndex) return;
+function checkCommit(change: ServerChange, facts: MonitorFacts, report: ViolationReporter): void {
+  if (!hasCommittedAsLeader(change)) return;
+  const { was, is, hosts } = change;
   const index = is.commitIndex;
   const term = is.log.termAt(index) ?? 0;
   // If a step commits and then changes the configuration, the one before the change decided.
