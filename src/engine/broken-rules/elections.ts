@@ -182,7 +182,9 @@ export const BROKEN_ELECTION_RULES = {
         (effect) =>
           effect.type === 'Send' && effect.message.type === 'AppendEntriesResponse' && !effect.message.success,
       );
-      return { server, effects: refuses ? effects.filter(({ type }) => type !== 'ResetElectionTimer') : effects };
+      // A leader that steps down has no running timer that it could keep.
+      const keepsTimer = refuses && before.role !== 'leader';
+      return { server, effects: keepsTimer ? effects.filter(({ type }) => type !== 'ResetElectionTimer') : effects };
     },
   },
 

@@ -131,3 +131,15 @@ test('commitOldTerm: the commit is a violation even if it makes the leader step 
   expect(stage.raft(1)).toMatchObject({ role: 'follower', currentTerm: 2, commitIndex: 1 });
   expect(stage.broken).toEqual(['commitOwnTerm']);
 });
+
+test('refusalKeepsTimer: a leader that is deposed by a request that it refuses starts its election timer', () => {
+  const initial = [
+    { currentTerm: 1, votedFor: 1, role: 'leader', votesGranted: [1, 3], log: [1] },
+    { currentTerm: 2, votedFor: 2, role: 'leader', votesGranted: [2, 3], log: [2] },
+    { currentTerm: 2, votedFor: 2, up: false },
+  ] as const;
+  const stage = new TestCluster({ initial, brokenRules: { refusalKeepsTimer: true } });
+  stage.heartbeat(2).deliver(2, 1).crash(2).until(1000);
+
+  expect(stage.raft(1).role).toBe('candidate');
+});
