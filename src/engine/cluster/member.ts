@@ -287,6 +287,9 @@ class MemberTurn {
         return;
       case 'RestoreMachine':
         this.draft = this.createDraft(machineFromSnapshotData(effect.data));
+        // A request whose entry the snapshot covers is never applied, and would hold up all later ones.
+        if (this.requests.length > 0)
+          this.requests = this.requests.filter(({ index }) => index > this.raft.lastApplied);
         return;
       case 'Track':
         this.track(effect);

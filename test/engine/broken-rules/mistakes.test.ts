@@ -143,3 +143,14 @@ test('refusalKeepsTimer: a leader that is deposed by a request that it refuses s
 
   expect(stage.raft(1).role).toBe('candidate');
 });
+
+test('answerByIndex: a request that a snapshot has overtaken does not hold up later ones', () => {
+  const raft = { noOpOnElection: true, snapshotEntries: 1 };
+  const stage = manualCluster({ raft, brokenRules: { answerByIndex: true } })
+    .elect(1, 2)
+    .settle(1, 2, 3);
+  stage.command(1).dropAll().timeOut(2).settle(2, 3).dropAll().heartbeat(2).settle(1, 2, 3);
+  stage.timeOut(1).settle(1, 2, 3).command(1).settle(1, 2, 3, CLIENT);
+
+  expect(stage.finished).toMatchObject([{ request: 2, outcome: 'ok' }]);
+});
