@@ -4,6 +4,7 @@ import { becomeLeaderWithMajority, ownVoteDurable } from '#raft/basic/candidate.
 import { voteValues } from '#raft/basic/request-vote.ts';
 import { majority, membersOf, type ServerId } from '#raft/configuration.ts';
 import { remembersLeader } from '#raft/extensions/contact.ts';
+import { timeoutNowValues } from '#raft/extensions/timeout-now.ts';
 import type { Effect } from '#raft/inputs-and-effects.ts';
 import type { VoteValues } from '#raft/rules/basic.ts';
 import { decide, rules } from '#raft/rules.ts';
@@ -348,8 +349,7 @@ export const BROKEN_TRANSFER_RULES = {
     around: (step) => (before, input, config) => {
       const { server, effects } = step(before, input, config);
       const order = receivedMessage(input, 'TimeoutNowRequest');
-      const isStale =
-        order !== null && (order.term < before.currentTerm || order.lastLogIndex !== before.log.lastIndex);
+      const isStale = order !== null && rules.staleTimeoutNowRule(timeoutNowValues(before, order));
       return { server, effects: isStale ? effects.map(blameForElection) : effects };
     },
   },

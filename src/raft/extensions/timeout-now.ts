@@ -2,6 +2,7 @@ import { adoptNewerTerm } from '../basic/all-servers.ts';
 import { startElection } from '../basic/candidate.ts';
 import type { ServerId } from '../configuration.ts';
 import type { TimeoutNowRequest } from '../messages.ts';
+import type { Server } from '../server.ts';
 import { decideBy, note, type Turn } from '../turn.ts';
 import { refusalToVote } from './disk.ts';
 
@@ -13,15 +14,7 @@ export function timeoutNowReceived(turn: Turn, from: ServerId, request: TimeoutN
   adoptNewerTerm(turn, request);
   const { server } = turn;
 
-  // Entries of an older term beyond the leader's log do not show that the leader has appended anything since.
-  const hasLeftovers = server.log.lastIndex > request.lastLogIndex && server.log.lastTerm < request.term;
-  const stale = decideBy(turn, 'staleTimeoutNowRule', {
-    requestTerm: request.term,
-    currentTerm: server.currentTerm,
-    leaderLastLogIndex: request.lastLogIndex,
-    lastLogIndex: server.log.lastIndex,
-    ...(hasLeftovers && { hasLeftovers }),
-  });
+  const stale = decideBy(turn, 'staleTimeoutNowRule', timeoutNowValues(server, request));
   const able = decideBy(turn, 'timeoutNowRule', {
     isLeader: server.role === 'leader',
     isVoter: turn.protocol.configurationOf(server).voters.includes(server.id),
@@ -29,4 +22,17 @@ export function timeoutNowReceived(turn: Turn, from: ServerId, request: TimeoutN
   const withheld = refusalToVote(turn, server.currentTerm + 1);
   if (!stale.outcome && able.outcome && withheld === null) startElection(turn, 'toldToStand', able);
   else note(turn, () => ({ type: 'TimeoutNowIgnored', from, decision: stale.outcome ? stale : (withheld ?? able) }));
+}
+
+/** What a server compares to tell whether a TimeoutNow is stale. */
+export function timeoutNowValues({ currentTerm, log }: Server, request: TimeoutNowRequest) {
+  // Entries of an older term beyond the leader's log do not show that the leader has appended anything since.
+  const hasLeftovers = log.lastIndex > request.lastLogIndex && log.lastTerm < request.term;
+  return {
+    requestTerm: request.term,
+    currentTerm,
+    leaderLastLogIndex: request.lastLogIndex,
+    lastLogIndex: log.lastIndex,
+    ...(hasLeftovers && { hasLeftovers }),
+  };
 }

@@ -420,3 +420,16 @@ test('staleTimeoutNowRule: a target obeys a fresh TimeoutNow although it has lef
   expect(stage.transfer(1, 2).settle(1, 2, 3).leaders).toEqual([2]);
   expect(stage.broken).toEqual([]);
 });
+
+test('staleTimeoutNow is not blamed for the election of a target with leftover entries', () => {
+  const initial = [[1], [1, 1], [1]].map((log) => ({ currentTerm: 1, log }));
+  const stage = manualCluster({
+    initial,
+    raft: { ...on, noOpOnElection: false },
+    brokenRules: { staleTimeoutNow: true },
+  });
+  stage.elect(1, 3).settle(1, 2, 3).transfer(1, 2).deliver(1, 2, 'TimeoutNowRequest');
+
+  expect(stage.raft(2).role).toBe('candidate');
+  expect(stage.of('RoleChanged').at(-1)?.fact.decision).not.toHaveProperty('brokenBy');
+});
