@@ -2,6 +2,7 @@ import { adoptNewerTerm } from '../basic/all-servers.ts';
 import { startElection } from '../basic/candidate.ts';
 import type { ServerId } from '../configuration.ts';
 import type { TimeoutNowRequest } from '../messages.ts';
+import type { RuleValues } from '../rules.ts';
 import type { Server } from '../server.ts';
 import { decideBy, note, type Turn } from '../turn.ts';
 import { refusalToVote } from './disk.ts';
@@ -25,7 +26,10 @@ export function timeoutNowReceived(turn: Turn, from: ServerId, request: TimeoutN
 }
 
 /** What a server compares to tell whether a TimeoutNow is stale. */
-export function timeoutNowValues({ currentTerm, log }: Server, request: TimeoutNowRequest) {
+export function timeoutNowValues(
+  { currentTerm, log }: Server,
+  request: TimeoutNowRequest,
+): RuleValues<'staleTimeoutNowRule'> {
   // Entries of an older term beyond the leader's log do not show that the leader has appended anything since.
   const hasLeftovers = log.lastIndex > request.lastLogIndex && log.lastTerm < request.term;
   return {
