@@ -88,7 +88,8 @@ function beginChange(turn: LeaderTurn, leader: Leader, target: Configuration): v
 /** The leader uses the configuration from the moment when it appends it, and sends it to all members. */
 export function appendConfiguration(turn: LeaderTurn, configuration: Configuration): void {
   const before = turn.server;
-  const known = followersOf(before);
+  // New voters that finished catching up in this step were followers when it began, and keep their progress.
+  const known = followersOf(turn.before.role === 'leader' ? turn.before : before);
   const index = before.log.lastIndex + 1;
   note(turn, () => ({ type: 'EntriesAppended', firstIndex: index, count: 1 }));
   const entry = { term: before.currentTerm, command: { kind: 'configuration', configuration } } as const;

@@ -256,6 +256,16 @@ describe('learners and catching up', () => {
     expect(stage.broken).toEqual([]);
   });
 
+  test('catchUpRule: the leader keeps the progress of a new server when it becomes a voter', () => {
+    const stage = ledByS1WithVoters(1, 2, { raft: { ...singleChanges, catchUpRounds: 1, maxEntriesPerAppend: 1 } });
+    stage.change(1, { kind: 'addServer', server: 2 });
+    for (let count = 0; count < 8; count++) stage.ask(1);
+    stage.until(1500);
+    expect(changeStatuses(stage)).toEqual(['OK']);
+    // The only rejection is the one that shows that the new server's log is empty.
+    expect(stage.of('NextIndexLowered').map(({ fact }) => fact.to)).toEqual([1]);
+  });
+
   test('catchUpRule: a last round that takes an election timeout ends the change, though there was progress all the time', () => {
     const stage = ledByS1WithVoters(3, 4, { raft: { ...singleChanges, catchUpRounds: 1, maxEntriesPerAppend: 1 } });
     for (let count = 0; count < 12; count++) stage.ask(1);
