@@ -134,7 +134,11 @@ export const EXTENSION_RULES = {
    * a server that is not listed there.
    */
   serversOutsideConfiguration: ['P93', '§4.1'],
-  /** A learner receives entries, but it does not count towards a majority and never starts an election. */
+  /**
+   * A learner receives entries, but it does not count towards a majority and never starts an election. If a voter holds
+   * an uncommitted promotion that a later leader lacks, a learner with the newest log can therefore block elections
+   * until that leader returns, even though a majority is running.
+   */
   learners: ['P94', '§4.2.1'],
   /**
    * With `catchUpRounds`, a new server gets that many rounds of replication to catch up before it becomes a voter. The

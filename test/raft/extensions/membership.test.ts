@@ -226,6 +226,21 @@ describe('learners and catching up', () => {
     expect(stage.raft(1)).toMatchObject({ matchIndex: [0, 0, 3, 2, 4], commitIndex: 3 });
   });
 
+  test('learners: a learner with the newest log can block elections while one voter is down', () => {
+    const stage = ledByS1WithVoters(3, 4).change(1, { kind: 'addLearner', server: 4 }).until(800);
+    stage.partition([1], [2, 3, 4]).change(1, { kind: 'promote', server: 4 }).timeOut(2);
+    stage.untilTrue(() => stage.raft(2).role === 'leader').partition([1], [2, 4], [3]);
+    stage.ask(2).untilTrue(() => stage.raft(4).log.lastTerm === 2);
+
+    // S1 needs the vote of S4, and S3 needs that of S1. Each of these voters has the newer log.
+    const hasLeader = () => [1, 2, 3, 4].some((id) => stage.raft(id).role === 'leader');
+    stage.crash(2).heal().until(10_000);
+    expect([1, 3, 4].map((id) => stage.raft(id).role)).not.toContain('leader');
+    expect(stage.raft(1).commitIndex).toBeLessThan(stage.raft(1).configurationIndex);
+    expect(stage.restart(2).untilTrue(hasLeader).broken).toEqual([]);
+    expect(hasLeader()).toBe(true);
+  });
+
   test('learners: a learner is promoted, a voter demoted', () => {
     const stage = ledByS1WithVoters(3, 4, { raft: { ...singleChanges, catchUpRounds: 2 } });
     stage.change(1, { kind: 'addLearner', server: 4 }).until(800);
