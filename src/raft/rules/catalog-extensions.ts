@@ -211,7 +211,8 @@ export const EXTENSION_RULES = {
   snapshotAsPreviousEntry: ['P110', '§5.1'],
   /**
    * With `snapshotEntries`, a server takes a snapshot when its log holds that many applied entries. With
-   * `snapshotFactor`, the log must also have grown to that many times the size of the last snapshot.
+   * `snapshotFactor`, the log must also have grown to that many times the size of the last snapshot. The server checks
+   * this whenever it applies entries, unless it is still writing the last snapshot.
    */
   snapshotSizeRule: ['P111', '§5.1.2'],
   /**
