@@ -402,9 +402,9 @@ function duplicate<State, Disk, Message, Note, Order>(
   requeue(sim, envelope);
   let copy = envelope.copy + 1;
   const { from, to, ordinal } = envelope;
+  const items = [...sim.held, ...sim.queue.items(), ...sim.hosts.flatMap(({ inbox }) => inbox)];
   const exists = (ref: MessageRef): boolean =>
-    sim.held.some((other) => isSameMessage(other, ref)) ||
-    sim.queue.items().some((other) => other.kind === 'envelope' && isSameMessage(other, ref));
+    items.some((other) => other.kind === 'envelope' && isSameMessage(other, ref));
   while (exists({ from, to, ordinal, copy })) copy++;
   const twin: Envelope<Message> = { ...envelope, copy };
   sim.emit(null, { type: 'MessageDuplicated', envelope: twin }, []);

@@ -86,6 +86,22 @@ describe('a message', () => {
     expect(getRecordedInputs(sim, 2)).toEqual(['110 S1 hello', '110 S1 hello']);
   });
 
+  test('is not duplicated under the name of a copy that waits at a paused host', () => {
+    const twin = { do: 'duplicate', message: messageRef(1, 2) } as const;
+    const sim = runToyScript(
+      [
+        ...hello,
+        [atTime(103), { do: 'pause', server: 2 }],
+        [atTime(104), twin],
+        [atTime(105), { do: 'deliver', message: messageRef(1, 2, 1, 1) }],
+        [atTime(106), twin],
+      ],
+      {},
+      107,
+    );
+    expect(toyMessagesInFlight(sim).map(({ copy }) => copy)).toEqual([0, 1, 2]);
+  });
+
   test('can be delivered immediately, even if held or due to be lost', () => {
     const now = { do: 'deliver', message: messageRef(1, 2) } as const;
     expect(getRecordedInputs(runToyScript([...hello, [atTime(103), now]]), 2)).toEqual(['103 S1 hello']);
