@@ -326,18 +326,18 @@ class MemberTurn {
   }
 
   /**
-   * Applies an entry and sends its result to the waiting client. If a different entry ended up at that index, the
-   * outcome is reported as unknown.
+   * Applies an entry and sends its result to the waiting client. If a different entry ended up at that index, or an
+   * edit of lastApplied has skipped it, the outcome is reported as unknown.
    */
   private apply({ index, entry }: Extract<Effect, { type: 'Apply' }>): void {
     const result = this.machine.apply(index, entry.command);
     const { term, command } = entry;
     if (this.context.config.explain) this.emitNote({ type: 'Applied', index, term, command, result });
 
-    while (this.requests[0]?.index === index) {
-      const { tag, term: requestTerm } = this.requests[0];
+    while (this.requests[0] !== undefined && this.requests[0].index <= index) {
+      const { tag, index: requestIndex, term: requestTerm } = this.requests[0];
       this.requests = this.requests.slice(1);
-      if (requestTerm === term || this.service.answersFor === 'anyCommand')
+      if (requestIndex === index && (requestTerm === term || this.service.answersFor === 'anyCommand'))
         this.answer(tag, result, index, requestTerm);
       else this.respond(tag, { type: 'ClientResponse', request: tag.request, status: 'unknown' });
     }

@@ -56,6 +56,30 @@ function runWithLeader(scenario: Scenario = base): { run: ClusterRun; leader: nu
 }
 
 describe('a manually edited value', () => {
+  test('a lastApplied that skips a waiting command does not hold up later answers', () => {
+    const { run, leader } = runWithLeader();
+    const client = CLIENT_ADDRESS_BASE + 1;
+    const submit = (value: number): void =>
+      runActionNow(run, {
+        do: 'tell',
+        address: client,
+        order: { operation: { kind: 'set', key: 'x', value }, server: leader },
+      });
+    submit(3);
+    while (member(run, leader).requests.length === 0) run.advance();
+    runActionNow(run, edit(leader, { field: 'lastApplied', value: raftOf(run, leader).log.lastIndex }));
+    submit(4);
+    const endUs = run.nowUs + 200_000;
+    while (run.advance(endUs));
+
+    const { state } = run.host(client);
+    const finished = state.kind === 'client' ? state.finished.toArray() : [];
+    expect(Object.fromEntries(finished.map(({ request, outcome }) => [request, outcome]))).toMatchObject({
+      3: 'unknown',
+      4: 'ok',
+    });
+  });
+
   test('a wrong nextIndex does no harm: the next heartbeat repairs it', () => {
     const { run, leader, other } = runWithLeader();
     const { lastIndex } = raftOf(run, leader).log;
