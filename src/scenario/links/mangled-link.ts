@@ -80,6 +80,8 @@ function unchanged(text: string): string {
 const REPAIRS: readonly ((text: string) => string)[] = [
   unchanged,
   decodeQuotedPrintable,
+  // The address bar has removed a mail's line breaks, so a remaining `=` may look like an escape without being one.
+  (text) => text.replace(/^=3=?D/, ''),
   // A line was broken with a hyphen.
   (text) => text.replace(/[-\u2010]\s+/g, ''),
   // Two or three hyphens were replaced with a dash.
