@@ -86,6 +86,7 @@ export const CORRECT_VARIATIONS = {
   'has its own vote counter': editCode({
     'volatile.votes': 'votes = []\nvoteCount = 0',
     'election.votes': 'voteCount = 0',
+    'count.repeated': 'if voter in answered:',
     'count.add': 'voteCount += 1',
     'count.majority': 'if 2 * voteCount > len(peers) + 1:',
   }),
