@@ -94,16 +94,22 @@ function stripBrokenBy(effect: Effect): Effect {
 
 type NamedRules = readonly (readonly [name: string, rule: Omit<BrokenRule, 'breaks'>])[];
 
-/** If several broken rules redefine whose votes count toward a majority, only the first one takes effect. */
+/**
+ * Turns `counts` into decisions. Each rule builds on the electorate of the rules before it, so a decision is blamed on
+ * the rule that completes the majority.
+ */
 function resolveQuorumOverrides(entries: NamedRules): NamedRules {
-  const first = entries.find(([, { counts }]) => counts !== undefined);
-  return entries.map(([name, rule]) => {
+  return entries.map(([name, rule], position) => {
     if (rule.counts === undefined) return [name, rule];
-    const { counts } = rule;
-    if (name !== first?.[0]) return [name, rule];
+    const overrides = entries.slice(0, position + 1).flatMap(([, { counts }]) => counts ?? []);
+    const electorateOf = overrides.reduce((earlier, later) => (configuration, self) => {
+      const first = earlier(configuration, self);
+      const second = later(first.configuration, self);
+      return { configuration: second.configuration, others: union(first.others, second.others) };
+    });
     const majorityIndex: Protocol['majorityIndex'] = (configuration, heldBy, self) =>
-      majorityIndexBy(counts(configuration, self), heldBy);
-    return [name, { ...rule, decides: quorumDecisions(counts), replaces: () => ({ majorityIndex }) }];
+      majorityIndexBy(electorateOf(configuration, self), heldBy);
+    return [name, { ...rule, decides: quorumDecisions(electorateOf), replaces: () => ({ majorityIndex }) }];
   });
 }
 
@@ -154,8 +160,11 @@ function quorumDecisions(electorateOf: NonNullable<BrokenRule['counts']>): NonNu
       if (server.role !== 'pre-candidate') return wins;
       return wins || wouldWin(electorateOf(protocol.configurationOf(server), server.id), server.preVotesGranted);
     },
-    // `majorityIndexBy` has already chosen the entry, so only its term remains to be checked.
-    commitRule: (v, _, commits) => commits || v.entryTerm === v.currentTerm,
+    commitRule: (v, { server, protocol }, commits) => {
+      if (commits || server.role !== 'leader' || v.entryTerm !== v.currentTerm) return commits;
+      const electorate = electorateOf(protocol.configurationOf(server), server.id);
+      return majorityIndexBy(electorate, (id) => protocol.storedBy(server, id)) >= v.index;
+    },
   };
 }
 

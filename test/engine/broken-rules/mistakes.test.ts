@@ -154,3 +154,13 @@ test('answerByIndex: a request that a snapshot has overtaken does not hold up la
 
   expect(stage.finished).toMatchObject([{ request: 2, outcome: 'ok' }]);
 });
+
+test('leaderCountsItself: it also takes effect together with countLearners', () => {
+  const stage = manualWithVoters(3, 3, {
+    brokenRules: { countLearners: true, leaderCountsItself: true },
+    raft: { membership: 'single', noOpOnElection: false, commitBeforeChange: false },
+  });
+  stage.change(1, { kind: 'removeServer', server: 1 }).settle(1, 2);
+
+  expect(stage.broken).toContain('onlyVotersCount');
+});
