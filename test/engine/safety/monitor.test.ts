@@ -8,6 +8,7 @@ import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import { Log } from '#raft/log.ts';
 import { sampleSize } from '../../level.ts';
+import { manualCluster } from '../../raft/test-cluster.ts';
 import { actionAtMs, createTestSpec, submitAtMs, violationsUntil, withBrokenRules } from './spec.ts';
 
 /** Broken rules, each with swarm seeds for which the monitor detects it. */
@@ -189,4 +190,15 @@ test('a deposed leader that commits late is checked against the existing leaders
   expect(violationsUntil(spec, 20).map(({ invariant, servers, index }) => ({ invariant, servers, index }))).toEqual([
     { invariant: 'leaderCompleteness', servers: [1, 5], index: 1 },
   ]);
+});
+
+test('the loss of a committed entry is noticed after a deposed leader has committed a lower index', () => {
+  const stage = manualCluster({ raft: { noOpOnElection: true }, brokenRules: { forgetTailOnRestart: true } });
+  stage.timeOut(1).deliver(1, 2).deliver(2, 1).deliver(1, 2).drop(1, 3);
+  // S2's acknowledgement of entry 1 stays in flight while S2 and S3 commit entry 2.
+  stage.elect(2, 3).settle(2, 3).deliver(2, 1, 'AppendEntriesResponse');
+  expect([stage.raft(1).commitIndex, stage.raft(2).commitIndex]).toEqual([1, 2]);
+
+  stage.reboot(3).timeOut(3);
+  expect(stage.broken).toContain('committedIsDurable');
 });

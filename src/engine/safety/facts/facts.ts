@@ -16,6 +16,8 @@ export interface CommittedEntry {
   readonly index: number;
   readonly term: number;
   readonly configuration: Configuration;
+  /** The highest index among this and earlier commits. A deposed leader can commit a lower index later. */
+  readonly highestIndex: number;
 }
 
 /** The linearizability search state for a key whose answers the log order does not explain. */

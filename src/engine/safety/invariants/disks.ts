@@ -74,8 +74,8 @@ function committedFrom(index: number, durables: MonitorFacts['durable']): readon
   const found: CommittedEntry[] = [];
   for (let position = durables.count - 1; position >= 0; position--) {
     const durable = durables.at(position) ?? null;
-    if (durable === null || durable.index < index) break;
-    found.push(durable);
+    if (durable === null || durable.highestIndex < index) break;
+    if (durable.index >= index) found.push(durable);
   }
   return found;
 }
@@ -88,7 +88,9 @@ function checkCommit(change: ServerChange, facts: MonitorFacts, report: Violatio
   // If a step commits and then changes the configuration, the one before the change decided.
   const changed = was.role === 'leader' && was.configuration !== is.configuration;
   const decided = changed && isQuorum(was.configuration, listDurableHolders(was.configuration, hosts, index, term));
-  const durable: CommittedEntry = { index, term, configuration: decided ? was.configuration : is.configuration };
+  const configuration = decided ? was.configuration : is.configuration;
+  const highestIndex = Math.max(index, facts.durable.last?.highestIndex ?? 0);
+  const durable: CommittedEntry = { index, term, configuration, highestIndex };
   facts.durable.add(durable);
   checkDisks(durable, is.id, hosts, report);
 }
