@@ -8,7 +8,7 @@ import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import { Log } from '#raft/log.ts';
 import { sampleSize } from '../../level.ts';
-import { manualCluster } from '../../raft/test-cluster.ts';
+import { buildSpec, manualCluster } from '../../raft/test-cluster.ts';
 import { actionAtMs, createTestSpec, submitAtMs, violationsUntil, withBrokenRules } from './spec.ts';
 
 /** Broken rules, each with swarm seeds for which the monitor detects it. */
@@ -201,4 +201,17 @@ test('the loss of a committed entry is noticed after a deposed leader has commit
 
   stage.reboot(3).timeOut(3);
   expect(stage.broken).toContain('committedIsDurable');
+});
+
+test("entries are compared at indexes that another server's initial snapshot covers", () => {
+  const snapshot = { lastIndex: 2, lastTerm: 2, contents: [] };
+  const spec = buildSpec({
+    initial: [
+      { currentTerm: 2, snapshot, log: [2], commitIndex: 3 },
+      { currentTerm: 2, log: [1], commitIndex: 1 },
+      { currentTerm: 2, log: [2], commitIndex: 1 },
+    ],
+  });
+  const { atStart } = createInvariantMonitor(spec, openClusterRun(spec).world());
+  expect(atStart.map(({ invariant }) => invariant)).toEqual(['stateMachineSafety']);
 });

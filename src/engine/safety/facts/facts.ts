@@ -39,6 +39,7 @@ const KINDS = [
   'staleVotes',
   'entries',
   'applied',
+  'appliedBelowSnapshot',
   'committed',
   'acknowledged',
   'durable',
@@ -67,6 +68,8 @@ export class MonitorFacts {
    * covered by an initial snapshot.
    */
   readonly applied = new RewindableList<{ readonly entry: Entry; readonly server: ServerId } | null>();
+  /** The entries that were first applied at the indexes for which `applied` has null, by log index. */
+  readonly appliedBelowSnapshot = new RewindableMap<number, { readonly entry: Entry; readonly server: ServerId }>();
   readonly committed = new RequiredEntries();
   readonly acknowledged = new RequiredEntries();
   /** Committed entries in commit order. Null marks a disk wipe. */

@@ -40,19 +40,26 @@ export const STATE_MACHINE_INVARIANTS = {
   },
 } as const satisfies InvariantTable;
 
-function checkApplied({ was, is }: ServerChange, { applied }: MonitorFacts, report: ViolationReporter): void {
+function checkApplied(
+  { was, is }: ServerChange,
+  { applied, appliedBelowSnapshot }: MonitorFacts,
+  report: ViolationReporter,
+): void {
   let differedBefore = false;
   for (let index = was.lastApplied + 1; index <= is.lastApplied; index++) {
     const entry = is.log.entryAt(index);
     if (entry === undefined) continue;
 
-    const known = applied.at(index - 1);
-    if (known === undefined) {
+    if (index > applied.count) {
       while (applied.count < index - 1) applied.add(null);
       applied.add({ entry, server: is.id });
       continue;
     }
-    if (known === null) continue;
+    const known = applied.at(index - 1) ?? appliedBelowSnapshot.at(index);
+    if (known === undefined) {
+      appliedBelowSnapshot.set(index, { entry, server: is.id });
+      continue;
+    }
 
     const differs = !entriesEqual(known.entry, entry);
     // Entries after a difference differ because of it, so only the first one is reported.
