@@ -164,3 +164,14 @@ test('leaderCountsItself: it also takes effect together with countLearners', () 
 
   expect(stage.broken).toContain('onlyVotersCount');
 });
+
+test('stackChanges: a deposed leader is caught although the others have committed at the same index', () => {
+  const stage = manualWithVoters(3, 3, {
+    brokenRules: { stackChanges: true },
+    raft: { membership: 'single', noOpOnElection: true, commitBeforeChange: false },
+  });
+  stage.elect(2, 3).settle(2, 3);
+  stage.change(1, { kind: 'demote', server: 3 }).change(1, { kind: 'promote', server: 3 });
+
+  expect(stage.broken).toEqual(['oneChangeAtATime']);
+});

@@ -33,11 +33,15 @@ export const CONFIGURATION_INVARIANTS = {
     statement: 'At most one configuration change is uncommitted at a time.',
     trustsFirstState: true,
     /** An entry counts as committed as soon as any server has committed it. */
-    check({ is, firstNew }, { committed }, report) {
+    check({ is, firstNew }, { committed, applied }, report) {
       for (const added of newConfigurations(is, firstNew)) {
         const { index, term, before, configuration } = added;
         const committedIndex = committed.highestIndex;
-        const open = before.index > is.log.baseIndex && before.index > committedIndex;
+        // At that index, the others may have committed a different entry than a deposed leader has.
+        const isUnconfirmed = is.role === 'leader' && before.index > is.commitIndex;
+        const appliedTerm = isUnconfirmed ? applied.at(before.index - 1)?.entry.term : undefined;
+        const isSuperseded = appliedTerm !== undefined && appliedTerm !== is.log.termAt(before.index);
+        const open = before.index > is.log.baseIndex && (before.index > committedIndex || isSuperseded);
         if (!open && isValidSuccessor(before.configuration, configuration)) continue;
 
         const clause = open ? undefined : getSuccessorClause(before.configuration, configuration);
