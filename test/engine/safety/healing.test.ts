@@ -63,3 +63,9 @@ test('a cluster that cannot make progress is not reported as healthy', () => {
 test('without a client, only a leader and equal logs are required', () => {
   expect(healedAfter(createTestSpec({ clients: 0 }), 50)).toMatchObject({ ok: true, committed: true });
 });
+
+test('healing repairs disks that hang', () => {
+  const actions = [1, 2, 3].map((server) => actionAtMs(0, { do: 'setDisk', server, speed: 'hangs' }));
+  const spec = createTestSpec({ actions });
+  expect(healedAfter(spec, 400)).toMatchObject({ ok: true });
+});
