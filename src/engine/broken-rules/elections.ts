@@ -199,8 +199,9 @@ export const BROKEN_ELECTION_RULES = {
   sameTimeoutAgain: { breaks: 'randomTimeouts', serves: { drawsTimeouts: 'once' } },
 
   /**
-   * A candidate that has not won does not start another election. If all servers become candidates, the cluster may
-   * never elect a leader.
+   * A candidate that has not won does not start another election. Once its timer has run out, it does not start one
+   * as a follower either, until it grants a vote or hears from a leader. If all servers become candidates, the cluster
+   * may never elect a leader.
    */
   candidateWaits: {
     breaks: 'splitVote',

@@ -206,7 +206,7 @@ export const BROKEN_COMMIT_RULES = {
     }),
   },
 
-  /** A follower lowers its commitIndex when the leader's is lower than its own. */
+  /** A follower lowers its commitIndex when the leader's is lower than its own, or the request ends before it. */
   commitGoesBack: {
     breaks: 'followerCommitRule',
     falls: ['commitIndexOrder'],
