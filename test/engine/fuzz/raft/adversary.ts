@@ -33,6 +33,8 @@ export class Adversary {
   private readonly tacticPercent: number;
   private readonly probesReads: boolean;
   private readonly tactics = new Map<string, Tactic>();
+  /** For each fault that is in force, the function that ends it. */
+  private readonly openFaults = new Set<() => void>();
   private readonly agenda = new Agenda();
   private readonly workload: Workload;
   private readonly collector: MessageCollector;
@@ -50,7 +52,7 @@ export class Adversary {
     this.tacticPercent = random.pick([0, 15, 40]);
     this.probesReads = random.chance(65);
 
-    this.workload = new Workload(this.context);
+    this.workload = new Workload(this.context, focus.isBusy === true);
     this.collector = new MessageCollector(this.context);
   }
 
@@ -167,13 +169,21 @@ export class Adversary {
   }
 
   private makeMove({ sample, undo }: Move, server: ServerId): void {
-    const { context } = this;
+    const { context, openFaults } = this;
     const { random, timeoutUs } = context;
     this.act(sample(context, server));
+
+    // Some effects of a move last only until the next step, so an earlier fault sometimes ends in the same instant.
+    if (openFaults.size > 0 && random.chance(25)) random.pick([...openFaults])();
     if (undo === undefined) return;
 
+    const endFault = (): void => {
+      if (openFaults.delete(endFault)) this.act(undo(context, server));
+    };
+    openFaults.add(endFault);
+
     const maxDurationUs = random.pick([timeoutUs / 10, timeoutUs, 3 * timeoutUs, 8 * timeoutUs]);
-    this.plan(random.between(0, maxDurationUs), () => this.act(undo(context, server)));
+    this.plan(random.between(0, maxDurationUs), endFault);
   }
 
   private act(actions: readonly ClusterAction[]): void {

@@ -10,10 +10,13 @@ export interface Focus {
   readonly moves: readonly MoveName[];
   /** The flags that `setSwitches` changes. By default, each run picks a few. */
   readonly flags?: readonly FlagName[];
+  /** Set if the mechanism is only at work under sustained load. */
+  readonly isBusy?: true;
 }
 
 const FOCUSES: Readonly<Record<string, Focus>> = {
-  disks: { switches: {}, moves: ['setDisk', 'pause', 'takeWrite', 'reboot', 'Submit'] },
+  disks: { switches: {}, moves: ['setDisk', 'pause', 'takeWrite', 'takeMessage', 'takeTimer'], isBusy: true },
+  replication: { switches: {}, moves: ['drop', 'shorten', 'cutFromLeader', 'setDisk', 'setSwitches'], isBusy: true },
   elections: { switches: {}, moves: ['fireTimer', 'isolate', 'reboot', 'setSwitches', 'replayTo', 'replayFrom'] },
   leases: {
     switches: { reads: 'lease', stickiness: true },

@@ -24,15 +24,16 @@ export class Workload {
   private gapUs = 0;
   private phaseEndUs = 0;
 
-  constructor(context: MoveContext) {
+  constructor(context: MoveContext, isBusy: boolean) {
     const { random, timeoutUs } = context;
     this.context = context;
-    this.readPercent = random.pick([0, 30, 60, 90]);
+    this.readPercent = random.pick(isBusy ? [0, 30] : [0, 30, 60, 90]);
     this.keyCount = random.pick([1, 3, 60]);
 
     const sustainedGapUs = timeoutUs / random.pick([8, 20, 40]);
     const usualGapUs = timeoutUs * random.pick([0.25, 1, 4]);
-    this.gapChoicesUs = [usualGapUs, usualGapUs, 4 * timeoutUs, random.chance(35) ? sustainedGapUs : usualGapUs];
+    const peakGapUs = random.chance(35) ? sustainedGapUs : usualGapUs;
+    this.gapChoicesUs = isBusy ? [usualGapUs, sustainedGapUs] : [usualGapUs, usualGapUs, 4 * timeoutUs, peakGapUs];
   }
 
   /** Returns the time from `nowUs` until the next command. */
