@@ -8,7 +8,7 @@ import type { Check } from '../check.ts';
 export const diskWrites: Check = {
   name: 'diskWrites',
   assumes: [],
-  start: ({ report }) => ({
+  start: ({ broken, report }) => ({
     onServerStep({ id, before, after }) {
       if (!before.up || !after.up) return;
 
@@ -17,7 +17,8 @@ export const diskWrites: Check = {
       if (isOldestPending && before.disk !== after.disk)
         report(`a write of S${id} overtakes write ${oldest.ordinal}`, 'order');
 
-      if (after.writes.length === 0 && !isSaved(after))
+      // A forced decision can leave a log that ends before its snapshot, which a restart replaces without writing.
+      if (after.writes.length === 0 && !broken.has('serversFollowRaft') && !isSaved(after))
         report(`S${id} has unsaved state and no pending write`, 'complete');
     },
   }),

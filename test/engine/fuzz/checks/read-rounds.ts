@@ -28,7 +28,8 @@ export const roundEcho: Check = {
 /** A leader confirms a read only if a majority has answered it, in its term, since that read arrived (P130, P131). */
 export const readIsConfirmed: Check = {
   name: 'readIsConfirmed',
-  assumes: ['serversFollowRaft'],
+  // A wiped server can lead the same term again, and then gets the responses to its earlier rounds.
+  assumes: ['serversFollowRaft', 'disksKeepData'],
   start: ({ run, report }) =>
     observeLeaders(() => {
       const arrivalStepByRead = new Map<string, number>();
