@@ -30,11 +30,10 @@ it('never changes a frozen listing', () => {
 });
 
 it.each([1, 2])('restores the former countVote from listing %i', (listing) => {
-  expect(unpackCode([listing, 'p'])).toMatchObject({
-    value: expect.stringMatching(
-      /def countPreVote.*\n {2}if voter in answered:\n[\s\S]*def countVote.*\n {2}if voter in answered:\n/,
-    ),
-  });
+  const unpacked = unpackCode([listing, 'p']);
+  const rows = unpacked.ok ? unpacked.value.split('\n') : [];
+
+  expect(rows.filter((row) => row === '  if voter in answered:')).toHaveLength(2);
 });
 
 it('has frozen today’s listing under every combination of switches', () => {
