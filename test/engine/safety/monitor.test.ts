@@ -215,3 +215,19 @@ test("entries are compared at indexes that another server's initial snapshot cov
   const { atStart } = createInvariantMonitor(spec, openClusterRun(spec).world());
   expect(atStart.map(({ invariant }) => invariant)).toEqual(['stateMachineSafety']);
 });
+
+test("an initial snapshot's last term is compared with an applied entry, in any order of the servers", () => {
+  const compacted = { currentTerm: 2, snapshot: { lastIndex: 2, lastTerm: 1, contents: [] } };
+  const applied = { currentTerm: 2, log: [1, 2], commitIndex: 2 };
+  const ahead = { currentTerm: 2, snapshot: { lastIndex: 3, lastTerm: 2, contents: [] } };
+  for (const initial of [
+    [applied, compacted, ahead],
+    [compacted, applied, ahead],
+    [ahead, applied, compacted],
+    [ahead, compacted, applied],
+  ]) {
+    const spec = buildSpec({ initial });
+    const { atStart } = createInvariantMonitor(spec, openClusterRun(spec).world());
+    expect(atStart).toMatchObject([{ invariant: 'logMatching', values: { lastTerm: 1, knownTerm: 2 } }]);
+  }
+});

@@ -16,6 +16,7 @@ export const LOG_INVARIANTS = {
      */
     check(change, facts, report) {
       checkSnapshot(change, facts, report);
+      checkAppliedAgainstSnapshots(change, facts, report);
       checkNewEntries(change, facts, report);
     },
   },
@@ -94,13 +95,13 @@ function checkNewEntries({ is, firstNew }: ServerChange, { entries }: MonitorFac
 /** Checks that a snapshot's last entry has the same term as in all other snapshots and logs. */
 function checkSnapshot(
   { was, is }: ServerChange,
-  { snapshots, applied }: MonitorFacts,
+  { snapshots, applied, appliedBelowSnapshot }: MonitorFacts,
   report: ViolationReporter,
 ): void {
   const { snapshot, id } = is;
   if (snapshot === null || snapshot === was.snapshot) return;
   const { lastIndex, lastTerm } = snapshot;
-  const appliedThere = applied.at(lastIndex - 1);
+  const appliedThere = applied.at(lastIndex - 1) ?? appliedBelowSnapshot.at(lastIndex);
   const known = snapshots.at(lastIndex);
   const knownTerm = known?.snapshot.lastTerm ?? appliedThere?.entry.term ?? lastTerm;
   if (knownTerm === lastTerm) return;
@@ -109,6 +110,25 @@ function checkSnapshot(
     { servers, clause: 'snapshotTermDiffers', values: { lastTerm, knownTerm }, index: lastIndex, term: lastTerm },
     `snapshot:${lastIndex}:${id}`,
   );
+}
+
+/** An initial snapshot is known before any server applies its last entry, so the first one that does is compared. */
+function checkAppliedAgainstSnapshots(
+  { was, is }: ServerChange,
+  { snapshots, applied }: MonitorFacts,
+  report: ViolationReporter,
+): void {
+  for (let index = was.lastApplied + 1; index <= is.lastApplied; index++) {
+    const known = applied.at(index - 1) ? undefined : snapshots.at(index);
+    const knownTerm = is.log.entryAt(index)?.term;
+    if (known === undefined || knownTerm === undefined || knownTerm === known.snapshot.lastTerm) continue;
+    const { lastTerm } = known.snapshot;
+    const servers = [known.server, is.id];
+    report(
+      { servers, clause: 'snapshotTermDiffers', values: { lastTerm, knownTerm }, index, term: lastTerm },
+      `snapshot:${index}:${known.server}`,
+    );
+  }
 }
 
 function checkFollowersOf(change: ServerChange, report: ViolationReporter): void {
