@@ -29,7 +29,7 @@ export interface RecoveryResult {
 }
 
 /**
- * Liveness check: repairs all faults (links, loss, servers, hanging disks, timers, held messages), submits a command,
+ * Liveness check: repairs all faults (links, loss, servers, disk speeds, timers, held messages), submits a command,
  * and expects a leader, the committed command and equal logs within 20 election timeouts. The spec's remaining actions
  * are dropped. The command is needed because, without a no-op, a new leader cannot commit its predecessors' entries.
  */
@@ -71,7 +71,7 @@ export function listRepairActions(spec: ClusterSpec, run: ClusterRun): ClusterAc
   for (const { address, up, paused, frozen, diskSpeed } of run.hosts) {
     if (!up) actions.push({ do: 'restart', server: address });
     if (paused) actions.push({ do: 'resume', server: address });
-    if (diskSpeed === 'hangs') actions.push({ do: 'setDisk', server: address, speed: null });
+    if (diskSpeed !== null) actions.push({ do: 'setDisk', server: address, speed: null });
     frozen.forEach((isFrozen, timer) => {
       if (!isFrozen) return;
       // A crashed server's timer can be frozen too, but can only be unfrozen after the restart above.

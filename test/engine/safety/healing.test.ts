@@ -64,8 +64,11 @@ test('without a client, only a leader and equal logs are required', () => {
   expect(healedAfter(createTestSpec({ clients: 0 }), 50)).toMatchObject({ ok: true, committed: true });
 });
 
-test('healing repairs disks that hang', () => {
-  const actions = [1, 2, 3].map((server) => actionAtMs(0, { do: 'setDisk', server, speed: 'hangs' }));
+test.each([
+  ['hang', 'hangs'],
+  ['an action has slowed down', { lowUs: 5_000_000, highUs: 5_000_000 }],
+] as const)('healing repairs disks that %s', (_, speed) => {
+  const actions = [1, 2, 3].map((server) => actionAtMs(0, { do: 'setDisk', server, speed }));
   const spec = createTestSpec({ actions });
   expect(healedAfter(spec, 400)).toMatchObject({ ok: true });
 });
