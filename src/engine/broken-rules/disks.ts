@@ -12,7 +12,10 @@ export const BROKEN_DISK_RULES = {
     restarts: (restart) => (id, disk) => restart(id, { ...disk, votedFor: null }),
   },
 
-  /** A server loses its last log entry when it restarts, even though it has acknowledged that entry. */
+  /**
+   * A server loses its last log entry when it restarts, even though it has acknowledged that entry. It never loses a
+   * configuration.
+   */
   forgetTailOnRestart: {
     breaks: 'persistentState',
     falls: ['matchIndexIsTrue', 'committedIsDurable', 'leaderCompleteness', 'stateMachineSafety'],

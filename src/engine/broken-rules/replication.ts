@@ -130,7 +130,10 @@ export const BROKEN_REPLICATION_RULES = {
     },
   },
 
-  /** A leader replaces its last uncommitted entry instead of appending a new one. */
+  /**
+   * A leader replaces its last entry with a new command instead of appending it, unless that entry is committed or a
+   * configuration.
+   */
   leaderOverwrites: {
     breaks: 'leaderAppendOnly',
     falls: ['leaderAppendOnly', 'logMatching', 'stateMachineSafety'],
@@ -224,7 +227,10 @@ export const BROKEN_COMMIT_RULES = {
     }),
   },
 
-  /** A follower commits up to its own last entry, even if it has just refused the request. */
+  /**
+   * A follower commits up to leaderCommit or its own last entry, whichever is lower, even if it has just refused the
+   * request.
+   */
   commitToLastLogIndex: {
     breaks: 'followerCommitRule',
     falls: ['stateMachineSafety', 'committedStays'],
