@@ -1,6 +1,8 @@
 import { assert, beforeEach, expect, it } from 'vitest';
+import { runToCompletion } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { planRandomFaults } from '#features/faults/model/random-faults.ts';
 import { messages } from '#features/faults/texts/en/index.ts';
 import { navigateByArrowKey, rowStepping } from '#page/commands/arrow-keys.ts';
 import { listCommands } from '#page/commands/commands.ts';
@@ -12,6 +14,7 @@ import { parseLink } from '#scenario/links/link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { Timeline } from '#timeline/timeline.ts';
+import { actionAtMs, createTestSpec } from '../../engine/safety/spec.ts';
 import { sampleSeeds } from '../../level.ts';
 import { app, timeline, world } from '../../page/page.tsx';
 import { Tab } from '../../page/tab.ts';
@@ -150,4 +153,13 @@ it.each(['#/scene/split-vote?stop=2', `#/run?script=${encodeURIComponent('A wins
 it('is no move in a task', async () => {
   await tab.load('#/task/two-leaders');
   expect(findCommand().reasonIfNot).not.toBeNull();
+});
+
+it('leaves the speed of a disk as the user has set it', () => {
+  const slowDisk = actionAtMs(0, { do: 'setDisk', server: 1, speed: { lowUs: 1000, highUs: 2000 } });
+  const run = Timeline.of(createTestSpec({ actions: [slowDisk] }));
+  run.extendTo({ steps: 1 });
+
+  const { actions } = runToCompletion(planRandomFaults(run, { step: 1, atUs: 0 }, 0));
+  expect(actions.map(({ action }) => action.do)).not.toContain('setDisk');
 });

@@ -126,7 +126,10 @@ class Planner {
   repair(): void {
     const run = this.open();
     const isCut = run.links.some(({ cut }) => cut);
-    const isNeeded = (action: ClusterAction): boolean => action.do !== 'setLink' && (action.do !== 'healAll' || isCut);
+
+    // The speeds of links and disks are the user's settings, which no random fault has changed.
+    const isNeeded = ({ do: kind }: ClusterAction): boolean =>
+      kind !== 'setLink' && kind !== 'setDisk' && (kind !== 'healAll' || isCut);
     const repairs = listRepairActions(this.run.spec, run).filter(isNeeded);
     if (repairs.length === 0) return;
 
