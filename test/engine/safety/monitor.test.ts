@@ -231,3 +231,14 @@ test("an initial snapshot's last term is compared with an applied entry, in any 
     expect(atStart).toMatchObject([{ invariant: 'logMatching', values: { lastTerm: 1, knownTerm: 2 } }]);
   }
 });
+
+test('a finished change in the initial logs is no violation when another server receives it', () => {
+  const changes = [[1, 2], null].map((old) => ({ voters: [1, 2, 3], learners: [], old }));
+  const restarted = { currentTerm: 1, log: changes.map((configuration) => [1, configuration] as const) };
+  const spec = buildSpec({
+    raft: { noOpOnElection: false },
+    configuration: [1, 2],
+    initial: [restarted, restarted, { currentTerm: 1 }],
+  });
+  expect(violationsUntil(spec, 1000)).toEqual([]);
+});

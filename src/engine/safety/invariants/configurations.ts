@@ -10,6 +10,7 @@ import {
 import { configurationAt, latestConfiguration } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
 import { formatConfiguration } from '../../cluster/command-text.ts';
+import { getRaftState } from '../../cluster/hosts.ts';
 import type { ServerChange } from '../change.ts';
 import type { InvariantClause, InvariantTable, ViolationReporter } from '../invariant.ts';
 import { isEntryOnDisk } from './disks.ts';
@@ -33,7 +34,7 @@ export const CONFIGURATION_INVARIANTS = {
     statement: 'At most one configuration change is uncommitted at a time.',
     trustsFirstState: true,
     /** An entry counts as committed as soon as any server has committed it. */
-    check({ is, firstNew }, { committed, applied }, report) {
+    check({ is, firstNew }, { committed, applied, first }, report) {
       for (const added of newConfigurations(is, firstNew)) {
         const { index, term, before, configuration } = added;
         const committedIndex = committed.highestIndex;
@@ -41,7 +42,9 @@ export const CONFIGURATION_INVARIANTS = {
         const isUnconfirmed = is.role === 'leader' && before.index > is.commitIndex;
         const appliedTerm = isUnconfirmed ? applied.at(before.index - 1)?.entry.term : undefined;
         const isSuperseded = appliedTerm !== undefined && appliedTerm !== is.log.termAt(before.index);
-        const open = before.index > is.log.baseIndex && (before.index > committedIndex || isSuperseded);
+        // An initial state need not show what was committed when its entries were appended: a restart forgets that.
+        const isInitial = first.some((host) => getRaftState(host)?.log.termAt(index) === term);
+        const open = !isInitial && before.index > is.log.baseIndex && (before.index > committedIndex || isSuperseded);
         if (!open && isValidSuccessor(before.configuration, configuration)) continue;
 
         const clause = open ? undefined : getSuccessorClause(before.configuration, configuration);
