@@ -5,6 +5,7 @@ import { listRaftStates } from '../cluster/hosts.ts';
 import { findCurrentLeader } from '../cluster/leader.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec, World } from '../cluster/types.ts';
 import { runActionNow } from '../simulation/actions.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../simulation/clock.ts';
 import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
 import { toMessageRef } from '../simulation/world.ts';
 import type { Violation } from './invariants.ts';
@@ -29,9 +30,10 @@ export interface RecoveryResult {
 }
 
 /**
- * Liveness check: repairs all faults (links, loss, servers, disk speeds, timers, held messages), submits a command,
- * and expects a leader, the committed command and equal logs within 20 election timeouts. The spec's remaining actions
- * are dropped. The command is needed because, without a no-op, a new leader cannot commit its predecessors' entries.
+ * Liveness check: repairs all faults (links, loss, servers, disk speeds, clock rates, timers, held messages), submits a
+ * command, and expects a leader, the committed command and equal logs within 20 election timeouts. The spec's remaining
+ * actions are dropped. The command is needed because, without a no-op, a new leader cannot commit its predecessors'
+ * entries.
  */
 export function healAndCheckRecovery(spec: ClusterSpec, world: World, monitor: InvariantMonitor): RecoveryResult {
   const run = openClusterRun({ ...spec, actions: [], holdMessages: false, freezeTimers: false }, world);
@@ -68,10 +70,12 @@ export function listRepairActions(spec: ClusterSpec, run: ClusterRun): ClusterAc
     }
   }
 
-  for (const { address, up, paused, frozen, diskSpeed } of run.hosts) {
+  for (const { address, up, paused, frozen, diskSpeed, clock } of run.hosts) {
     if (!up) actions.push({ do: 'restart', server: address });
     if (paused) actions.push({ do: 'resume', server: address });
     if (diskSpeed !== null) actions.push({ do: 'setDisk', server: address, speed: null });
+    const ratePpm = spec.clockRates?.[address - 1] ?? NOMINAL_CLOCK_RATE_PPM;
+    if (getClockRate(clock) !== ratePpm) actions.push({ do: 'setClock', server: address, ratePpm });
     frozen.forEach((isFrozen, timer) => {
       if (!isFrozen) return;
       // A crashed server's timer can be frozen too, but can only be unfrozen after the restart above.

@@ -72,3 +72,8 @@ test.each([
   const spec = createTestSpec({ actions });
   expect(healedAfter(spec, 400)).toMatchObject({ ok: true });
 });
+
+test('healing repairs clocks that an action has slowed down', () => {
+  const actions = [1, 2, 3, 4, 5].map((server) => actionAtMs(0, { do: 'setClock', server, ratePpm: 10_000 }));
+  expect(healedAfter(createTestSpec({ actions }), 400)).toMatchObject({ ok: true });
+});
