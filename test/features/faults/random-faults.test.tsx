@@ -155,11 +155,12 @@ it('is no move in a task', async () => {
   expect(findCommand().reasonIfNot).not.toBeNull();
 });
 
-it('leaves the speed of a disk as the user has set it', () => {
+it('leaves the speeds of disks and clocks as the user has set them', () => {
   const slowDisk = actionAtMs(0, { do: 'setDisk', server: 1, speed: { lowUs: 1000, highUs: 2000 } });
-  const run = Timeline.of(createTestSpec({ actions: [slowDisk] }));
-  run.extendTo({ steps: 1 });
+  const fastClock = actionAtMs(0, { do: 'setClock', server: 2, ratePpm: 1_100_000 });
+  const run = Timeline.of(createTestSpec({ actions: [slowDisk, fastClock] }));
+  run.extendTo({ steps: 2 });
 
-  const { actions } = runToCompletion(planRandomFaults(run, { step: 1, atUs: 0 }, 0));
-  expect(actions.map(({ action }) => action.do)).not.toContain('setDisk');
+  const { actions } = runToCompletion(planRandomFaults(run, { step: 2, atUs: 0 }, 0));
+  expect(actions.filter(({ action }) => action.do === 'setDisk' || action.do === 'setClock')).toEqual([]);
 });

@@ -127,9 +127,9 @@ class Planner {
     const run = this.open();
     const isCut = run.links.some(({ cut }) => cut);
 
-    // The speeds of links and disks are the user's settings, which no random fault has changed.
+    // The speeds of links, disks and clocks are the user's settings, which no random fault has changed.
     const isNeeded = ({ do: kind }: ClusterAction): boolean =>
-      kind !== 'setLink' && kind !== 'setDisk' && (kind !== 'healAll' || isCut);
+      kind === 'healAll' ? isCut : !['setLink', 'setDisk', 'setClock'].includes(kind);
     const repairs = listRepairActions(this.run.spec, run).filter(isNeeded);
     if (repairs.length === 0) return;
 

@@ -42,7 +42,7 @@ export function checkRecovery(checked: CheckedRun): void {
 function listRepairs(spec: ClusterSpec, run: ClusterRun): ClusterAction[] {
   const actions = listRepairActions(spec, run).filter(isBetweenDistinctHosts);
   for (const server of listServerIds(run)) {
-    actions.push({ do: 'setDisk', server, speed: null }, { do: 'setClock', server, ratePpm: NOMINAL_CLOCK_RATE_PPM });
+    actions.push({ do: 'setClock', server, ratePpm: NOMINAL_CLOCK_RATE_PPM });
     // Without stickiness, removed servers may depose every leader (P104).
     if (spec.raft.membership !== 'off') actions.push({ do: 'setSwitches', server, switches: { stickiness: true } });
   }
