@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { CURRENT, readRecords } from './releases.ts';
-import { COMPARISONS, observeValues, type ResultRecord, runStrictly } from './results.ts';
+import { COMPARISONS, observeValues, type ResultRecord, runStrictly, withoutCorrectedPoints } from './results.ts';
 
 /** The same input gives the same JSON values as in a release, and passes `--strict` if it did there. */
 
@@ -13,8 +13,9 @@ for (const comparison of COMPARISONS) {
     );
     expect(released).not.toEqual([]);
 
-    const current = observeValues(CURRENT, comparison);
-    for (const { release, values } of released) expect.soft(current, release).toMatchObject(values);
+    const current = withoutCorrectedPoints(observeValues(CURRENT, comparison), comparison);
+    for (const { release, values } of released)
+      expect.soft(current, release).toMatchObject(withoutCorrectedPoints(values, comparison));
   });
 }
 

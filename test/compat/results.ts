@@ -16,6 +16,8 @@ interface Comparison {
   readonly ignoresTimes?: boolean;
   /** Members that a release got wrong. Its record omits them, and the changelog names each. */
   readonly corrected?: Record<string, readonly string[]>;
+  /** The positions in `points` that all recorded releases got wrong, for a reason that the changelog names. */
+  readonly correctedPoints?: readonly number[];
 }
 
 const OUTAGE = '#/run?servers=3&do=time-out-S1@10ms,set-x-1@100ms,crash-S1@500ms,crash-S2@500ms';
@@ -26,7 +28,8 @@ export const COMPARISONS: readonly Comparison[] = [
   { line: 'run scene:bully' },
   { line: 'check #/run?servers=3 --seeds 1..5', ignored: ['seconds'] },
   { line: `why ${OUTAGE} --at 2s` },
-  { line: 'experiment #/run?servers=3 --runs 5' },
+  // With these short timeouts, a candidate gets a vote after its voter's refusal.
+  { line: 'experiment #/run?servers=3 --runs 5', correctedPoints: [0, 17, 34] },
   {
     line: 'search scene:first-election --break voteTwice --rule termsAndVotes',
     ignored: ['tried', 'scenario'],
@@ -73,6 +76,12 @@ export function observeValues(
 ): Record<string, unknown> {
   const { stdout } = runNode(folder, 'lib/raftlight.js', ...line.split(' '), '--json');
   return parseComparable(ignoresTimes ? stdout.replace(/"[\d.]+ ms {2}/g, '"0 ms  ') : stdout, ignored);
+}
+
+export function withoutCorrectedPoints(values: Record<string, unknown>, { correctedPoints }: Comparison) {
+  if (correctedPoints === undefined) return values;
+  const points = values['points'] as readonly unknown[];
+  return { ...values, points: points.filter((_, position) => !correctedPoints.includes(position)) };
 }
 
 /** Runs a link or a scenario with `--strict` and the version in `folder`. */
