@@ -43,8 +43,9 @@ export function summarizeQuorum(view: ClusterView, { claim, parts }: WhyNotCondi
   const missing = filterUnmetConditions(parts).map((part) => {
     const server = getVoter(part.claim);
     const reason = findAbsenceReason(view, part);
-    // The candidate is not waiting for a voter that has already refused, even if that voter would agree now.
-    return { server, reason: reason === 'awaited' && refusers.includes(server) ? 'refused' : reason };
+    // The candidate is not waiting for a voter that has refused and would agree now, unless that vote has been sent.
+    const isSent = part.claim.key === 'ballot' && part.claim.isSent === true;
+    return { server, reason: reason === 'awaited' && refusers.includes(server) && !isSent ? 'refused' : reason };
   });
   const groupBy = (reasons: readonly AbsenceReason[]): Absence[] =>
     reasons.flatMap((reason) => {

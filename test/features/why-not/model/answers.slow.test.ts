@@ -407,6 +407,17 @@ it.each(OUTAGES)('explains %s', async (_, scenario, options) => {
   expect(output + errors).toMatchSnapshot();
 });
 
+it('does not call an election failed while a vote is on its way behind its voter’s refusal', async () => {
+  const deliver = (message: string, at: number) => ({ at, do: 'deliver', message });
+  const timeOut = (at: number) => ({ at, do: 'fireTimer', server: 'S1', timer: 'election' });
+  const actions = [timeOut(1), timeOut(2), deliver('S1>S2#2', 3), deliver('S1>S2#1', 4), deliver('S2>S1#2', 5)];
+  const file = { servers: 2, network: { latencyMs: 10 }, actions };
+
+  const { output } = await runCliInMemory('why a.json --at 6ms --about S1', { 'a.json': file });
+  expect(output).not.toMatch(/failed|refused/);
+  expect(output).toMatchSnapshot();
+});
+
 it('keeps the present of Figure 8 apart from its future', async () => {
   const { output } = await runCliInMemory('why scene:old-term-trap --at 315ms --about 2');
   expect(output).toMatchSnapshot();

@@ -38,8 +38,10 @@ export function buildVoteCondition(
   const of: VoteKind = asker.role === 'candidate' ? 'votes' : 'preVotes';
   const given = asker.role === 'candidate' ? asker.votesGranted : asker.preVotesGranted;
   const refusedBy = asker.role === 'candidate' ? asker.votesRefused : asker.preVotesRefused;
-  const refused = refusedBy.includes(voter);
   const isUnderWay = isRequestingVotes(view, asker);
+  const isSent = isUnderWay && isVoteInFlight(view, asker, voter);
+  // A vote replaces its voter's refusal of an earlier request.
+  const refused = refusedBy.includes(voter) && !isSent;
   const about = { key: 'ballot', of, voter, candidate: asker.id, isUnderWay, refused } as const;
 
   if (given.includes(voter) || refused) {
@@ -47,7 +49,7 @@ export function buildVoteCondition(
   }
 
   // A vote that has been given counts when it arrives, whatever has happened to the voter since.
-  if (isUnderWay && isVoteInFlight(view, asker, voter)) {
+  if (isSent) {
     const parts = [voteArrivedCondition(view, asker, voter, of)];
     return createCondition({ ...about, would: true, isSent: true }, getVoteRuleName(of), false, { parts });
   }
