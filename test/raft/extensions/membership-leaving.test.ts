@@ -33,7 +33,7 @@ describe('leaving', () => {
       kind: 'removeServer',
       server: 1,
     });
-    expect(counting.exchange(1, 2).broken).toEqual(['onlyVotersCount']);
+    expect(counting.exchange(1, 2).broken).toEqual(['committedIsDurable', 'onlyVotersCount']);
   });
 
   test('removedLeaderRule: what only the leader and one of the two hold does not keep C_new from being committed', () => {
