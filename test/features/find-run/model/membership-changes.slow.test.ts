@@ -15,5 +15,6 @@ test('clusters that allow membership changes also change in the searched runs', 
   };
   expect(triedIn({}).all).toMatchObject({ servers: 3, elections: 1, commands: 1, changes: 0 });
   expect(triedIn({ raft }).all).toMatchObject({ elections: 1, changes: 1 });
-  expect(triedIn({ raft, broken: ['leaderCountsItself'] }).foundRun?.broken[0]?.invariant).toBe('onlyVotersCount');
+  const { foundRun } = triedIn({ raft, broken: ['leaderCountsItself'] });
+  expect(foundRun?.broken.map(({ invariant }) => invariant)).toEqual(['committedIsDurable', 'onlyVotersCount']);
 });
