@@ -147,6 +147,7 @@ export function candidate(options: ServerOptions = {}): Candidate {
     votesGranted: votes,
     votesRefused: [],
     byTransfer: false,
+    askedEarly: false,
   });
 }
 

@@ -128,7 +128,12 @@ export function decidePoll(view: ClusterView, server: Server, { of, granted }: P
     return view.decide(asker, 'preVoteMajorityRule', countPreVotes(configuration, granted));
   }
 
-  const candidate = new MutableCandidate(server, { votesGranted: granted, votesRefused: [], byTransfer: false });
+  const candidate = new MutableCandidate(server, {
+    votesGranted: granted,
+    votesRefused: [],
+    byTransfer: false,
+    askedEarly: false,
+  });
   return view.decide(candidate, 'electionRule', countVotes(configuration, granted));
 }
 

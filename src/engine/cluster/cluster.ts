@@ -1,6 +1,6 @@
 import { at } from '#base/assert.ts';
 import { followClockJump } from '#raft/extensions/clock-jump.ts';
-import { followSwitches } from '#raft/extensions/contact.ts';
+import { followSwitches } from '#raft/extensions/switch-change.ts';
 import { extractDurableState } from '#raft/server.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import { createServerBehaviour } from '../broken-rules/behaviour.ts';

@@ -157,7 +157,12 @@ function withRole(raft: Server, role: Role, localUs: number): Server {
     case 'pre-candidate':
       return new MutablePreCandidate(follower, { preVotesGranted: [raft.id], preVotesRefused: [] });
     case 'candidate':
-      return new MutableCandidate(follower, { votesGranted: [raft.id], votesRefused: [], byTransfer: false });
+      return new MutableCandidate(follower, {
+        votesGranted: [raft.id],
+        votesRefused: [],
+        byTransfer: false,
+        askedEarly: false,
+      });
     case 'leader':
       return asLeader(follower, [raft.id], localUs);
   }

@@ -307,6 +307,7 @@ export function encodeVolatileState(server: Server): LazyRecord {
         votesGranted: omitIfEmpty(server.votesGranted.map(formatAddress)),
         votesRefused,
         byTransfer: server.byTransfer || undefined,
+        askedEarly: server.askedEarly || undefined,
       };
     }
     case 'leader':

@@ -58,6 +58,7 @@ export function asCandidate(server: Server, edge: RoleTransition): MutableCandid
     votesGranted: [],
     votesRefused: [],
     byTransfer: edge === 'toldToStand',
+    askedEarly: false,
   });
   candidate.currentTerm = server.currentTerm + 1;
   candidate.votedFor = server.id;
@@ -119,8 +120,9 @@ export function becomeLeaderWithMajority(
  * A server must not lead a term that is not on its own disk yet. After a crash it could be elected in that term again,
  * with a different log.
  */
-function mayLead({ config }: Turn, { id, votesGranted }: Candidate): boolean {
-  return !config.overlapVoteWrite || votesGranted.includes(id);
+function mayLead({ config }: Turn, { id, votesGranted, askedEarly }: Candidate): boolean {
+  const mayHaveAskedEarly = config.overlapVoteWrite || askedEarly;
+  return !mayHaveAskedEarly || votesGranted.includes(id);
 }
 
 /** Counts the voters among `servers`. In a joint configuration, the old and new voters are counted separately. */

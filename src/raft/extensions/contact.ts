@@ -2,8 +2,7 @@ import { replacedAt } from '#base/arrays.ts';
 import { becomeFollower } from '../basic/all-servers.ts';
 import { majorityOf, type ServerId } from '../configuration.ts';
 import type { AppendEntriesResponse, RequestVoteRequest } from '../messages.ts';
-import { cloneServer, type Leader, type Server } from '../server.ts';
-import type { RaftConfig } from '../switches.ts';
+import type { Leader, Server } from '../server.ts';
 import type { LeaderTurn } from '../turn.ts';
 import { decideBy, note, replaceByCopy, type Turn } from '../turn.ts';
 import { extendLease } from './lease.ts';
@@ -21,17 +20,6 @@ export function remembersLeader({ config }: Turn): boolean {
 /** Whether a leader remembers when each server answered. CheckQuorum, PreVote and stickiness need to know. */
 export function remembersAnswers({ config }: Pick<Turn, 'config'>): boolean {
   return config.checkQuorum || config.stickiness || config.preVote;
-}
-
-/**
- * Returns the server after its switches have changed. A leader may not have remembered any answers before `checkQuorum`
- * was turned on, so it counts from that moment, as after an election.
- */
-export function followSwitches(server: Server, before: RaftConfig, config: RaftConfig, localUs: number): Server {
-  if (server.role !== 'leader' || before.checkQuorum || !config.checkQuorum) return server;
-  const next = cloneServer(server);
-  next.heardUs = server.heardUs.map(() => localUs);
-  return next;
 }
 
 /**

@@ -223,6 +223,30 @@ describe('a candidate that asks while its vote is being written', () => {
     expect(crashed.of('RoleChanged').filter(({ fact }) => fact.to === 'leader')).toHaveLength(1);
     expect([...stage.broken, ...crashed.broken]).toEqual([]);
   });
+
+  test('durableOwnVote: a candidate that asked early waits for its own vote after the switch is turned off', () => {
+    const switchedOff = () =>
+      new TestCluster({
+        timeouts: QUIET,
+        election: [9000, 9000],
+        writes: [
+          [300, 300],
+          [1, 1],
+          [1, 1],
+        ],
+        raft: { overlapVoteWrite: true },
+      })
+        .until(105)
+        .act({ do: 'setSwitches', server: 1, switches: { overlapVoteWrite: false } })
+        .until(300);
+
+    const crashed = switchedOff().crash(1).restart(1).timeOut(1).until(3000);
+    expect(crashed.broken).toEqual([]);
+
+    const stage = switchedOff();
+    expect(stage.raft(1)).toMatchObject({ role: 'candidate', votesGranted: [2, 3] });
+    expect(stage.until(400).raft(1)).toMatchObject({ role: 'leader', votesGranted: [2, 3, 1] });
+  });
 });
 
 describe('a write that was overtaken', () => {

@@ -89,6 +89,7 @@ const FIELD_READERS: Readonly<Record<Field, FieldReader | null>> = {
   configurationIndex: null,
   baseConfiguration: null,
   byTransfer: null,
+  askedEarly: null,
   heardLeaderUs: null,
   heardUs: null,
   awaiting: null,

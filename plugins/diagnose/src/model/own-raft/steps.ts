@@ -106,7 +106,12 @@ export function withServerRole(
   const follower = new MutableFollower(server);
   if (role === 'follower') return follower;
   if (role === 'candidate')
-    return new MutableCandidate(server, { votesGranted: votes, votesRefused: [], byTransfer: false });
+    return new MutableCandidate(server, {
+      votesGranted: votes,
+      votesRefused: [],
+      byTransfer: false,
+      askedEarly: false,
+    });
   if (role === 'pre-candidate')
     return new MutablePreCandidate(server, { preVotesGranted: preVotes, preVotesRefused: [] });
   const leader = asLeader(follower, votes, 0);

@@ -80,7 +80,12 @@ function withRole(turn: ServerTurn, common: Follower): Server {
   const granted = projectVotes(turn);
   const refused = (readServers(turn.get('answered')) ?? []).filter((id) => !granted.includes(id));
   if (role === 'candidate')
-    return new MutableCandidate(common, { votesGranted: granted, votesRefused: refused, byTransfer: false });
+    return new MutableCandidate(common, {
+      votesGranted: granted,
+      votesRefused: refused,
+      byTransfer: false,
+      askedEarly: false,
+    });
 
   const asker = new MutablePreCandidate(common, { preVotesGranted: granted, preVotesRefused: refused });
   if (turn.task.input.type === 'TimerFired' && turn.changedAt.has('votes')) asker.heardLeaderUs = null;
