@@ -1,6 +1,6 @@
 import { at } from '#base/assert.ts';
-import { followClockJump } from '#raft/extensions/clock-jump.ts';
-import { followSwitches } from '#raft/extensions/switch-change.ts';
+import { adjustForClockJump } from '#raft/extensions/clock-jump.ts';
+import { adjustForSwitchChange } from '#raft/extensions/switch-change.ts';
 import { extractDurableState } from '#raft/server.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import { createServerBehaviour } from '../broken-rules/behaviour.ts';
@@ -228,10 +228,10 @@ function adaptMember(spec: ClusterSpec, before: ClusterHost, after: ClusterHost,
   const config = getServerRaftConfig(spec, address, false, after.switches);
   const localUs = readClockAt(after.clock, nowUs);
   const jumpUs = localUs - readClockAt(before.clock, nowUs);
-  if (jumpUs !== 0) return { ...state, raft: followClockJump(state.raft, jumpUs, config) };
+  if (jumpUs !== 0) return { ...state, raft: adjustForClockJump(state.raft, jumpUs, config) };
 
   const configBefore = getServerRaftConfig(spec, address, false, before.switches);
-  const raft = followSwitches(state.raft, configBefore, config, localUs);
+  const raft = adjustForSwitchChange(state.raft, configBefore, config, localUs);
   return raft === state.raft ? state : { ...state, raft };
 }
 

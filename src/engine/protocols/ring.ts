@@ -128,7 +128,7 @@ class RingTurn extends ProcessTurn<RingValues> {
     }
   }
 
-  /** Only its starter takes a list off the ring, so a list that skipped a crashed starter would circulate forever. */
+  /** A ring message stops only at the server that started it, so it would circulate forever if that server crashed. */
   private replaceStarter(kind: string, list: readonly Address[], starter: Address): void {
     if (kind === 'COORDINATOR') return this.note('stopsResult', { skipped: starter });
 

@@ -58,7 +58,7 @@ export interface StepRecord<State, Disk, Message, Order> {
   address: Address | null;
   before: Host<State, Disk, Message> | null;
   after: Host<State, Disk, Message> | null;
-  /** The host as it was before each write that completed within this step, because its disk takes no time. */
+  /** With an instant disk, writes complete within the step. These are the host's states before each of them. */
   readonly midway: Host<State, Disk, Message>[];
   /** The message delivered or lost in this step. */
   envelope: Envelope<Message> | null;

@@ -1,6 +1,6 @@
 import type { ServerId } from '../configuration.ts';
 import { remembersLeader } from '../extensions/contact.ts';
-import { restoreVoteIfCaughtUp, sendPastDisk, supersededFrom } from '../extensions/disk.ts';
+import { restoreVoteIfCaughtUp, sendWithoutDiskWait, supersededFrom } from '../extensions/disk.ts';
 import { replaceLog } from '../extensions/latest-configuration.ts';
 import { type EntryRange, entriesOf, type Log } from '../log.ts';
 import type { AppendEntriesRequest, ConflictHint, InstallSnapshotRequest } from '../messages.ts';
@@ -39,7 +39,7 @@ export function sendAppendEntries(
   } as const;
 
   const { parallelLeaderWrite, heartbeatsPassDisk } = turn.config;
-  if (parallelLeaderWrite || (heartbeatsPassDisk && isHeartbeat)) sendPastDisk(turn, leader, follower, request);
+  if (parallelLeaderWrite || (heartbeatsPassDisk && isHeartbeat)) sendWithoutDiskWait(turn, leader, follower, request);
   else send(turn, follower, request);
 }
 

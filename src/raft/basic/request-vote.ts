@@ -1,6 +1,6 @@
 import type { ServerId } from '../configuration.ts';
 import { ignoresCandidate } from '../extensions/contact.ts';
-import { asksWhileWriting, withholdsVote } from '../extensions/disk.ts';
+import { requestsVotesDuringWrite, withholdsVote } from '../extensions/disk.ts';
 import type { PreVoteRequest, RequestVoteRequest } from '../messages.ts';
 import type { VoteValues } from '../rules/basic.ts';
 import { type Candidate, peersOf, type Server } from '../server.ts';
@@ -27,7 +27,7 @@ export function requestVotes(turn: Turn, candidate: Candidate): void {
   for (const peer of peersOf({ id: candidate.id, configuration })) {
     const answered = candidate.votesGranted.includes(peer) || candidate.votesRefused.includes(peer);
     if (answered) continue;
-    if (asksWhileWriting(turn, candidate)) sendEarly(turn, peer, request, 'afterEarlierWrites');
+    if (requestsVotesDuringWrite(turn, candidate)) sendEarly(turn, peer, request, 'afterEarlierWrites');
     else send(turn, peer, request);
   }
 }

@@ -7,7 +7,7 @@ import type { CatchUp } from './state.ts';
  * Returns the server after its clock has jumped. Timeouts measure elapsed time, so the readings at which they began move
  * with the clock. A lease ends at a fixed reading instead, which makes a jump unsafe for it (§6.4.1).
  */
-export function followClockJump(server: Server, jumpUs: number, config: RaftConfig): Server {
+export function adjustForClockJump(server: Server, jumpUs: number, config: RaftConfig): Server {
   const next = cloneServer(server);
   if (next.heardLeaderUs !== null) next.heardLeaderUs += jumpUs;
   if (next.role !== 'leader') return next;

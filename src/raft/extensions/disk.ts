@@ -45,7 +45,7 @@ export function entriesDurable(turn: Turn, write: WriteCompleted): void {
  * must not: after a crash the target could follow the old leader again and let it resume its lease, while a request
  * that overrides stickiness is still on its way.
  */
-export function asksWhileWriting({ config }: Turn, { byTransfer }: Candidate): boolean {
+export function requestsVotesDuringWrite({ config }: Turn, { byTransfer }: Candidate): boolean {
   return config.overlapVoteWrite && !(byTransfer && keepsLease(config));
 }
 
@@ -69,7 +69,7 @@ export function entriesToResend({ log, nextIndex, awaiting, durableIndex }: Lead
  * Sends a request without waiting for the leader's disk, provided that its vote for itself is durable. A leader that
  * forgot that vote could lead the same term again, with another log.
  */
-export function sendPastDisk(turn: Turn, leader: Leader, follower: ServerId, request: Message): void {
+export function sendWithoutDiskWait(turn: Turn, leader: Leader, follower: ServerId, request: Message): void {
   if (leader.votesGranted.includes(leader.id)) sendEarly(turn, follower, request, 'atOnce');
   else send(turn, follower, request);
 }

@@ -6,7 +6,7 @@ import type { InstallSnapshotRequest } from '../messages.ts';
 import type { Decision } from '../rules.ts';
 import type { Leader } from '../server.ts';
 import { decideBy, note, replaceByCopy, send, type Turn } from '../turn.ts';
-import { sendPastDisk } from './disk.ts';
+import { sendWithoutDiskWait } from './disk.ts';
 import { flowOf, type SnapshotData, type SnapshotTransfer } from './state.ts';
 
 /** Snapshots (chapter 5): a server takes one, discards what it covers, and as a leader sends it to followers. */
@@ -121,7 +121,7 @@ export function sendChunk(
     data: { data, offset, count },
     done: count === left,
   };
-  if (isHeartbeat && heartbeatsPassDisk) sendPastDisk(turn, leader, follower, request);
+  if (isHeartbeat && heartbeatsPassDisk) sendWithoutDiskWait(turn, leader, follower, request);
   else send(turn, follower, request);
 }
 

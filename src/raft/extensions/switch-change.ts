@@ -2,7 +2,7 @@ import { cloneServer, type Server } from '../server.ts';
 import type { RaftConfig } from '../switches.ts';
 
 /** Returns the server after its switches have changed in the middle of a run. */
-export function followSwitches(server: Server, before: RaftConfig, config: RaftConfig, localUs: number): Server {
+export function adjustForSwitchChange(server: Server, before: RaftConfig, config: RaftConfig, localUs: number): Server {
   // The leader may not have remembered any answers so far, so it counts from this moment, as after an election.
   if (server.role === 'leader' && !before.checkQuorum && config.checkQuorum) {
     const leader = cloneServer(server);
@@ -10,7 +10,7 @@ export function followSwitches(server: Server, before: RaftConfig, config: RaftC
     return leader;
   }
 
-  // Vote requests that have left cannot be taken back, so the candidate must still wait for its own vote.
+  // Vote requests may already be in flight, so the candidate must still wait until its own vote is durable.
   const endsOverlap = before.overlapVoteWrite && !config.overlapVoteWrite;
   if (server.role === 'candidate' && endsOverlap && !server.votesGranted.includes(server.id)) {
     const candidate = cloneServer(server);

@@ -49,7 +49,7 @@ export function findOutOfRangeNumbers(scenario: Scenario): readonly OutOfRangeNu
   return found;
 }
 
-/** A timer that restarts itself without a delay stops virtual time, and a message needs a server's address. */
+/** Whether the value would hang the run (a periodic timer with no delay) or crash it (an address of no server). */
 function hangsOrCrashes(scenario: Scenario, name: string, value: number): boolean {
   const servers = serverCount(scenario);
 

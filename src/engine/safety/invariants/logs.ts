@@ -112,7 +112,7 @@ function checkSnapshot(
   );
 }
 
-/** An initial snapshot is known before any server applies its last entry, so the first one that does is compared. */
+/** An initial snapshot exists before any server applies its last entry. Compares it with the first server to do so. */
 function checkAppliedAgainstSnapshots(
   { was, is }: ServerChange,
   { snapshots, applied }: MonitorFacts,

@@ -152,7 +152,7 @@ function findHighestOnMajority(turn: ServerTurn, [others, own]: Arguments): numb
   const highest = quorumIndex(configuration, (voter) =>
     voter === id ? asNumber(own, 'own') : asNumber(readTable(table, toHost(voter)), 'others[…]'),
   );
-  // Some programs use -1 for "nothing yet", which is no index.
+  // Some programs use -1 for "nothing yet". Clamp it to 0, the index of an empty log.
   return Math.max(0, highest);
 }
 
