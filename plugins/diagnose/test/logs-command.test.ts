@@ -26,6 +26,7 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
       errors += text;
     },
     read,
+    identify: () => expect.unreachable(),
     inspect: () => expect.unreachable(),
     async *readChunks(path) {
       // Chunks can end anywhere, including in the middle of a line.

@@ -1,6 +1,7 @@
 import { findClosestName } from '#base/closest-name.ts';
 import { joinLines } from '#base/escape-controls.ts';
-import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '#package/cli/io.ts';
+import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
+import { writeOutput } from '#package/cli/output.ts';
 import { formatUnusedMembers, listUnusedMembers } from '#package/cli/source.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from '#package/cli/subcommand.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
@@ -110,7 +111,16 @@ export const experimentCliCommand: Subcommand = {
     };
 
     if (csv === '-' && out === '-') throw new UsageError('only one of --csv and -o can be -, the standard output');
-    return { file, strict, execute: (io, scenario) => runExperimentCommand(scenario, args, io) };
+    const outputs = [
+      { option: '--csv', path: csv },
+      { option: '-o', path: out },
+    ];
+    return {
+      file,
+      strict,
+      listOutputs: () => outputs,
+      execute: (io, scenario) => runExperimentCommand(scenario, args, io),
+    };
   },
 };
 
@@ -163,8 +173,7 @@ function runExperimentCommand(scenario: Scenario, args: ExperimentArguments, io:
   const saved = comparePreVoteResults(experiment, combinations.value, numbers);
 
   const { csv, out, json } = args;
-  if (csv !== null && !writeOutputFile(formatResultsAsCsv(experiment, combinations.value, numbers), csv, io))
-    return ExitCode.badInput;
+  if (csv !== null) writeOutput('--csv', csv, formatResultsAsCsv(experiment, combinations.value, numbers), io);
   const isAsPublished = figure !== null && args.vary === null && args.measure === null;
   const published = isAsPublished ? figure.published : undefined;
   const plot = (): string =>
@@ -172,7 +181,7 @@ function runExperimentCommand(scenario: Scenario, args: ExperimentArguments, io:
       layOutLinePlot(buildExperimentPlot({ experiment, numbers, published, advice }, en), PLOT_SIZE),
       'light',
     );
-  if (out !== null && !writeOutputFile(plot(), out, io)) return ExitCode.badInput;
+  if (out !== null) writeOutput('-o', out, plot(), io);
 
   const head = [
     ...(saved === null ? [] : [...describePreVoteComparison(saved, en), '']),

@@ -75,3 +75,8 @@ test('lists the available networks and figures', async () => {
   expect(errors).toContain('there is no network "moon": expected network:oneDataCentre, network:threeZones');
   expect(exit).toBe(2);
 });
+
+test.each(['--csv', '-o'])('%s does not overwrite the scenario', async (option) => {
+  const { exit, errors } = await runCliInMemory(`experiment cluster.json ${option} ./cluster.json`, CLUSTER);
+  expect([exit, errors]).toEqual([2, expect.stringContaining(`${option}: "./cluster.json" is an input`)]);
+});

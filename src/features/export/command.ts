@@ -1,7 +1,8 @@
 import { formatFixedMs } from '#base/time.ts';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
-import { type CliIo, ExitCode, extendWithProgress, printDiagnostics, writeOutputFile } from '#package/cli/io.ts';
+import { type CliIo, ExitCode, extendWithProgress, printDiagnostics } from '#package/cli/io.ts';
 import { chooseMoment, type RunLimit } from '#package/cli/link-argument.ts';
+import { writeOutput } from '#package/cli/output.ts';
 import { findScriptLimit } from '#package/cli/script.ts';
 import {
   getFileArgument,
@@ -76,6 +77,7 @@ export const pictureCliCommand: Subcommand = {
     return {
       file,
       strict: values.strict === true,
+      listOutputs: () => [{ option: '-o', path: args.out }],
       linkParts: (['moment', 'language', 'theme'] as const).filter((part) => usesLink[part]),
       execute: (io, scenario, link) => {
         const tag = values.language ?? link?.view.language ?? 'en';
@@ -120,7 +122,8 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     args.fromUs ?? (view === 'story' && format !== 'mmd' && format !== 'md' ? 0 : getSpanStartUs(atUs)),
     getScriptTexts(language),
   );
-  return writeOutputFile(FIGURE_EXPORTERS[format](subject, { view, theme }), out, io) ? ExitCode.ok : ExitCode.badInput;
+  writeOutput('-o', out, FIGURE_EXPORTERS[format](subject, { view, theme }), io);
+  return ExitCode.ok;
 }
 
 /** What an exported picture shows, its style, and where it is written. */

@@ -7,13 +7,14 @@ import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
 import { messages as labMessages } from '#features/build-raft/texts/en/index.ts';
 import { englishTexts } from '#features/find-run/texts/english.ts';
 import { CHECK_OPTIONS, checkSubcommand, MISSING_SEEDS, parseDueStep } from '#package/cli/check-command.ts';
-import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '#package/cli/io.ts';
+import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
 import { isLink } from '#package/cli/link-argument.ts';
+import { checkOutputs, writeOutput } from '#package/cli/output.ts';
 import { describeReadError } from '#package/cli/source.ts';
 import { parseArguments, type Subcommand, UsageError } from '#package/cli/subcommand.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { formatGradeBook } from './describe/grade-book.ts';
+import { formatGradeBook, isGradeBook } from './describe/grade-book.ts';
 import { describeInputProblem, listInputNotes } from './describe/input.ts';
 import { createRowBuilder, type GradeRow, type GradingOptions } from './describe/rows.ts';
 import { listAttempts, type OpenedSubmission, openSubmissions } from './model/attempts.ts';
@@ -53,8 +54,6 @@ export const checkClassSubcommand: Subcommand = {
     if (values['no-faults'] === true || values.out !== undefined)
       note('--no-faults and --out are not used without --seeds');
     if (json && csv === '-') throw new UsageError('--csv cannot be -, the standard output, together with --json');
-    if (csv !== null && positionals.includes(csv))
-      throw new UsageError(`--csv: "${csv}" is an input; choose another name`);
 
     const dueStep = parseDueStep(values.step);
     if (dueStep !== null && dueStep > LAST_STEP)
@@ -76,10 +75,14 @@ async function checkClass(paths: readonly string[], options: ClassOptions, io: C
     return ExitCode.badInput;
   };
 
-  const files = listInputFiles(paths, io);
-  if (!files.ok) return refuse(files.error, MISSING_SEEDS);
+  const listed = listInputFiles(paths, io);
+  if (!listed.ok) return refuse(listed.error, MISSING_SEEDS);
 
-  const read = await runToCompletionAsync(readSubmissions(files.value));
+  const files = listed.value.filter((file) => !isEarlierOutput(file, csv, io));
+  const inputPaths = files.map(({ path }) => path);
+  checkOutputs([{ option: '--csv', path: csv }], inputPaths, io);
+
+  const read = await runToCompletionAsync(readSubmissions(files));
   if (!read.ok) return refuse(describeInputProblem(read.error, texts));
 
   await interpreterPort.load();
@@ -110,8 +113,18 @@ async function checkClass(paths: readonly string[], options: ClassOptions, io: C
   const report = { step: options.dueStep, solved, rows: rows.map(rowToJson), skipped: read.value.skipped, notes };
   printResult(json ? JSON.stringify(report, null, 2) : texts.grading.summary(solvedCount, rows.length), [csv], io);
 
-  if (csv !== null && !writeOutputFile(formatGradeBook(rows, ',', texts), csv, io, '--csv')) return ExitCode.badInput;
+  if (csv !== null) writeOutput('--csv', csv, formatGradeBook(rows, ',', texts), io);
   return solved ? ExitCode.ok : ExitCode.unsolved;
+}
+
+/** Whether a file in an input folder is the target of `--csv`, and holds the grades of an earlier run. */
+function isEarlierOutput({ path, isNested }: InputFile, csv: string | null, io: CliIo): boolean {
+  try {
+    const isTarget = isNested && csv !== null && io.identify(path) !== null && io.identify(path) === io.identify(csv);
+    return isTarget && isGradeBook(new TextDecoder().decode(io.read(path, GRADING_LIMITS.totalBytes)), texts);
+  } catch {
+    return false;
+  }
 }
 
 /** Whoever checks a single scenario without a program has probably forgotten `--seeds`. */

@@ -16,6 +16,7 @@ import { type CodeFailure, formatCodeFailure, listCodeFailures } from './code-fa
 import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
 import { isLink, type LinkArgument, TASK_LINK_PARTS } from './link-argument.ts';
+import { type OutputTarget, writeOutput } from './output.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from './subcommand.ts';
 import { formatViolation } from './violations.ts';
 
@@ -57,7 +58,8 @@ export const checkSubcommand: Subcommand = {
       if (dueStep !== null) note('--step is not used with --seeds');
 
       const args = { ...parseSeeds(values.seeds), faults: !noFaults, out, json };
-      return { file, strict, codeFile, execute: (io, scenario) => executeCheck(scenario, args, io) };
+      const listOutputs = (io: CliIo): OutputTarget[] => listReplacedCounterexamples(args, io);
+      return { file, strict, codeFile, listOutputs, execute: (io, scenario) => executeCheck(scenario, args, io) };
     }
 
     if (noFaults || out !== null) note('--no-faults and --out are not used without --seeds');
@@ -142,7 +144,7 @@ function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): Exit
     if (outcome.violations.length === 0 && outcome.healing.ok && outcome.codeFailure === undefined) continue;
     failures.push(outcome);
     if (!args.json) io.out(`${failureText(outcome, scenario)}\n`);
-    if (args.out !== null && !saveCounterexample(scenario, outcome, args.out, io)) return ExitCode.badInput;
+    if (args.out !== null) saveCounterexample(scenario, outcome, args.out, io);
   }
 
   const unsafe = failures.filter((outcome) => outcome.violations.length > 0).length;
@@ -242,17 +244,24 @@ function buildJsonReport(args: CheckArguments, total: number, failures: readonly
 }
 
 /** Saves a failed seed as a scenario with its faults as actions, so that it can be opened in the page. */
-function saveCounterexample(scenario: Scenario, outcome: SeedOutcome, folder: string, io: CliIo): boolean {
+function saveCounterexample(scenario: Scenario, outcome: SeedOutcome, folder: string, io: CliIo): void {
   const { seed, faults } = outcome;
   const actions = [...(scenario.actions ?? []), ...faults.map(scheduledActionToJson)];
-  const path = `${folder}/seed-${seed}.json`;
+  writeOutput('--out', `${folder}/seed-${seed}.json`, formatScenario({ ...scenario, seed, actions }), io);
+}
+
+/** Lists the existing files that `saveCounterexample` could replace. A range of seeds can be too long to enumerate. */
+function listReplacedCounterexamples({ out, firstSeed, lastSeed }: CheckArguments, io: CliIo): OutputTarget[] {
+  const isInRange = (name: string): boolean => {
+    const seed = Number(/^seed-(\d+)\.json$/i.exec(name)?.[1]);
+    return seed >= firstSeed && seed <= lastSeed;
+  };
+
   try {
-    const sink = io.open(path);
-    sink.write(formatScenario({ ...scenario, seed, actions }));
-    sink.close();
-    return true;
+    const names = out === null ? [] : (io.inspect(out).names ?? []);
+    return names.filter(isInRange).map((name) => ({ option: '--out', path: `${out}/${name}` }));
   } catch {
-    printDiagnostics([`--out: the file ${path} cannot be written; expected a folder that exists`], io);
-    return false;
+    // A missing folder is an error only if a seed fails.
+    return [];
   }
 }

@@ -5,6 +5,7 @@ import { checkSubcommand } from './check-command.ts';
 import { applyCodeOption } from './code-option.ts';
 import { type CliIo, ExitCode, printDiagnostics, type ServePageOptions } from './io.ts';
 import { isLink, loadLinkArgument, type TaskLoader } from './link-argument.ts';
+import { checkOutputs, OutputError } from './output.ts';
 import { runSubcommand } from './run-command.ts';
 import { loadScenarioArgument } from './source.ts';
 import { storySubcommand } from './story-command.ts';
@@ -88,10 +89,26 @@ export async function runCommandLine(
   }
   printDiagnostics(notes, io, 'note');
 
-  const invocation = read.value;
+  try {
+    return await executeInvocation(read.value, subcommands, taskLoaders, io);
+  } catch (error) {
+    if (!(error instanceof OutputError)) throw error;
+    printDiagnostics([error.message], io);
+    return ExitCode.badInput;
+  }
+}
+
+async function executeInvocation(
+  invocation: CliInvocation,
+  subcommands: readonly Subcommand[],
+  taskLoaders: readonly TaskLoader[],
+  io: CliIo,
+): Promise<ExitCode> {
   if (invocation.file === null) return invocation.execute(io);
 
-  const { file, strict, codeFile, linkParts = [], onInvalidScript, execute } = invocation;
+  const { file, strict, codeFile, linkParts = [], listOutputs, onInvalidScript, execute } = invocation;
+  checkOutputs(listOutputs?.(io) ?? [], codeFile === undefined ? [file] : [file, codeFile], io);
+
   const builtIn = Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios)));
   const argument = await (isLink(file)
     ? loadLinkArgument(file, linkParts, io, taskLoaders)

@@ -23,7 +23,9 @@ export interface CliIo {
   inspect(path: string): { readonly size: number; readonly names: readonly string[] | null };
   /** Streams a file, or standard input for `-`, in chunks. Gzip data is decompressed. */
   readChunks(path: string): AsyncIterable<Uint8Array>;
-  /** Opens a file for writing. */
+  /** Returns a key that all names of a file share, even before it exists. Null for a folder, a pipe or a device. */
+  identify(path: string): string | null;
+  /** Opens a file for `output.ts`. An existing regular file stays as it is until the sink is closed. */
   open(path: string): OutputSink;
   /**
    * Runs a subcommand's `runInWorker` in a worker thread. The task and updates are plain data. Absent without threads.
@@ -85,21 +87,4 @@ export function printResult(text: string, saved: readonly (string | null)[], io:
 export function printDiagnostics(lines: readonly string[], io: CliIo, label?: 'warning' | 'note'): void {
   if (lines.length > 0)
     io.err(`${joinLines(label === undefined ? lines : lines.map((line) => `${label}: ${line}`))}\n`);
-}
-
-/** Writes the output of `-o`, where `-` means standard output. On failure, prints an error and returns false. */
-export function writeOutputFile(text: string, path: string, io: CliIo, option = '-o'): boolean {
-  if (path === '-') {
-    io.out(text);
-    return true;
-  }
-  try {
-    const sink = io.open(path);
-    sink.write(text);
-    sink.close();
-    return true;
-  } catch {
-    printDiagnostics([`${option}: the file ${path} cannot be written; expected a path in a folder that exists`], io);
-    return false;
-  }
 }

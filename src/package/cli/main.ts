@@ -2,13 +2,14 @@ import {
   closeSync,
   createReadStream,
   existsSync,
+  fstatSync,
   lstatSync,
   openSync,
   readdirSync,
   readFileSync,
   readSync,
   statSync,
-  writeSync,
+  writeFileSync,
 } from 'node:fs';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -18,31 +19,11 @@ import { createGunzip } from 'node:zlib';
 import { FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS } from '#features/commands.ts';
 import { providePackagePorts } from '../ports.ts';
 import { listSubcommands, runCommandLine } from './command.ts';
-import { type CliIo, MAX_FILE_BYTES, type OutputSink } from './io.ts';
+import { type CliIo, ExitCode, MAX_FILE_BYTES } from './io.ts';
+import { describeWriteError } from './output.ts';
+import { identifyFile, openOutputFile } from './output-file.ts';
 import { servePage } from './page.ts';
 import { createTerminal } from './terminal.ts';
-
-/** Output is buffered up to this length before it is written to disk. */
-const WRITE_BUFFER_SIZE = 65_536;
-
-function openFile(path: string): OutputSink {
-  const file = openSync(path, 'w');
-  let buffer = '';
-  const flush = (): void => {
-    if (buffer !== '') writeSync(file, buffer);
-    buffer = '';
-  };
-  return {
-    write: (text) => {
-      buffer += text;
-      if (buffer.length >= WRITE_BUFFER_SIZE) flush();
-    },
-    close: () => {
-      flush();
-      closeSync(file);
-    },
-  };
-}
 
 /** Pipes and devices report no size, so the limit is also enforced while reading. */
 function readSmallFile(path: string, maxBytes = MAX_FILE_BYTES): Uint8Array {
@@ -116,26 +97,39 @@ const spawnWorker: NonNullable<CliIo['spawnWorker']> = (verb, task, onUpdate) =>
   return { stop: () => void worker.off('message', onUpdate).terminate() };
 };
 
-const terminal = createTerminal(process.stdout, process.stderr, () => performance.now());
+/** `sim -- run FILE --trace - | head` closes the pipe early, which is not an error. */
+function exitOnStdoutError(error: NodeJS.ErrnoException): never {
+  if (error.code === 'EPIPE') process.exit();
+  process.stderr.write(`standard output cannot be written: ${describeWriteError(error)}\n`);
+  process.exit(ExitCode.badInput);
+}
+
+/** If standard output is redirected to a file, `process.stdout` ignores a partial write. */
+function writeRedirectedStdout(text: string): void {
+  try {
+    writeFileSync(1, text);
+  } catch (error) {
+    exitOnStdoutError(error as NodeJS.ErrnoException);
+  }
+}
+
+process.stdout.on('error', exitOnStdoutError);
+const stdout = fstatSync(1).isFile() ? { write: writeRedirectedStdout } : process.stdout;
+const terminal = createTerminal(stdout, process.stderr, () => performance.now());
 
 const io: CliIo = {
   ...terminal,
   read: readSmallFile,
   inspect: inspectPath,
   readChunks: readPartsWithProgress,
-  open: openFile,
+  identify: identifyFile,
+  open: openOutputFile,
   spawnWorker,
   ...(existsSync(`${pageFolder}/index.html`) && {
     pageFolder,
     showPage: (args, target) => servePage(pageFolder, args, target, io),
   }),
 };
-
-// `sim -- run FILE --trace - | head` closes the pipe early, which is not an error.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE') throw error;
-  process.exit();
-});
 
 providePackagePorts();
 

@@ -5,7 +5,8 @@ import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { en as texts } from '#texts/en/index.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
-import { type CliIo, type OutputSink, printDiagnostics } from './io.ts';
+import type { CliIo, OutputSink } from './io.ts';
+import { openOutput } from './output.ts';
 
 /** Writes each step of a run to an output. */
 export interface StepRecorder {
@@ -13,15 +14,10 @@ export interface StepRecorder {
   close(): void;
 }
 
-/** Opens the trace and ShiViz outputs. On failure, prints an error and returns null. */
-export function openRecorders(trace: string | null, shiviz: string | null, io: CliIo): readonly StepRecorder[] | null {
+export function openRecorders(trace: string | null, shiviz: string | null, io: CliIo): readonly StepRecorder[] {
   const recorders: StepRecorder[] = [];
-  for (const [option, path] of [['--trace', trace] as const, ['--shiviz', shiviz] as const]) {
-    if (path === null) continue;
-    const sink = openSink(option, path, io);
-    if (sink === null) return null;
-    recorders.push(option === '--trace' ? new TraceWriter(sink) : new ShivizWriter(sink));
-  }
+  if (trace !== null) recorders.push(new TraceWriter(openOutput('--trace', trace, io)));
+  if (shiviz !== null) recorders.push(new ShivizWriter(openOutput('--shiviz', shiviz, io)));
   return recorders;
 }
 
@@ -38,16 +34,6 @@ class TraceWriter implements StepRecorder {
 
   close(): void {
     this.sink.close();
-  }
-}
-
-function openSink(option: string, path: string, io: CliIo): OutputSink | null {
-  if (path === '-') return { write: (text) => io.out(text), close: () => undefined };
-  try {
-    return io.open(path);
-  } catch {
-    printDiagnostics([`${option}: the file ${path} cannot be written`], io);
-    return null;
   }
 }
 

@@ -101,6 +101,10 @@ export const runSubcommand: Subcommand = {
       file,
       strict,
       codeFile: values.code,
+      listOutputs: () => [
+        { option: '--trace', path: trace },
+        { option: '--shiviz', path: shiviz },
+      ],
       linkParts: hasLimit ? [] : ['moment'],
       onInvalidScript: printsAllVerdicts ? printOtherVerdicts : undefined,
       execute: (io, scenario, link) => {
@@ -121,7 +125,6 @@ export const runSubcommand: Subcommand = {
 function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
   const recorders = openRecorders(args.trace, args.shiviz, io);
-  if (recorders === null) return ExitCode.badInput;
 
   const run = openClusterRun(spec, null, recorders.length > 0 || canFailAtRunTime(spec));
   const codeFailures = listCodeFailures(spec, run);

@@ -3,6 +3,7 @@ import { msToUs, parseDurationMs } from '#base/time.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { CliIo, ExitCode } from './io.ts';
 import type { LinkArgument, LinkPart } from './link-argument.ts';
+import type { OutputTarget } from './output.ts';
 
 /** A subcommand of the command line, such as `run` in `raftlight run FILE`. */
 export interface Subcommand {
@@ -35,6 +36,8 @@ export type CliInvocation =
       readonly strict: boolean;
       /** The value of `--code`: the path of a program that becomes the scenario's code. */
       readonly codeFile?: string | undefined;
+      /** The files that it may write. They are checked against `file` and `codeFile` before any work. */
+      readonly listOutputs?: (io: CliIo) => readonly OutputTarget[];
       /** The parts of a link that this command line uses besides its scenario. The user is told about the others. */
       readonly linkParts?: readonly LinkPart[] | 'all';
       /** Called with the text of a script that has mistakes, before they are reported. */

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { FEATURE_CLI_COMMANDS, FEATURE_TASK_LOADERS } from '#features/commands.ts';
 import { runCommandLine } from '#package/cli/command.ts';
 import type { CliIo } from '#package/cli/io.ts';
@@ -39,6 +40,10 @@ class MemoryIo implements CliIo {
 
   async *readChunks(path: string): AsyncIterable<Uint8Array> {
     yield await Promise.resolve(this.read(path));
+  }
+
+  identify(path: string) {
+    return posix.normalize(path);
   }
 
   open(path: string) {

@@ -16,6 +16,7 @@ export async function runLogsCommand(files: Readonly<Record<string, string | Uin
       out,
       err: out,
       read: never,
+      identify: never,
       inspect: never,
       open: never,
       readChunks: (path) => streamInChunks(files[path] ?? never()),

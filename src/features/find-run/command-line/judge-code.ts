@@ -58,7 +58,7 @@ export async function runJudgeCodeCommand(
     printDiagnostics([`${words.noVerdict}. ${words.declare(missingName)}`], io);
     return ExitCode.badInput;
   }
-  if (!saveFoundRun(finding?.scenario ?? deviations[0]?.scenario, out, io)) return ExitCode.badInput;
+  saveFoundRun(finding?.scenario ?? deviations[0]?.scenario, out, io);
 
   await deviationNotesPort.load();
   const text = formatJudgement(judgement);

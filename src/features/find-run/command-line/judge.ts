@@ -3,7 +3,8 @@ import { omit } from '#base/omit.ts';
 import { runToCompletion, type Work } from '#base/work.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
-import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '#package/cli/io.ts';
+import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
+import { writeOutput } from '#package/cli/output.ts';
 import { formatUnusedMembers, listUnusedMembers } from '#package/cli/source.ts';
 import { formatScenario } from '#scenario/format.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -63,7 +64,7 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
 
   const { verdict } = result;
   const found = 'step' in verdict ? verdict : null;
-  if (!saveFoundRun(found?.scenario, out, io)) return ExitCode.badInput;
+  saveFoundRun(found?.scenario, out, io);
 
   const timed = [...describeVerdict(result, options), ...formatTimedRun(verdict)];
   const script = violation === undefined ? runToCompletion(writeVerdictScript(verdict)) : null;
@@ -86,13 +87,11 @@ export function runJudgeCommand(scenario: Scenario, options: JudgeOptions, io: C
   return found === null ? ExitCode.ok : ExitCode.unsafe;
 }
 
-/** Writes the file of `-o`, if one is asked for. Returns false if that fails. */
-export function saveFoundRun(found: Scenario | undefined, out: string | null, io: CliIo): boolean {
-  if (out === null) return true;
-  if (found !== undefined) return writeOutputFile(formatScenario(found), out, io);
-
-  printDiagnostics([`no run was found, so -o ${out} is not written`], io, 'note');
-  return true;
+/** Writes the file of `-o`, if one is asked for. */
+export function saveFoundRun(found: Scenario | undefined, out: string | null, io: CliIo): void {
+  if (out === null) return;
+  if (found === undefined) printDiagnostics([`no run was found, so -o ${out} is not written`], io, 'note');
+  else writeOutput('-o', out, formatScenario(found), io);
 }
 
 /** Returns the members that a verdict adds to the JSON report. A stored script appears there as `script`. */

@@ -140,6 +140,7 @@ export const searchCliCommand: Subcommand = {
       file,
       strict,
       codeFile: values.code,
+      listOutputs: () => [{ option: '-o', path: out }],
       linkParts,
       execute: (io, scenario, link) => {
         const subject = getCodeSubject(scenario);
@@ -306,7 +307,7 @@ function printOutcome(
   const best = searched ?? ownRun;
   const found = best && formatFoundRun(task, best, goal, searched !== null);
 
-  if (!saveFoundRun(found?.scenario, out, io)) return ExitCode.badInput;
+  saveFoundRun(found?.scenario, out, io);
 
   const text = found === null ? joinLines(describeNothingFound(task, goal, reports)) : runText(found);
   const { unused, reason } = findUnusedMembers(scenario, task);

@@ -15,18 +15,10 @@ interface InputCell {
  * comma or a semicolon, so that the same spreadsheet opens both.
  */
 export function formatGradeBook(rows: readonly GradeRow[], usualSeparator: CsvSeparator, texts: GradingTexts): string {
-  const { columns } = texts.grading;
   const inputs = rows.map(({ submission }) => listInputCells(submission, texts));
   const headings = new Map(inputs.flat().map(({ key, heading }) => [key, heading]));
 
-  const header = [
-    ...headings.values(),
-    columns.task,
-    columns.score,
-    columns.maxScore,
-    columns.failure,
-    columns.warnings,
-  ];
+  const header = [...headings.values(), ...listResultHeadings(texts)];
   const body = rows.map(({ task, score, maxScore, failure, warnings }, index) => {
     const values = new Map(inputs[index]?.map(({ key, value }) => [key, value]));
     const kept = [...headings.keys()].map((key) => values.get(key) ?? '');
@@ -37,6 +29,15 @@ export function formatGradeBook(rows: readonly GradeRow[], usualSeparator: CsvSe
   const listSeparator = rows[0]?.submission.row?.separator;
   const separator = listSeparator === ',' || listSeparator === ';' ? listSeparator : usualSeparator;
   return formatCsv([header, ...body], separator);
+}
+
+/** Whether `formatGradeBook` has written this text. */
+export function isGradeBook(text: string, texts: GradingTexts): boolean {
+  return [',', ';'].some((separator) => text.includes(`${listResultHeadings(texts).join(separator)}\r\n`));
+}
+
+function listResultHeadings({ grading: { columns } }: GradingTexts): string[] {
+  return [columns.task, columns.score, columns.maxScore, columns.failure, columns.warnings];
 }
 
 function listInputCells({ row, name, file }: OpenedSubmission, { grading }: GradingTexts): InputCell[] {
