@@ -5,7 +5,7 @@ import { findStableLeader, listRepairActions, RECOVERY_LIMIT_IN_TIMEOUTS } from 
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { CLIENT_ADDRESS_BASE, type WriteLatency } from '#engine/simulation/types.ts';
 import type { Operation } from '#raft/command.ts';
-import { membersOf } from '#raft/configuration.ts';
+import { membersOf, type ServerId } from '#raft/configuration.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { isBetweenDistinctHosts } from './links.ts';
 import { listServerIds } from './move.ts';
@@ -13,6 +13,8 @@ import { listServerIds } from './move.ts';
 const CLIENT = CLIENT_ADDRESS_BASE + 1;
 /** More waiting commands would overload the cluster with their retries. */
 const MAX_WAITING_COMMANDS = 8;
+/** Behind a longer queue of writes, every reply could come after the client has given up. */
+const MAX_PENDING_WRITES = 8;
 const FIRST_WRITE: Operation = { kind: 'delete', key: 'x' };
 
 interface Goal {
@@ -85,8 +87,7 @@ function pursue(checked: CheckedRun, { operation, gapUs, isReached }: Goal): boo
 
   for (let untilUs = run.nowUs + gapUs; untilUs < deadlineUs; untilUs += gapUs) {
     const leader = findStableLeader(run);
-    const { pending, queued } = getClient(run);
-    if (leader !== null && [...pending, ...queued].length < MAX_WAITING_COMMANDS) {
+    if (leader !== null && !isOverloaded(run, leader.id)) {
       // Without the no-op, a new leader answers reads only after its first write.
       const next = leader.log.lastTerm < leader.currentTerm ? FIRST_WRITE : operation;
       checked.act({ do: 'tell', address: CLIENT, order: { operation: next, server: leader.id } });
@@ -96,6 +97,12 @@ function pursue(checked: CheckedRun, { operation, gapUs, isReached }: Goal): boo
     if (isReached()) return true;
   }
   return false;
+}
+
+function isOverloaded(run: ClusterRun, leader: ServerId): boolean {
+  const { pending, queued } = getClient(run);
+  const waitingCommands = [...pending, ...queued].length;
+  return waitingCommands >= MAX_WAITING_COMMANDS || run.host(leader).writes.length >= MAX_PENDING_WRITES;
 }
 
 /** A leader may need one round trip for each entry to find where a log matches, and another to send that entry. */
