@@ -34,7 +34,7 @@ import type { HostNamer } from '#texts/types.ts';
 import { CommitHistory } from '#timeline/commitments.ts';
 import { describeFirstViolation } from './describe/first-violation.ts';
 import { describeWhyNotDetails } from './describe/outlook.ts';
-import { describeExperiment, type ExperimentReport, formatRemedy } from './describe/repairs.ts';
+import { describeExperiment, type ExperimentReport, formatRemedy, listFullRemedies } from './describe/repairs.ts';
 import { describeWhyNotAnswer } from './describe/why-answer.ts';
 import {
   getConditionDisplayState,
@@ -242,11 +242,10 @@ function formatText(finding: WhyNotFinding, listsConditions: boolean, name: Host
   return joinLines(lines.length === 0 ? answer : [...answer, '', ...lines]);
 }
 
-function formatReport({ heading, helping, summary }: ExperimentReport): string[] {
-  const tried = `${summary} (--json lists them)`;
-  return helping.length === 0
-    ? [tried]
-    : [heading, ...helping.map((remedy) => `  ${formatRemedy(remedy, texts)}`), tried];
+function formatReport(report: ExperimentReport): string[] {
+  const tried = `${report.summary} (--json lists them)`;
+  const remedies = listFullRemedies(report).map((label) => `  ${label}`);
+  return remedies.length === 0 ? [tried] : [report.heading, ...remedies, tried];
 }
 
 /** A condition with its text and subconditions, as the page lists it. */

@@ -142,7 +142,7 @@ it('names the voters that an entry needs to commit, and reports when it does com
   );
   const paused = others[2] ?? 0;
   // The button moves from its condition to the list of repairs once the repair has been simulated.
-  const repairs = await within(await answer()).findByRole('list', { name: en.outages.trials.goal });
+  const repairs = await within(await answer()).findByRole('list', { name: en.outages.trials.suggestions });
   await userEvent.click(
     await within(repairs).findByRole('button', {
       name: fillTemplate(en.actions.resume.repair, { server: `S${paused}` }),

@@ -88,7 +88,7 @@ describe('why there is no leader', () => {
       },
     ],
     [
-      patternOf(en.outages.causes.brokenRules, { labels: `“${en.brokenRules.candidateWaits}”` }),
+      patternOf(en.outages.repairs.brokenRule, { label: `“${en.brokenRules.candidateWaits}”` }),
       { broken: ['candidateWaits'], timers: { scriptMs: { S1: [99], S2: [99], S3: [99] } } },
     ],
   ])('names cause %$', async (cause, scenario) => {

@@ -58,8 +58,9 @@ it('does not blame partitions before the first one', () => {
   expect(answer).not.toMatch(/cuts and restores|split the network/);
 });
 
-it('says that a setting explains how a request ends, and not why it waits', () => {
-  expect(tellAnswer({ seed: 523_001, steps: 645 }, { kind: 'answer', client: 101, request: 9 })).toContain(
-    'Why the client will get no result: The scenario sets sessionLimit to 1',
-  );
+it('does not blame a setting that helps only in a replay from the start', () => {
+  const answer = tellAnswer({ seed: 523_001, steps: 645 }, { kind: 'answer', client: 101, request: 9 });
+
+  expect(answer).toContain('set sessionLimit to 0 (in a replay from the start)');
+  expect(answer).not.toContain('The scenario sets sessionLimit');
 });

@@ -107,11 +107,6 @@ function describeFactor(factor: PlainFactor, context: WhyNotTextContext): string
       return fill(factors.serverSwitch, { switches: formatSwitches({ [factor.name]: factor.value }, texts) });
     case 'recurring':
       return fill(factors.recurring, { action: describeUserAction(factor.action, name, texts) });
-    case 'pastAction':
-      return fill(factor.atUs === null ? factors.pastAction : factors.pastActionAt, {
-        time: formatDurationMs(factor.atUs ?? 0),
-        actions: quoteActions(factor.actions, context),
-      });
     default:
       return fill(factors[factor.kind]);
   }

@@ -34,10 +34,12 @@ export function describeWhyNotDetails(
   const causes = join(found) === '' ? '' : [...new Set(found)].join(betweenSentences);
   const isExplained = causes !== '' && outlook?.causes.some(({ key }) => key !== 'unexplained') === true;
   const facts = describeFacts(finding, context).filter((sentence) => !causes.includes(sentence));
+  const hasRemedy = outlook?.experiment?.hasFound === true;
+  const unexplained = hasRemedy ? '' : causes;
   return [
     ...violations,
     join([...facts, ...describeStuckFollowers(finding, context)]),
-    isExplained ? fillTemplate(outages.causes[getCauseLabel(outlook)], { causes }) : causes,
+    isExplained ? fillTemplate(outages.causes[getCauseLabel(outlook)], { causes }) : unexplained,
     outlook?.isKnown === true ? join(describeFuture(finding, outlook, context)) : '',
   ].filter((paragraph) => paragraph !== '');
 }

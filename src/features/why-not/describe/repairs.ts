@@ -24,7 +24,7 @@ interface Remedy extends DescribedRepair {
 }
 
 export interface ExperimentReport {
-  /** Introduces `helping`. */
+  /** Introduces the remedies that have no warning. */
   readonly heading: string;
   readonly helping: readonly Remedy[];
   /** What has been tried alone. */
@@ -82,6 +82,11 @@ function describeRemedies({ question, outlook }: WhyNotFinding, context: WhyNotT
     remedies.push({ ...describeSet(set, context), commitsEntry: outcome === 'committed', warning });
   }
   return remedies;
+}
+
+/** Returns the labels that the report's heading is true of. A remedy with a warning does not remove the obstacle. */
+export function listFullRemedies({ helping }: ExperimentReport): string[] {
+  return helping.filter(({ warning }) => warning === null).map(({ text }) => text);
 }
 
 /** Returns a remedy's label, with its warning if it has one. */

@@ -65,8 +65,11 @@ interface OutageCauses {
 
 type PlainFactor = Exclude<
   Factor,
-  { readonly kind: 'cut' | 'partition' | 'nudge' | 'loss' | 'latency' | 'broken' | 'custom' }
+  { readonly kind: 'cut' | 'partition' | 'loss' | 'latency' | 'broken' | 'custom' | WorkaroundKind }
 >;
+
+/** Changing one of these may help, but only because it leads to another run. They are never causes. */
+type WorkaroundKind = 'nudge' | 'switchOff' | 'pastAction' | 'initialMessage';
 
 type TransferTargetState = 'crashed' | 'frozen' | 'hanging' | 'cutOff' | 'running';
 
@@ -75,24 +78,23 @@ interface Evidence {
   readonly view: ClusterView;
   readonly steady: TrialStartState;
   readonly service: ServiceReport;
-  /** False for an outage that ends by itself, of which nothing may be said to happen again and again. */
-  readonly isLasting: boolean;
 }
 
-/** Names every member of the sets that help. */
+/** Names what has helped when it was undone at the moment of the question. A replay shows only remedies. */
 export function listCauses(
   now: TrialStartState,
   steady: TrialStartState,
   service: ServiceReport,
-  { sets, largeSet, onsetUs }: Experiment,
+  { helping }: Experiment,
 ): OutageCause[] {
-  const evidence = { view: new ClusterView(now.spec, now.world), steady, service, isLasting: onsetUs === null };
-  const members = [...new Set([...sets.flatMap((set) => set.members), ...largeSet])];
+  const evidence = { view: new ClusterView(now.spec, now.world), steady, service };
+  const members = [...new Set(helping.flatMap((set) => (set.from === 'now' ? set.members : [])))];
   const factors = members.map(({ factor }) => factor);
   const silenced = members.flatMap(({ factor, actions }) => (factor.kind === 'nudge' ? (actions ?? []) : []));
 
   // What the state alone rules out is the best wording for stopped servers and cuts, and a fact if nothing helps.
-  const isStatic = factors.every(({ kind }) => kind === 'nudge') || factors.some(isAboutAvailability);
+  const helpful = helping.flatMap((set) => set.members.map(({ factor }) => factor));
+  const isStatic = helpful.every(({ kind }) => kind === 'nudge') || helpful.some(isAboutAvailability);
   const stall =
     isStatic && service.sent > 0 && service.failed === service.sent ? findStallCause(now.spec, now.world) : null;
 
@@ -197,6 +199,9 @@ function describeFactor(factor: Factor, evidence: Evidence): OutageCause[] {
     case 'cut':
     case 'partition':
     case 'nudge':
+    case 'switchOff':
+    case 'pastAction':
+    case 'initialMessage':
       return [];
     case 'disk': {
       const { servers, slowestUs } = factor;
@@ -221,11 +226,11 @@ function describeFactor(factor: Factor, evidence: Evidence): OutageCause[] {
     case 'custom':
       return [{ key: 'customRules', rules: [factor.rule] }];
     case 'recurring':
-      return [(evidence.isLasting ? describeRecurring(factor.action, evidence) : null) ?? plain(factor)];
+      return [describeRecurring(factor.action, evidence) ?? plain(factor)];
     case 'load':
       return [describeOverload(evidence) ?? plain(factor)];
     case 'setting':
-      return [...(evidence.isLasting ? describeTiming(factor.name, evidence) : []), plain(factor)];
+      return [...describeTiming(factor.name, evidence), plain(factor)];
     case 'crashed':
     case 'frozen':
     case 'timerFrozen':
@@ -234,9 +239,6 @@ function describeFactor(factor: Factor, evidence: Evidence): OutageCause[] {
     case 'serverSwitch':
     case 'scriptedTimeouts':
     case 'clientTarget':
-    case 'switchOff':
-    case 'pastAction':
-    case 'initialMessage':
     case 'noWrites':
       return [plain(factor)];
     default:

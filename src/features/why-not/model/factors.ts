@@ -79,10 +79,10 @@ interface Factors {
   /** `rule` is null if it is secret. */
   broken: { rule: BrokenRuleName | null };
   custom: { rule: CustomRuleName };
-  /** An action whose effect no other action undoes, such as a wipe. `atUs` is null if an event triggered it. */
-  pastAction: { actions: readonly ClusterAction[]; atUs: number | null };
+  /** An action whose effect no other action undoes, such as a wipe. */
+  pastAction: { actions: readonly ClusterAction[] };
   /** A message that the scenario puts in flight at its start. */
-  initialMessage: { from: ServerId; to: ServerId; term: number };
+  initialMessage: { from: ServerId; to: ServerId };
   /** The clients only read. */
   noWrites: object;
   /** Undoes nothing, but may get the cluster going. */
@@ -488,8 +488,8 @@ export function listPastActions({ spec, world }: TrialStartState): Intervention[
   // One that still repeats is a recurring fault.
   const over = taken.filter(({ place }) => !('atUs' in place) || (place.repeat?.untilUs ?? 0) <= world.nowUs);
   const messages = spec.messages.slice(-MAX_PAST_ACTIONS).map((initial) => {
-    const { from, to, message } = initial;
-    return bySpec({ kind: 'initialMessage', from, to, term: message.term }, (it) => ({
+    const { from, to } = initial;
+    return bySpec({ kind: 'initialMessage', from, to }, (it) => ({
       ...it,
       messages: it.messages.filter((other) => other !== initial),
     }));
@@ -510,9 +510,8 @@ export function listLeftOutActions({ spec }: TrialStartState, untilUs: number): 
 function leaveOut(all: readonly ClusterPlacedAction[]): Intervention[] {
   const groups = groupActions(all, ({ place, action }) => JSON.stringify([place, getActionFamily(action)]));
   return groups.slice(-MAX_PAST_ACTIONS).map((group) => {
-    const [{ place }] = group;
     const actions = group.map(({ action }) => action);
-    return bySpec({ kind: 'pastAction', actions, atUs: 'atUs' in place ? place.atUs : null }, (spec) => ({
+    return bySpec({ kind: 'pastAction', actions }, (spec) => ({
       ...spec,
       actions: spec.actions.filter((placed) => !group.includes(placed)),
     }));
@@ -524,7 +523,7 @@ export function undoLackOfWrites(unitUs: number): Intervention {
   return { factor: { kind: 'noWrites' }, actions: null, apply: (start) => withProbes(start, unitUs) };
 }
 
-/** Where nothing that differs from the defaults is to blame, a default may be. */
+/** Lists the workarounds that are tried if nothing else helps. */
 export function listSwitchesToTurnOn({ spec, world }: TrialStartState): Intervention[] {
   const { serverIds } = new ClusterView(spec, world);
   return FLAG_NAMES.filter((name) => !spec.raft[name] && !ONLY_PERMITTING.includes(name)).map((name) =>

@@ -212,7 +212,7 @@ export class WhyNotForecast {
     yield* this.findOutageCauses(setup, service, unitUs, mayProbe);
   }
 
-  /** Tries to restore the service from now on and, if that names no cause, from before the trouble began. */
+  /** Tries to restore the service from now on and, if that names no cause, looks for remedies in the past. */
   private *findOutageCauses(
     setup: Omit<ExperimentSetup, 'measure'>,
     service: ServiceReport,
@@ -231,8 +231,7 @@ export class WhyNotForecast {
 
     const before = this.experiment;
     const found = yield* this.searchFromOnset(steady, unitUs);
-    if (found !== null) this.causes = listCauses(now, steady, service, found);
-    // A nudge is no cause, but unlike a change of the past, a user can still try it.
+    // A workaround is no cause, but unlike a change of the past, a user can still try it.
     if (found === null || before?.hasFound === true) this.experiment = before;
   }
 

@@ -61,8 +61,8 @@ export interface WhyNotAnswer {
 }
 
 /**
- * Answers a question about one moment of a run. `ConditionLastChangeFinder` finds since when each condition has been
- * unchanged. For a question about a client's request, `applied` says whether a leader has already answered it.
+ * Answers a question about one moment of a run. For a question about a client's request, `applied` says whether a
+ * leader has already answered it.
  */
 export function answerWhyNotQuestion(
   spec: ClusterSpec,

@@ -23,7 +23,7 @@ import { getMessageNoun } from '#texts/describe/phrases.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getActionsLabel } from '../describe/repairs.ts';
-import { ConditionLastChangeFinder } from '../model/condition-history.ts';
+import { findLastChanges } from '../model/condition-history.ts';
 import {
   type ConditionDisplayState,
   getConditionDisplayState,
@@ -47,9 +47,9 @@ interface ConditionListProps {
 export function ConditionList({ answer, outlook, timeline, step }: ConditionListProps) {
   const { whyNot } = useFeatureTexts(getWhyNotTexts);
   const isScripted = useHostNamer().script !== undefined;
-  const since = useSinceSteps(timeline, step, answer);
   const { conditions } = answer;
-  const listed = conditions.flatMap(listWithSubconditions);
+  const listed = useMemo(() => conditions.flatMap(listWithSubconditions), [conditions]);
+  const lastChanges = useWork(useCallback(() => findLastChanges(timeline, step, listed), [timeline, step, listed]));
   const unmet = listed.filter(({ holds }) => !holds);
 
   // Actions that are already offered as repairs are not repeated under the conditions.
@@ -74,7 +74,7 @@ export function ConditionList({ answer, outlook, timeline, step }: ConditionList
             // biome-ignore lint/suspicious/noArrayIndexKey: two conditions of a list can have the same ID
             key={index}
             condition={condition}
-            since={since}
+            lastChanges={lastChanges}
             timeline={timeline}
             isApplicable={isApplicable}
           />
@@ -88,30 +88,21 @@ function listWithSubconditions(condition: WhyNotCondition): WhyNotCondition[] {
   return [condition, ...getVisibleSubconditions(condition).flatMap(listWithSubconditions)];
 }
 
-/** Searches backwards from `step`, in time slices, for when each condition last changed. */
-function useSinceSteps(timeline: Timeline, step: number, answer: WhyNotAnswer): SinceSteps {
-  const finder = useMemo(() => new ConditionLastChangeFinder(timeline, step, answer), [timeline, step, answer]);
-  const search = useCallback(() => finder.search(), [finder]);
-  useWork(search, { renderSliceMs: 0 });
-  return finder;
-}
-
-/** For each condition found so far, the step since which it has had its current value. */
-type SinceSteps = Pick<ConditionLastChangeFinder, 'found' | 'untraced'>;
-
 interface Props {
   readonly condition: WhyNotCondition;
-  readonly since: SinceSteps;
+  /** Null while the search is running. */
+  readonly lastChanges: ReadonlyMap<WhyNotCondition, number> | null;
   readonly timeline: Timeline;
   /** Returns whether a next step should be displayed. Excludes duplicates and steps that will not occur. */
   readonly isApplicable: (next: ConditionRemedy) => boolean;
 }
 
 /** Shows a condition's status and text, since when it has been so, how to satisfy it, and its subconditions. */
-function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
+function ConditionItem({ condition, lastChanges, timeline, isApplicable }: Props) {
   const { holds, parts } = condition;
   const shown = getVisibleSubconditions(condition);
   const state = getConditionDisplayState(condition);
+  const changeStep = lastChanges?.get(condition);
   const next = isOnlyAwaitingMessages(condition) ? (filterUnmetConditions(parts)[0]?.next ?? []) : condition.next;
 
   return (
@@ -119,7 +110,8 @@ function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
       <StatusIcon state={state} />
       <div>
         <p>
-          <Sentence condition={condition} /> <SinceLine condition={condition} since={since} timeline={timeline} />
+          <Sentence condition={condition} />{' '}
+          {changeStep !== undefined && <SinceLink step={changeStep} timeline={timeline} />}
         </p>
         {!holds && <NextSteps steps={next.filter(isApplicable)} />}
         {shown.length > 0 && (
@@ -128,7 +120,7 @@ function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
               <ConditionItem
                 key={getConditionId(part)}
                 condition={part}
-                since={since}
+                lastChanges={lastChanges}
                 timeline={timeline}
                 isApplicable={isApplicable}
               />
@@ -157,21 +149,13 @@ function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
   );
 }
 
-function SinceLine({ condition, since, timeline }: Omit<Props, 'isApplicable'>) {
+function SinceLink({ step, timeline }: { readonly step: number; readonly timeline: Timeline }) {
   const texts = useFeatureTexts(getWhyNotTexts);
   const name = useHostNamer();
-  const { whyNot, inspector } = texts;
-
-  const id = getConditionId(condition);
-  const step = since.found.get(id);
-  if (step === undefined) return <span className="whynot-since insp-note">{whyNot.searching}</span>;
-
-  const label = since.untraced.has(id) ? whyNot.atLeastSince : whyNot.since;
-  const where =
-    step === 0 ? whyNot.start : inspector.eventNumber(step, formatStepPosition(timeline, step, name, texts));
+  const event = texts.inspector.eventNumber(step, formatStepPosition(timeline, step, name, texts));
   return (
     <span className="whynot-since insp-note">
-      {label} <Button onClick={() => appStore.getState().seekStep(step)}>{where}</Button>
+      {texts.whyNot.since} <Button onClick={() => appStore.getState().seekStep(step)}>{event}</Button>
     </span>
   );
 }

@@ -7,7 +7,7 @@ import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeWhyNotDetails } from '../describe/outlook.ts';
-import { describeExperiment, type ExperimentReport, formatRemedy } from '../describe/repairs.ts';
+import { describeExperiment, type ExperimentReport, formatRemedy, listFullRemedies } from '../describe/repairs.ts';
 import { describeWhyNotAnswer } from '../describe/why-answer.ts';
 import { diagnoseWhyNotAt, type WhyNotFinding } from '../model/finding.ts';
 import type { WhyNotForecast } from '../model/forecast.ts';
@@ -45,8 +45,8 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
   const sentences = describeWhyNotAnswer(finding, context);
   const report = describeExperiment(finding, context);
   const details = describeWhyNotDetails(finding, sentences, context);
-  if (report !== null && report.helping.length > 0)
-    details.push(report.heading, ...report.helping.map((remedy) => formatRemedy(remedy, texts)));
+  const remedies = report === null ? [] : listFullRemedies(report);
+  if (report !== null && remedies.length > 0) details.push(report.heading, ...remedies);
   const fate = present.isCommitted ? null : (outlook?.fate ?? null);
   const isBusy = outlook?.isComplete === false;
   // Remedies come first as long as one could still save the entry.
@@ -107,7 +107,7 @@ function Remedies({ finding, report, nowUs }: RemediesProps) {
   return (
     <>
       {report?.helping.some(({ actions }) => actions !== null) === true && (
-        <ul className="whynot-next whynot-repairs" aria-label={report.heading}>
+        <ul className="whynot-next whynot-repairs" aria-label={texts.outages.trials.suggestions}>
           {report.helping.map((remedy) => {
             const { text, actions } = remedy;
             if (actions === null) return null;

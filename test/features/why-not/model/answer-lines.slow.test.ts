@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
-import { findRaftState } from '#engine/cluster/hosts.ts';
-import type { World } from '#engine/cluster/types.ts';
-import { ConditionLastChangeFinder } from '#features/why-not/model/condition-history.ts';
+import { findLastChanges } from '#features/why-not/model/condition-history.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
 import { getConditionId, type WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
@@ -13,7 +11,7 @@ import { atLevel, sampleSize } from '../../../level.ts';
 import { ALL_SCENES } from '../../../scenes/answer-keys.ts';
 import { loadScene } from '../../../scenes/support.ts';
 import { sampleReachableState } from './brute-force.ts';
-import { evaluateClaimFromState, STATE_ONLY_CLAIM_KEYS } from './claim-oracle.ts';
+import { evaluateClaimFromState } from './claim-oracle.ts';
 import { listAllOpenWhyNotQuestions } from './questions.ts';
 
 function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
@@ -30,8 +28,7 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
   const questions = listAllOpenWhyNotQuestions(world).filter((_, place, { length }) => length < 40 || place % 7 === 0);
   for (const question of questions) {
     const answer = answerWhyNotQuestion(timeline.spec, world, question);
-    const since = new ConditionLastChangeFinder(timeline, step, answer);
-    if (withSince) runToCompletion(since.search());
+    const lastChanges = withSince ? runToCompletion(findLastChanges(timeline, step, all(answer.conditions))) : null;
     for (const condition of all(answer.conditions)) {
       const { claim, holds } = condition;
       const truth = evaluateClaimFromState(claim, world);
@@ -39,19 +36,14 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
       compared++;
       const line = `${JSON.stringify(question)}: ${getConditionId(condition)}`;
       if (truth !== holds) wrong.push(line);
-      if (!withSince || !STATE_ONLY_CLAIM_KEYS.includes(claim.key)) continue;
-      let first = step;
-      // An unmet claim about an entry also says which one is there instead.
-      const isAlike = (then: World): boolean => {
-        if (claim.key !== 'holdsEntry' || truth) return true;
-        const log = findRaftState(then, claim.server)?.log;
-        return (
-          log === undefined || claim.index < log.baseIndex || (log.termAt(claim.index) ?? null) === claim.termThere
-        );
-      };
-      const isUnchanged = (then: World): boolean => evaluateClaimFromState(claim, then) === truth && isAlike(then);
-      while (first > 0 && isUnchanged(worlds[first - 1] ?? world)) first--;
-      if (since.found.get(getConditionId(condition)) !== first) wrong.push(`${line} since ${first}`);
+      const since = lastChanges?.get(condition);
+      if (since === undefined) continue;
+
+      const hasHeldSince = worlds.slice(since).every((then) => evaluateClaimFromState(claim, then) === truth);
+      const before = worlds[since - 1] ?? world;
+      // An unmet claim can also change its reason, as when a frozen server crashes.
+      const hasChanged = !truth || !evaluateClaimFromState(claim, before);
+      if (!hasHeldSince || !hasChanged) wrong.push(`${line} since ${since}`);
     }
   }
   return { wrong, compared };

@@ -470,3 +470,31 @@ it('counts a vote in flight, although its voter has moved on to a newer term', (
     anyOf(en.whyNotTexts.conditions.nextElection, en.whyNotTexts.conditions.noNextElection),
   );
 });
+
+it('offers a switch as a workaround, but does not call it the cause', async () => {
+  // S1 holds an entry of an older term, and nobody writes. Only a later leader's no-op would commit it.
+  const servers = three.map((id) => ({ id, state: { currentTerm: 1, log: [1] } }));
+  const file = { servers, clients: 0 };
+
+  const { output } = await runCliInMemory('why a.json --at 50ms --about 1 --json', { 'a.json': file });
+  const { causes, experiment } = JSON.parse(output) as { causes: object[]; experiment: { helping: string[] } };
+  expect(experiment.helping).toEqual([fillTemplate(en.outages.repairs.switchOff, { name: 'noOpOnElection' })]);
+  expect(causes).toEqual([]);
+});
+
+it('does not say that a remedy removes the obstacle if the entry stays uncommitted', async () => {
+  const partition = {
+    at: 300,
+    do: 'partition',
+    groups: [
+      ['S1', 'S2'],
+      ['S3', 'S4', 'S5'],
+    ],
+  };
+  const actions = [...on('crash', 290, 'S5'), partition, ...ask('set y 7', 'S1', 900), ...ask('set y 8', 'S2', 1900)];
+  const file = { servers: 5, timers: { scriptMs: { S1: [100] } }, actions };
+
+  const { output } = await runCliInMemory('why a.json --at 1s --about 1', { 'a.json': file });
+  expect(output).toContain(en.whyAnswers.outcomes.uncommitted);
+  expect(output).not.toContain(en.outages.trials.goal);
+});

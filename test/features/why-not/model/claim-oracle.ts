@@ -46,15 +46,3 @@ export function evaluateClaimFromState(claim: ConditionClaim, world: World): boo
       return null;
   }
 }
-
-/**
- * Claims that depend only on the state and not on the question, so the step since which they hold can also be verified.
- */
-export const STATE_ONLY_CLAIM_KEYS: readonly ConditionClaim['key'][] = [
-  'running',
-  'linked',
-  'holdsEntry',
-  'stores',
-  'told',
-  'applied',
-];

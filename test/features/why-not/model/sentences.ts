@@ -195,8 +195,7 @@ const TRIAL_REPORTS = [
     causes.hopeless,
     causes.unexplained,
   ],
-  ...[factors.scriptedTimeouts, factors.recurring, factors.clientTarget, factors.switchOff],
-  ...[factors.initialMessage, factors.noWrites, factors.pastAction, factors.pastActionAt],
+  ...[factors.scriptedTimeouts, factors.recurring, factors.clientTarget, factors.noWrites],
 ];
 
 /** What answers say about the future, the past, or what goes on. */

@@ -120,13 +120,9 @@ const factors = {
   scriptedTimeouts: 'The scenario specifies {server}’s election timeouts.',
   recurring: 'The scenario repeats actions such as “{action}”.',
   clientTarget: '{client} addresses commands to {server}, even if another server is the leader.',
-  switchOff: 'The {name} setting is off.',
   load: 'Clients send a command every {everyUs}.',
   setting: 'The scenario sets {name} to {value} (default: {standard}).',
-  initialMessage: 'The scenario starts with a message from term {term} in flight from {from} to {to}.',
   noWrites: 'The clients send reads, but no writes.',
-  pastAction: 'An earlier action has a lasting effect: {actions}.',
-  pastActionAt: 'An action at {time} has a lasting effect: {actions}.',
 } as const;
 
 /** The labels of what an experiment tries. */
@@ -159,10 +155,11 @@ const repairs = {
 
 /** The heading above what helps, and the line that stands for what was tried. */
 const trials = {
-  goal: 'In trial runs, any one of these changes removes the obstacle:',
+  goal: 'In trial runs, any one of these changes is enough:',
   service: 'In trial runs, each of these helps with new commands:',
   earlier: 'In trial runs replayed from {time}, each of these avoids the problem or ends it much sooner:',
   large: 'The search did not find a fix with three or fewer changes. These {count} work in combination:',
+  suggestions: 'Changes to try',
   tried: 'Tried: {count} {count:change|changes} in {trials} trial runs',
   exhausted: 'Tried: {count} {count:change|changes} before reaching the limit of {trials} trial runs',
 } as const;

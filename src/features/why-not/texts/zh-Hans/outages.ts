@@ -103,13 +103,9 @@ const factors = {
   scriptedTimeouts: '场景指定了 {server} 的选举超时。',
   recurring: '场景反复执行“{action}”这类操作。',
   clientTarget: '即使领导者是别的服务器，{client} 也会把一些命令发给 {server}。',
-  switchOff: '开关 {name} 是关闭的。',
   load: '客户端每隔 {everyUs} 发送一条命令。',
   setting: '场景把 {name} 设为 {value}，而默认值是 {standard}。',
-  initialMessage: '场景开始时，有一条任期 {term} 的消息正从 {from} 发往 {to}。',
   noWrites: '客户端只发送读请求，不发送写请求。',
-  pastAction: '较早的一个操作留下了持久的影响：{actions}。',
-  pastActionAt: '{time} 的一个操作留下了持久的影响：{actions}。',
 } as const;
 
 const repairs = {
@@ -140,10 +136,11 @@ const repairs = {
 } as const;
 
 const trials = {
-  goal: '在试运行中，下列任何一项改动都能消除障碍：',
+  goal: '在试运行中，下列任何一项改动都足够了：',
   service: '在试运行中，下列每一项都有助于处理新的命令：',
   earlier: '在回到 {time} 的试运行中，下面每一项都能避免问题，或使它早得多地结束：',
   large: '没有找到不超过三项就有用的改动。下面 {count} 项合在一起有用：',
+  suggestions: '可以尝试的改动',
   tried: '已尝试：{count} 项改动，共 {trials} 次试运行',
   exhausted: '已尝试：{count} 项改动，预算在 {trials} 次试运行后用完',
 } as const;
