@@ -398,7 +398,11 @@ const zap = (msg: string, more: object): string => JSON.stringify({ level: 'warn
 it.each<[string, ...object[]]>([
   [`${AT} [INFO]  http: request: key="${LEADS}"`],
   [hclog('failed to contact', { 'server-id': 's2', time: 6e8 }), { peer: 's2', silentUs: 600_000 }],
-  [hclog('updating configuration', { command: 3, 'server-id': 's2' }), { change: 'removed', peer: 's2' }],
+  [
+    hclog('updating configuration', { command: 3, 'server-id': 's2' }),
+    { type: 'hasLed' },
+    { change: 'removed', peer: 's2' },
+  ],
   [zap('server error', { error: 'the member has been permanently removed from the cluster' }), { why: 'removed' }],
   [zap('added member', { 'added-peer-id': 'b2', 'added-peer-is-learner': true }), { change: 'addedAsLearner' }],
   [zap('alarm raised', { alarm: 'NOSPACE' }), { what: 'quota' }],

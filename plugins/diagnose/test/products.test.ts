@@ -389,3 +389,42 @@ describe('an excerpt without a leader', () => {
     expect(summaryOf(log)).toMatch(patternOf(en.clusterLogs.complaints.noVoters));
   });
 });
+
+describe('an excerpt without an election', () => {
+  const { summary } = en.clusterLogs;
+
+  it.each([
+    changes(5, 'AddNonvoter', 3, listServers([1, 2], [3])),
+    at(5, 'raft: added peer, starting replication: peer=s3'),
+  ])('shows the leader by a line that only a leader writes: %s', (line) => {
+    const report = analyzeSampleLogs([logOf(1, line), logOf(3, stands(0, 3, 7), stands(1.5, 3, 8))]);
+    expect(toEnglishReportText(report).summary).toMatch(patternOf(summary.leads, { leader: 's1' }));
+  });
+
+  it('takes the sender of a heartbeat for the leader, and invents no year', () => {
+    const lines = [
+      'a1 [term: 3] received a MsgHeartbeat message with higher term from b2 [term: 9]',
+      'a1 became follower at term 9',
+    ];
+    const report = analyzeSampleLogs([
+      logOf(
+        1,
+        lines.map((line) => `Feb 29 08:15:00 n1 etcd[7]: ${line}`),
+      ),
+    ]);
+    expect(report.lastLeader).toMatchObject({ term: 9 });
+    expect(toEnglishReportText(report).summary).toMatch(patternOf(summary.leadsInTerm, { leader: 'b2' }));
+    expect(toEnglishReportText(report).about).toMatch(patternOf(summary.span, { from: 'Feb 29 08:15:00.0' }));
+  });
+
+  it('counts the round of pre-votes that the last line ends', () => {
+    const rounds = [0, 6, 12].flatMap((second) => [
+      stands(second, 1, 4),
+      at(second + 0.01, 'raft: pre-vote campaign failed, waiting for election timeout: term=4 tally=1 refused=2'),
+      at(second + 5.99, 'raft: Election timeout reached, restarting election'),
+    ]);
+    expect(analyzeSampleLogs([logOf(1, rounds)]).findings).toContainEqual(
+      expect.objectContaining({ lost: expect.objectContaining({ isPre: true, count: 3 }) }),
+    );
+  });
+});

@@ -10,6 +10,7 @@ import {
   listOutages,
   listOutagesBySeverity,
 } from '../model/conclusions/report.ts';
+import { timestampLacksYear } from '../model/read/time.ts';
 import type { LogFileInfo, LogLineLocation, ServerKey } from '../model/recording.ts';
 import type { DiagnoseTexts } from '../texts/index.ts';
 import {
@@ -227,8 +228,11 @@ function getDayNumber(us: number): number {
   return Math.floor(us / DAY_US);
 }
 
+/** Formats a date as `2026-03-09`, or as syslog's `Mar 09` if the log has no year. */
 function formatDate(us: number): string {
-  return new Date(us / 1000).toISOString().slice(0, 10);
+  const date = new Date(us / 1000);
+  if (!timestampLacksYear(us)) return date.toISOString().slice(0, 10);
+  return date.toLocaleDateString('en', { month: 'short', day: '2-digit', timeZone: 'UTC' });
 }
 
 /** Formats a time as `14:02:11.4`. */

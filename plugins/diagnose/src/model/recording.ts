@@ -183,6 +183,8 @@ type RoleFact =
       readonly peer: ServerKey | null;
       readonly term: number | null;
       readonly isAnswer: boolean;
+      /** The message was one that only the leader of `term` sends. */
+      readonly isFromLeader?: true;
     }
   /** The server's election timeout expired, and it starts an election. */
   | { readonly type: 'electionTimeout'; readonly lastLeader: ServerKey | null }
@@ -194,7 +196,7 @@ type RoleFact =
   | { readonly type: 'leaderKnown'; readonly peer: ServerKey; readonly term: number | null }
   | { readonly type: 'leaderLost'; readonly peer: ServerKey | null; readonly term: number | null }
   /** `peer`, or the server itself if null, is leader or was until a moment ago. The line does not say since when. */
-  | { readonly type: 'hasLed'; readonly peer: ServerKey | null }
+  | { readonly type: 'hasLed'; readonly peer: ServerKey | null; readonly isStillLeader?: true }
   /** The server rejected a client because it knows no leader. */
   | { readonly type: 'noLeader' }
   /** The leader starts a leadership transfer to `peer`, or to any server if it is null. */

@@ -589,18 +589,26 @@ export function findClusterShutdownStart(
 }
 
 /**
- * Returns the leader at the end of the logs, or 'nobody'. Null unless some log would have shown that leader losing
- * office.
+ * Returns the leader at the end of the logs, or 'nobody'. Null unless the last lines show that leader in office, or
+ * some log would have shown it losing office.
  */
 export function findLeaderAtEndOfLogs(
   last: LogFinding | undefined,
   context: DiagnosisContext,
 ): ClusterLogReport['lastLeader'] {
-  const { endUs, logs, spans, missing, followersLogLeader } = context;
+  const { endUs, events, logs, spans, missing, followersLogLeader, timeoutUs } = context;
   if (last?.toUs === null) return 'nobody';
   if (last === undefined || !('after' in last) || last.after === null) return null;
   const { leader, term } = last.after;
   const us = ('latestUs' in last && last.latestUs) || last.toUs;
+
+  const showsInOffice = ({ server, fact }: ClusterLogEvent): boolean =>
+    (fact.type === 'hasLed' && fact.isStillLeader === true && server === leader) ||
+    (fact.type === 'newerTerm' && fact.isFromLeader === true && fact.peer === leader);
+  const lastLines = sliceByTime(events, Math.max(us, endUs - timeoutUs), endUs);
+  const isChallenged = lastLines.some((event) => showsLeaderOrQuorumTimeout(event) || isEventType(event, 'stopped'));
+  if (lastLines.some(showsInOffice) && !isChallenged) return { leader, term };
+
   const isCalm = ({ server }: ServerLogTimeSpan): boolean =>
     (server === leader || followersLogLeader) &&
     !sliceByTime(logs.get(server) ?? [], us + 1, endUs).some(

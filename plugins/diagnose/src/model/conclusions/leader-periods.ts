@@ -94,6 +94,14 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
     periods.push(createPeriod(event, event.fact.peer, event.fact.term));
   }
 
+  for (const event of events) {
+    if (!isEventType(event, 'newerTerm')) continue;
+    const { isFromLeader, peer, term } = event.fact;
+    if (isFromLeader !== true || peer === null || terms.has(term)) continue;
+    terms.add(term);
+    periods.push(createPeriod(event, peer, term));
+  }
+
   const sorted = alignStartsByTerm(periods).sort(
     (a, b) => a.fromUs - b.fromUs || (a.term ?? 0) - (b.term ?? a.term ?? 0),
   );

@@ -67,7 +67,9 @@ export function findLostElections(
   const isLost = ([{ server, us, fact }, end]: ElectionAttempt, why: LossReason | null): boolean => {
     const winner = fact.role === 'candidate' ? winners.get(fact.term ?? 0) : undefined;
     if (winner !== undefined) return winner !== server;
-    const waitUs = entersRole(end, 'candidate') || entersRole(end, 'pre-candidate') ? end.us - us : Infinity;
+    const triesAgain =
+      entersRole(end, 'candidate') || entersRole(end, 'pre-candidate') || isEventType(end, 'electionTimeout');
+    const waitUs = triesAgain ? end.us - us : Infinity;
     if (
       waitUs < 2 * Math.min(timeoutUs, DEFAULT_ELECTION_TIMEOUT_US) ||
       (why === 'noAnswer' && isAlone(server, end.us - 1))
@@ -118,8 +120,9 @@ function findFailedAttempts(log: LogEventList): ElectionAttempt[] {
     if (isEventType(start, 'started', 'stopped')) isStopping = start.fact.type === 'stopped';
     if (isStopping || !isEventType(start, 'role') || !start.fact.role.endsWith('candidate')) continue;
 
-    const end = steps[index + 1];
-    if (!isEventType(end, 'role', 'leaderKnown')) continue;
+    // A log may end between the timeout of one election and the start of the next.
+    const end = steps[index + 1] ?? log.find((event) => isEventType(event, 'electionTimeout') && event.us > start.us);
+    if (!isEventType(end, 'role', 'leaderKnown', 'electionTimeout')) continue;
 
     const attempt: ElectionAttempt = [start, end];
     const hasWon = entersRole(end, 'leader');

@@ -58,7 +58,17 @@ const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
     ([, kind = '', peer = '', term], notes, own) => {
       // Only a leader receives AppendEntries responses.
       if (kind === 'MsgAppResp') notes.record({ type: 'hasLed', peer: null });
-      notes.record({ type: 'newerTerm', peer, term: Number(term), isAnswer: kind.endsWith('Resp') }, own);
+      const isFromLeader = ['MsgHeartbeat', 'MsgApp', 'MsgSnap'].includes(kind);
+      notes.record(
+        {
+          type: 'newerTerm',
+          peer,
+          term: Number(term),
+          isAnswer: kind.endsWith('Resp'),
+          ...(isFromLeader && { isFromLeader }),
+        },
+        own,
+      );
     },
   ],
   [/^switched to configuration (voters=[^"]*\))/, ([, text = ''], notes) => notes.record(parseConfiguration(text))],

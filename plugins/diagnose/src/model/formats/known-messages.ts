@@ -124,8 +124,12 @@ const HASHICORP_RULES: readonly MessageRule[] = [
     /updating configuration(?: with (?<command>\w+) \((?<id>[^,)]*),[^)]*\) to (?<servers>.*))?/,
     (value, notes) => {
       const change = CHANGES[parseNumber(value('command')) ?? COMMANDS.indexOf(value('command'))];
-      if (change !== undefined) notes.record({ type: 'memberChanged', change, peer: value('id', 'server-id') });
-      return change !== undefined && parseConfiguration(value, notes);
+      if (change === undefined) return false;
+
+      // Only the leader logs a change, when it appends the entry.
+      notes.record({ type: 'hasLed', peer: null, isStillLeader: true });
+      notes.record({ type: 'memberChanged', change, peer: value('id', 'server-id') });
+      return parseConfiguration(value, notes);
     },
   ],
   [
@@ -198,6 +202,7 @@ const HASHICORP_RULES: readonly MessageRule[] = [
     /pipelining replication(?: to peer (?<peer>\{[^}]+\}|\S+))?/,
     (value, notes) => ({ type: 'contactRestored', peer: parsePeer(value, notes), isLate: true }),
   ],
+  [/added peer(?: \S+)?, starting replication/, () => ({ type: 'hasLed', peer: null, isStillLeader: true })],
   [
     /starting leadership transfer/,
     (value) => ({ type: 'transferStarted', peer: /^(?!0x|<nil>).+/.exec(value('id'))?.[0] ?? null }),
