@@ -19,6 +19,7 @@ export const DEVIATION_KINDS = {
   keepsTimer: ['election', '5.2'],
   keepsTimerOnVote: ['election', '5.2'],
   resetsTimerOnRefusal: ['election', '5.2'],
+  resetsTimerOnOldTerm: ['election', '5.2'],
   startsBadly: ['election', '5.2'],
   staysFollower: ['election', '5.2'],
   neverAsks: ['election', '5.2'],
@@ -100,6 +101,9 @@ export type DeviationKind = keyof typeof DEVIATION_KINDS;
 
 /** Allowed, and harmless in itself: never the cause of a finding, but worth a warning to a student. */
 export const WARNING_KINDS: readonly DeviationKind[] = ['commitIndexFalls', 'neverRedirects'];
+
+/** Forbidden, but they only delay elections. They explain a stall only if they recur, and fail no exercise. */
+export const DELAYING_KINDS: readonly DeviationKind[] = ['resetsTimerOnOldTerm', 'staysCandidate'];
 
 type ValueName =
   | 'peer'

@@ -83,6 +83,7 @@ export const BUILD_STEPS = [
       'noHeartbeats',
       'keepsTimer',
       'keepsTimerOnVote',
+      'resetsTimerOnOldTerm',
       'leaderTimesOut',
       'staysCandidate',
       'sendsUnelected',

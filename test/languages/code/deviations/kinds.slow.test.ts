@@ -37,6 +37,10 @@ const MISTAKES: Record<DeviationKind, string> = {
   keepsTimer: without('append.timer'),
   keepsTimerOnVote: without('vote.timer'),
   resetsTimerOnRefusal: change('vote.stale', 'resetElectionTimer()\nif term < currentTerm:'),
+  resetsTimerOnOldTerm: change(
+    'append.rejectStale',
+    'resetElectionTimer()\nreturn reply(currentTerm, false, prevLogIndex)',
+  ),
   startsBadly: without('election.vote'),
   staysFollower: without('election.role'),
   neverAsks: without('request.send'),

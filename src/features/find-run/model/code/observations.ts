@@ -3,7 +3,7 @@ import type { Program } from '#languages/code/model/listing.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { type Deviation, type DeviationKind, WARNING_KINDS } from '#story/deviation-kinds.ts';
+import { DELAYING_KINDS, type Deviation, type DeviationKind, WARNING_KINDS } from '#story/deviation-kinds.ts';
 import type { CodeSubject } from './subject.ts';
 
 /** A forbidden step, with a run that has it. */
@@ -14,9 +14,10 @@ export interface ObservedDeviation extends Deviation {
 /** Observations other than failures, accumulated across runs. Serializable, so it can be sent to a worker. */
 export interface Observations {
   readonly excused: readonly DeviationKind[];
+  readonly warningKinds: readonly DeviationKind[];
   /** The first forbidden step of each kind that is not excused. */
   readonly deviations: ObservedDeviation[];
-  /** The same for `WARNING_KINDS`. Only an exercise tells them. */
+  /** The same for `warningKinds`. Only an exercise tells them. */
   readonly warnings: ObservedDeviation[];
   /** The rows of the lines that an edit has added, and that have not run. No verdict says anything about those. */
   readonly unreachedRows: Set<number>;
@@ -30,7 +31,9 @@ export function createObservations(subject: CodeSubject): Observations {
     if (addedBy?.kind === 'edit' && statement.kind !== 'declaration' && origin !== undefined)
       unreachedRows.add(origin.firstRow);
   }
-  return { excused: subject.suite?.excused ?? [], deviations: [], warnings: [], unreachedRows };
+
+  const warningKinds = subject.suite === undefined ? WARNING_KINDS : [...WARNING_KINDS, ...DELAYING_KINDS];
+  return { excused: subject.suite?.excused ?? [], warningKinds, deviations: [], warnings: [], unreachedRows };
 }
 
 /** Returns a scenario's spec, whose program crosses each line that it runs off the unreached ones. */
@@ -46,9 +49,10 @@ export function toObservedSpec(scenario: Scenario, observations: Observations | 
 }
 
 export function recordDeviation(observations: Observations, deviation: Deviation, scenario: Scenario): void {
-  const isWarning = WARNING_KINDS.includes(deviation.kind);
-  if (!(deviation.isForbidden || isWarning) || observations.excused.includes(deviation.kind)) return;
+  const isReported = deviation.isForbidden || WARNING_KINDS.includes(deviation.kind);
+  if (!isReported || observations.excused.includes(deviation.kind)) return;
 
+  const isWarning = observations.warningKinds.includes(deviation.kind);
   const recorded = isWarning ? observations.warnings : observations.deviations;
   if (!recorded.some(({ kind }) => kind === deviation.kind)) recorded.push({ ...deviation, scenario });
 }

@@ -1,5 +1,6 @@
 import type { ServerId } from '#raft/configuration.ts';
 import {
+  DELAYING_KINDS,
   DEVIATION_KINDS,
   type Deviation,
   type DeviationKind,
@@ -59,7 +60,7 @@ const PRECURSORS: Partial<Record<DeviationKind, readonly DeviationKind[]>> = {
 /** Returns the deviation that leads to a violation, or null. The checker must have observed the run up to that. */
 export function findCauseOfViolation(checker: DeviationChecker, harm: Harm): Deviation | null {
   const suspects = sortByStep(checker.deviations).filter(
-    (deviation) => (deviation.isForbidden || RISKY.includes(deviation.kind)) && canCause(deviation, harm, checker),
+    (deviation) => (canHarmAlone(deviation) || RISKY.includes(deviation.kind)) && canCause(deviation, harm, checker),
   );
 
   // Later kinds tend to follow from the first, but an early instance of that kind may have done no harm.
@@ -95,7 +96,7 @@ export function findCauseOfStall(
   const recurring = new Set(deviations.filter(({ step }) => step > stalledStep).map(({ kind }) => kind));
   const lasting = deviations.filter(
     (deviation) =>
-      deviation.isForbidden || (recurring.has(deviation.kind) && !isOvercomeObstacle(deviation, harm, checker)),
+      canHarmAlone(deviation) || (recurring.has(deviation.kind) && !isOvercomeObstacle(deviation, harm, checker)),
   );
 
   const suspects = sortByStep([...lasting, ...duties]).filter((deviation) => canCause(deviation, harm, checker));
@@ -103,14 +104,19 @@ export function findCauseOfStall(
 
   // An overdue duty comes before a step that is allowed, but a program may choose a longer election timeout.
   if (suspects.some((deviation) => isDuty(deviation) && deviation.kind !== 'ignoresTimeout'))
-    return suspects.find((deviation) => deviation.isForbidden || isDuty(deviation)) ?? null;
+    return suspects.find((deviation) => canHarmAlone(deviation) || isDuty(deviation)) ?? null;
 
   // If leaders keep giving up for no reason, no other allowed step is needed to explain the stall.
   const resignations = suspects.filter((deviation) => isResignation(deviation, checker));
   if (resignations.some(({ step }) => step > stalledStep))
-    return suspects.find((deviation) => deviation.isForbidden || resignations.includes(deviation)) ?? null;
+    return suspects.find((deviation) => canHarmAlone(deviation) || resignations.includes(deviation)) ?? null;
 
   return suspects.find(({ kind }) => !VOTE_TIMER_KINDS.includes(kind)) ?? suspects[0] ?? null;
+}
+
+/** Whether a single such step can explain harm. */
+function canHarmAlone({ isForbidden, kind }: Deviation): boolean {
+  return isForbidden && !DELAYING_KINDS.includes(kind);
 }
 
 /** Whether a leader ends its own leadership. A candidate that `stepsDown` only abandons its election. */

@@ -31,9 +31,13 @@ function calls(...names: readonly string[]): Matcher {
 const removes: Matcher = (visit, deviation) =>
   visit.details.some(({ kind }) => kind === 'deleted') || assigns('log')(visit, deviation);
 
-/** The kinds that are not listed leave something undone, so no line carries them out. */
+const startsTimer = calls('electionTimer.start');
+const callsTimerReset: Matcher = (visit, deviation) =>
+  visit.calls.flatMap(listVisits).some((nested) => startsTimer(nested, deviation));
+
+/** A kind's first matcher that finds a line counts. Unlisted kinds leave something undone, so they have no line. */
 const KINDS_BY_MATCHER: readonly (readonly [Matcher, ...DeviationKind[]])[] = [
-  [sends, 'obeysOldTerm', 'answersOldTerm', 'claimsNewerLog', 'claimsOlderLog', 'sendsUnelected'],
+  [sends, 'obeysOldTerm', 'answersOldTerm', 'claimsNewerLog', 'claimsOlderLog', 'sendsUnelected', 'staysCandidate'],
   [sends, 'asksInOtherTerm', 'votesTwice', 'votesForOlderLog', 'refusesVote', 'refusesPreVote', 'voteUnsaved'],
   [sends, 'acceptsMismatch', 'refusesEntries', 'confirmsTooMuch', 'confirmsTooLittle', 'termUnsaved', 'entriesUnsaved'],
   [
@@ -46,6 +50,8 @@ const KINDS_BY_MATCHER: readonly (readonly [Matcher, ...DeviationKind[]])[] = [
     'answersOther',
     'refusesAppended',
   ],
+  [callsTimerReset, 'resetsTimerOnOldTerm'],
+  [startsTimer, 'resetsTimerOnOldTerm'],
   [appends, 'appendsUnelected', 'appendsOtherTerm', 'appendsAgain', 'storesOther'],
   [removes, 'cutsLog', 'overwrites', 'dropsEntries'],
   [assigns('currentTerm'), 'termFalls', 'leaderTimesOut'],
@@ -79,8 +85,8 @@ export function findDeviationLine(timeline: Timeline, deviation: Deviation): Lin
   if ('reason' in path) return null;
 
   const visits = path.handlers.flatMap(({ visit }) => listVisits(visit));
-  const [matches] = KINDS_BY_MATCHER.find((row) => row.includes(deviation.kind)) ?? [];
-  const visit = visits.findLast((each) => matches?.(each, deviation) === true) ?? visits[0];
+  const rows = KINDS_BY_MATCHER.filter((row) => row.includes(deviation.kind));
+  const [visit = visits[0]] = rows.flatMap(([matches]) => visits.findLast((each) => matches(each, deviation)) ?? []);
   return visit?.block ?? null;
 }
 

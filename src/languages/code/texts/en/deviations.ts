@@ -15,6 +15,8 @@ export const did = {
   keepsTimer: 'does not reset its election timer when it hears from the leader',
   keepsTimerOnVote: 'does not reset its election timer when it grants {peer}’s RequestVote',
   resetsTimerOnRefusal: 'resets its election timer although it refuses {peer}’s RequestVote',
+  resetsTimerOnOldTerm:
+    'resets its election timer for a request from term {messageTerm} although it is in term {currentTerm}',
   startsBadly: 'starts an election without incrementing its term',
   staysFollower: 'starts term {newTerm} but does not become a candidate',
   neverAsks: 'becomes a candidate in term {newTerm} but does not ask for votes',

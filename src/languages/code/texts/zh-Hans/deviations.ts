@@ -15,6 +15,7 @@ export const did = {
   keepsTimer: '收到领导者的消息后没有重置选举定时器',
   keepsTimerOnVote: '同意 {peer} 的 RequestVote 后没有重置选举定时器',
   resetsTimerOnRefusal: '拒绝了 {peer} 的 RequestVote，却重置了选举定时器',
+  resetsTimerOnOldTerm: '已在任期 {currentTerm}，却因任期 {messageTerm} 的请求重置了选举定时器',
   startsBadly: '发起选举时没有增加任期',
   staysFollower: '进入了任期 {newTerm}，却没有成为候选人',
   neverAsks: '成为任期 {newTerm} 的候选人，却不请求投票',

@@ -4,6 +4,7 @@ import type { RunHistory } from '../history.ts';
 import {
   hearsLeader,
   isAccepted,
+  isLeaderRequest,
   isRequest,
   leadsBriefly,
   type ServerStep,
@@ -68,6 +69,8 @@ function checkOlderTerm(step: ServerStep, _: RunHistory, report: Report): void {
   if (isRequest(received)) {
     const hasOtherLog = is.log.lastIndex !== was.log.lastIndex || is.log.lastTerm !== was.log.lastTerm;
     if (isAccepted(step) || followsAfterRejecting(step) || hasOtherLog) report.forbid('obeysOldTerm', values);
+    else if (isLeaderRequest(received) && is.role !== 'leader' && startsElectionTimer(step))
+      report.forbid('resetsTimerOnOldTerm', values);
   } else if (countsReply(step)) {
     report.note('countsOldAnswer', values);
   }
@@ -107,7 +110,8 @@ function checkRoleInSameTerm(step: ServerStep, history: RunHistory, report: Repo
 
   const values = { currentTerm: is.currentTerm };
   if (hearsLeader(step)) {
-    if (is.role === 'candidate') report.note('staysCandidate', { ...values, peer });
+    // Ignoring the request is the same as losing it.
+    if (is.role === 'candidate') report[step.reply === null ? 'note' : 'forbid']('staysCandidate', { ...values, peer });
   } else if (is.role === 'follower' && (was.role === 'leader' || was.role === 'candidate')) {
     // Giving up a leadership that was never won is no mistake. `leadsUnelected` reports taking it.
     const wasUnelected = leadsBriefly(step) && !isQuorum(is.configuration, history.listSupporters(is));
