@@ -1,3 +1,4 @@
+import { BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { canBeFlipped } from '#engine/broken-rules/forced-answer.ts';
 import { createEngine } from '#engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
@@ -46,6 +47,15 @@ export function recordDecisionsInto(found: StepDecision[]): NonNullable<ClusterS
 /** Returns whether Raft's own rule gives the opposite outcome for the same values. */
 export function isAgainstRaft({ rule, values, outcome }: Decision): boolean {
   return evaluate(rule, values) !== outcome;
+}
+
+/**
+ * Whether a broken or custom rule decides in place of this one. The trace has Raft's values all the same, so it does not
+ * show what was compared. With a secret rule, this holds for every rule that can be broken.
+ */
+export function isRuleReplaced({ broken, secret, rules }: ClusterSpec, { rule }: Pick<Decision, 'rule'>): boolean {
+  const isBroken = (secret ? BROKEN_RULE_NAMES : broken).some((name) => getBrokenRule(name).decides?.[rule]);
+  return isBroken || CUSTOM_RULE_NAMES.some((name) => rules?.[name] && CUSTOM_RULES[name].decides === rule);
 }
 
 /** The outcome with which a rule lets the handler go on as usual. */

@@ -3,6 +3,7 @@ import { getServerRaftConfig } from '#engine/cluster/cluster.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type ClusterSpec, isEditOrder, type TraceEvent, type World } from '#engine/cluster/types.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
+import { isRuleReplaced } from '#timeline/decisions.ts';
 import { listOverruledSteps } from '#timeline/editing/edit.ts';
 import type { AppliedAction, Timeline } from '#timeline/timeline.ts';
 
@@ -13,6 +14,7 @@ export interface RaftGuaranteeCaveats {
   /** The broken rules that may be revealed, each with the invariants that it can violate. */
   readonly broken: readonly { readonly name: BrokenRuleName; readonly falls: readonly string[] }[];
   readonly hasEditedCode?: boolean;
+  readonly isRuleReplaced?: boolean;
 }
 
 /** What holds for every event under edited code, for callers that have no timeline. */
@@ -38,6 +40,7 @@ export function getGuaranteeCaveatsAt(
   return {
     fallen,
     broken: listRevealedBrokenRules(spec).map((name) => ({ name, falls: getBrokenRule(name).falls ?? [] })),
+    isRuleReplaced: 'decision' in fact && isRuleReplaced(spec, fact.decision),
   };
 }
 

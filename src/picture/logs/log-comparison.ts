@@ -1,11 +1,12 @@
 import { isServerHost } from '#engine/cluster/hosts.ts';
-import type { TraceEvent, World } from '#engine/cluster/types.ts';
+import type { ClusterSpec, TraceEvent, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { type ComparisonName, explainComparisons } from '#raft/rules/explain.ts';
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import type { Server } from '#raft/server.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
+import { isAgainstRaft, isRuleReplaced } from '#timeline/decisions.ts';
 
 /** The two log positions that a decision compared, and a label with its outcome. */
 export interface LogComparison {
@@ -31,12 +32,18 @@ type VerdictTexts = Texts['logs']['verdicts'];
  * Returns the log comparison that decided this step, preferring a conflict, then a vote, then the consistency check.
  */
 export function findLogComparison(
+  spec: ClusterSpec,
   events: readonly TraceEvent[],
   world: World,
   labels: VerdictTexts,
 ): LogComparison | null {
+  // A replaced rule need not have made Raft's comparison. That is shown only where the two differ, and it is no secret.
+  const isBorrowed = ({ fact }: TraceEvent): boolean =>
+    'decision' in fact &&
+    (spec.secret === true || !isAgainstRaft(fact.decision)) &&
+    isRuleReplaced(spec, fact.decision);
   const found = [findConflictComparison, findVoteComparison, findConsistencyComparison].flatMap((find) =>
-    events.map((event) => find(event, labels, world)),
+    events.map((event) => (isBorrowed(event) ? null : find(event, labels, world))),
   );
   return found.find((comparison) => comparison !== null) ?? null;
 }
@@ -75,13 +82,16 @@ function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts):
   );
   // Show nothing unless the logs decided a refusal. A pre-vote can also be refused because a leader exists.
   if (compared === undefined || (!granted && compared.weight !== 'decides')) return null;
-  const verdict = decision.brokenBy !== undefined ? labels.overruled : granted ? labels.grant : labels.refuse;
+  const isOverruled = isAgainstRaft(decision);
+  if (isOverruled && !(granted && compared.weight === 'decides')) return null;
+  const verdict = isOverruled ? labels.overruled : granted ? labels.grant : labels.refuse;
   const theirs = Number(compared.theirs);
   const own = Number(compared.own);
   const byTerm = compared.comparison === 'lastEntryIsOfNewerTerm';
   return {
     theirs: { address: candidate, index: decision.values.candidateLastLogIndex },
     own: { address: server, index: decision.values.lastLogIndex },
+    isHypothetical: isOverruled,
     ...describeLastEntries(byTerm, theirs, own, verdict, labels),
   };
 }
@@ -118,13 +128,15 @@ function describeLastEntries(
 function findConsistencyComparison({ server, fact }: TraceEvent, labels: VerdictTexts): LogComparison | null {
   if (fact.type !== 'ConsistencyChecked' || server === null) return null;
   const { prevLogIndex: index, prevLogTerm, termAtPrevLogIndex: own } = fact.decision.values;
-  if (index === 0) return null;
-  const verdict = fact.decision.brokenBy !== undefined ? labels.overruled : fact.matched ? labels.fits : labels.refuse;
+  const isOverruled = isAgainstRaft(fact.decision);
+  if (index === 0 || (isOverruled && (own === null || !fact.matched))) return null;
+  const verdict = isOverruled ? labels.overruled : fact.matched ? labels.fits : labels.refuse;
   return {
     theirs: { address: fact.leader, index },
     own: { address: server, index },
     label: own === null ? labels.nothingThere(index) : labels.termThere(prevLogTerm, own, verdict),
     relations: own === null ? [] : listRelations(labels.term, prevLogTerm, '≠', own),
     isRoutine: own === prevLogTerm,
+    isHypothetical: isOverruled,
   };
 }

@@ -2,6 +2,7 @@ import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { countVotersAmong, majority } from '#raft/configuration.ts';
 import type { PreVoteRequest, RequestVoteRequest } from '#raft/messages.ts';
+import { isRuleReplaced } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import { findObjection, isRefusal, isSplitVote, listPossibleVoters, type Objection } from '../reasons.ts';
@@ -93,15 +94,16 @@ function readCampaign(step: StoryStep): Statement[] {
 }
 
 /** Raft's objection explains a refusal only if the vote rule in use makes the same check. */
-function explainRefusal(step: StoryStep, { rules, broken }: ClusterSpec): Objection | null {
+function explainRefusal(step: StoryStep, spec: ClusterSpec): Objection | null {
   const objection = findObjection(step);
-  if (objection === null || getVoteRequest(step)?.type !== 'RequestVoteRequest') return objection;
+  const decision = (findFact(step, 'VoteDecided') ?? findFact(step, 'PreVoteDecided'))?.decision;
+  if (objection === null || decision === undefined) return objection;
 
   const { kind } = objection;
-  if (rules?.vote !== undefined && (kind === 'olderLog' || kind === 'shorterLog')) return null;
-  if (broken.includes('longerLogWins') && kind === 'olderLog') return null;
+  const isAboutLog = kind === 'olderLog' || kind === 'shorterLog';
+  if (decision.brokenBy !== undefined || (isAboutLog && isRuleReplaced(spec, decision))) return null;
 
-  const ignoresOwnVote = broken.includes('voteTwice') && getRaftState(step.before)?.role === 'follower';
+  const ignoresOwnVote = spec.broken.includes('voteTwice') && getRaftState(step.before)?.role === 'follower';
   return ignoresOwnVote && (kind === 'voted' || kind === 'votedForItself') ? null : objection;
 }
 

@@ -1,5 +1,6 @@
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
+import { isRuleReplaced } from '#timeline/decisions.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
@@ -45,7 +46,9 @@ function readExchangeRow(row: StoryRow, timeline: Timeline): readonly StoryFact[
 
   const addArrival = (fact: StoryFact): StoryFact[] => withVoteArrival(fact, row, timeline);
   const selected = selectDecidingFacts(stepFacts, row).flatMap(addArrival);
-  const facts = withCauses(withSendTimes(selected, timeline), row, timeline).map((fact) => adaptToRow(fact, stepFacts));
+  const facts = withCauses(withSendTimes(selected, timeline), row, timeline).map((fact) =>
+    adaptToRow(fact, stepFacts, timeline),
+  );
   facts.push(...listUneventfulArrivals(facts, row));
   facts.sort((a, b) => a.steps[0].step - b.steps[0].step);
   if (facts.length > 0) return facts;
@@ -99,8 +102,8 @@ function listLeaderConfirmations(step: StoryStep, { kind }: StoryRow): StoryFact
 }
 
 /** Adjusts a fact, which was derived from a single step, to the other facts in its row. */
-function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[]): StoryFact {
-  if (fact.kind === 'wins') {
+function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: Timeline): StoryFact {
+  if (fact.kind === 'wins' && !isRuleReplaced(spec, { rule: 'voteRule' })) {
     const votes = stepFacts.filter(
       (other) => isVoteDecidedByLastTerm(other) && other.steps[0].step < fact.steps[0].step,
     );

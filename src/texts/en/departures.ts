@@ -115,7 +115,7 @@ export const departures = {
   uncertain,
   values,
   behaviours,
-  /** Follows what edited code has done, in a step that standard Raft would end alike. */
+  /** Follows what edited code or a changed rule has done, in a step that standard Raft would end alike. */
   underRaft: '{sentence} What standard Raft checks here: {why}',
   endangered: 'The safety rule “{title}” may not hold in this run, because a rule is broken: {labels}.',
   endangeredSomehow: 'The safety rule “{title}” does not hold in this run.',

@@ -168,3 +168,11 @@ it('hides idle heartbeats, but not those by which followers learn of the leader'
   expect(heartbeats(all)).toBeGreaterThan(20);
   expect(heartbeats(withoutIdleMessages(all, timeline().index, -1))).toBe(4);
 });
+
+it('lists the values that a replaced rule was given, without Raft’s comparisons or reasons', () => {
+  openDefaultRun({ broken: ['longerLogWins'], rules: { stepDown: 'term != currentTerm' } });
+  seekToFirstEvent('VoteDecided');
+  render(<Inspector />);
+  expect(checks()[0]).toHaveTextContent(workbench.bareOutcome(en.ruleTitle('newerTermRule'), true));
+  expect(checks()[1]).toHaveTextContent('lastLogTerm 0, myLastLogTerm 0');
+});

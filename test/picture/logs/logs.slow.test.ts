@@ -55,7 +55,7 @@ it('fits every label at every stop of every scene, down to the smallest box', as
     for (const stop of scenario.lesson === undefined ? stops : []) {
       const world = timeline.worldAt(stop.step);
       const comparison = createComparisonLayer(
-        findLogComparison(timeline.eventsOf(stop.step), world, en.logs.verdicts),
+        findLogComparison(timeline.spec, timeline.eventsOf(stop.step), world, en.logs.verdicts),
       );
       const moment = { world, comparison, isWhole: true };
       const options = { ...createFigureInput(scenario, timeline, stop, 0, en), ...moment };

@@ -158,6 +158,7 @@ export function formatComparison(
   { comparison, theirs, own }: ExplainedComparison,
   texts: Texts,
   name: HostNamer,
+  omitsOperator = false,
 ): string {
   const notation = NOTATIONS[comparison];
   if (typeof notation === 'string') return formatValue(notation, own, texts, name);
@@ -169,6 +170,7 @@ export function formatComparison(
   // A missing value settles a comparison by itself, as when a server has not voted.
   if (theirs === null) return left;
   if (own === null) return right;
+  if (omitsOperator) return left + texts.betweenNames + right;
 
   // The vote rule tells three cases apart: a newer, the same or an older last term.
   const isTie = comparison === 'lastEntryIsOfNewerTerm' && theirs === own;
@@ -179,12 +181,13 @@ export function formatComparison(
   return LIMITS.has(theirsName) ? `${right} ${MIRRORS[sign]} ${left}` : `${left} ${sign} ${right}`;
 }
 
-/** Lists the comparisons that a check has made. A rule that is not Raft's may have made those that Raft skips, too. */
-export function formatComparedValues({ decision, custom }: StepDecision, texts: Texts, name: HostNamer): string[] {
-  const listsAll = isAgainstRaft(decision);
+/** Lists the comparisons that a check has made. Of a replaced rule, only the values that it was given are known. */
+export function formatComparedValues(check: StepDecision, texts: Texts, name: HostNamer, isReplaced = false): string[] {
+  const { decision, custom } = check;
+  const listsAll = isReplaced || isAgainstRaft(decision);
   const comparisons = explainComparisons(decision)
     .filter(({ weight }) => listsAll || weight !== 'notCompared')
-    .map((comparison) => formatComparison(comparison, texts, name));
+    .map((comparison) => formatComparison(comparison, texts, name, isReplaced));
 
   // The conflict rule is asked for each index, which is not among the values that it compares.
   const index = decision.rule === 'conflictRule' ? custom?.inputs['index'] : undefined;

@@ -17,7 +17,7 @@ import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
 import type { HostNamer } from '#texts/types.ts';
-import { isAgainstRaft, isRoutineDecision, type StepDecision } from '#timeline/decisions.ts';
+import { isAgainstRaft, isRoutineDecision, isRuleReplaced, type StepDecision } from '#timeline/decisions.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { formatComparedValues } from './compared-values.ts';
@@ -190,6 +190,10 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
   const failedMark = isRoutineDecision(check.decision) ? '·' : '✗';
   // In a lab, finding the check that went wrong is the student's task.
   const isWrong = timeline.spec.secret !== true && isAgainstRaft(check.decision);
+  const isReplaced = isRuleReplaced(timeline.spec, check.decision);
+  // The usual labels of all other rules give Raft's reason.
+  const givesReason = rule !== 'voteRule' && rule !== 'preVoteRule' && rule !== 'commitRule';
+  const bareLabel = isReplaced && givesReason ? workbench.bareOutcome(texts.ruleTitle(rule), outcome) : null;
   // A source is a section or a figure, or else the name of an implementation.
   const source = texts.ruleSource(rule);
   const flip = (): void => flipDecision(step, check, false, { texts, name });
@@ -201,7 +205,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
       </span>
       <div>
         <span>
-          {describeOutcome(rule, outcome, texts, preVote)}{' '}
+          {bareLabel ?? describeOutcome(rule, outcome, texts, preVote)}{' '}
           <Button
             className="handler-source"
             aria-label={texts.ruleAndSource(rule)}
@@ -216,7 +220,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
       </div>
       <div className="handler-values">
         <code>
-          {formatComparedValues(check, texts, name).map((values) => (
+          {formatComparedValues(check, texts, name, isReplaced).map((values) => (
             <span key={values}>{values} </span>
           ))}
         </code>

@@ -9,6 +9,7 @@ import type { Server } from '#raft/server.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
 import { isRefusedForLeader } from '#story/moment/subject.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
+import { isRuleReplaced } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { TextContext } from '../../types.ts';
 
@@ -48,6 +49,7 @@ export function describeDecision(
   // The labels give Raft's reasons, which are not those of edited code or of a broken rule.
   if (!hasKnownHandlers(timeline.spec)) return {};
   if (facts.some((fact) => 'decision' in fact && fact.decision.brokenBy !== undefined)) return {};
+  if ('decision' in deciding && isRuleReplaced(timeline.spec, deciding.decision)) return {};
 
   const after = findRaftState(timeline.worldAt(step), host);
   if (after === null) return {};

@@ -186,11 +186,11 @@ export function explainEvent(
   if (decision === undefined) return { ...text, ruling: null };
 
   const context = { self: server, who: server === null ? '' : name(server), name, texts };
-  const isBorrowed = doubts?.hasEditedCode === true;
-  const why = formatExplanation(fact, decision, context, isBorrowed ? null : doubts);
+  const why = formatExplanation(fact, decision, context, doubts?.hasEditedCode === true ? null : doubts);
+  const isBorrowed = doubts?.hasEditedCode ?? (doubts?.isRuleReplaced === true && !isDecisionOverruled(decision));
   if (!isBorrowed) return { ...text, ruling: { rule: decision.rule, why } };
 
-  // The decision is Raft's own for the same state, so it says nothing about the code's reason.
+  // The decision is Raft's own for the same state, so it says nothing about the server's reason.
   const labelled = fillTemplate(texts.departures.underRaft, { sentence: text.sentence, why });
   return { ...text, ruling: { rule: decision.rule, why: labelled } };
 }

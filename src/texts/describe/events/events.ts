@@ -105,8 +105,8 @@ function describeFact(
     ];
   }
 
-  // Edited code borrows Raft's events for a step that ends alike. It need not have made their comparisons.
-  const isBorrowed = doubts?.hasEditedCode === true && decision !== undefined;
+  // Edited code and replaced rules borrow Raft's events if the outcome is alike. They need not have made their comparisons.
+  const isBorrowed = (doubts?.hasEditedCode ?? doubts?.isRuleReplaced) === true && decision !== undefined;
   const sentence = isBorrowed || isInDoubt(choice.sentence, doubts) ? undefined : sentences[choice.sentence];
   return [title, sentence === undefined ? `${title}${fullStop}` : fillTemplateUnchecked(sentence, values)];
 }

@@ -79,6 +79,7 @@ const SERVERS = /^(candidateId|votedFor|transferTo)$/;
 const { behaviours, endangered, endangeredSomehow } = en.departures;
 const AGAINST_RAFT = anyOf(...Object.values(behaviours));
 const DOUBT = anyOf(endangered, endangeredSomehow);
+const RAFTS_LEAD_IN = patternOf(en.departures.underRaft, { why: /(?=.)/ });
 const BLAMED_RULES = patternOf(endangered, { labels: /(?<labels>.+)/ });
 
 const CLAIMS = EXPLANATION_CLAIMS.flatMap(([messages, holds]) => messages.map((message) => ({ message, holds })));
@@ -159,7 +160,7 @@ export function checkDecisionReasons(timeline: Timeline): ReasonCheckResult {
       if (decided === null) continue;
       decisions++;
       const why = explainEvent(event, formatAddress, en, getGuaranteeCaveatsAt(timeline, event)).ruling?.why ?? '';
-      const explanation = why.slice(0, DOUBT.exec(why)?.index).trimEnd();
+      const explanation = why.slice(0, DOUBT.exec(why)?.index).replace(RAFTS_LEAD_IN, '').trimEnd();
       if (!isTrue(explanation, decided)) note(explanation, run.step);
       const blamed = BLAMED_RULES.exec(why)?.groups?.['labels'];
       if (blamed !== undefined && !labels.some((label) => blamed.includes(label))) note(why, run.step);

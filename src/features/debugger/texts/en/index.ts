@@ -197,6 +197,7 @@ const workbench = {
     `A ${type} event has no ${field}, so event.${field} is always none here. To stop at one outcome, click its line in Code.`,
   hiddenUntilAnswer: 'Hidden until you answer the question.',
   checksHidden: 'The details are hidden until you answer or skip the question.',
+  bareOutcome: (rule: string, isYes: boolean) => `This run’s ${rule} says ${isYes ? 'yes' : 'no'}.`,
   againstRaft: 'violates Raft',
   flip: 'Override decision',
   rows: 'Story rows',

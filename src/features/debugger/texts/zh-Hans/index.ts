@@ -191,6 +191,7 @@ const workbench: (typeof english)['workbench'] = {
     `${type} 事件没有 ${field}，所以这里的 event.${field} 总是 none。要在某种结果处停下，请在“代码”中点击对应的行。`,
   hiddenUntilAnswer: '回答问题后才会显示。',
   checksHidden: '回答或跳过问题后才会显示细节。',
+  bareOutcome: (rule, isYes) => `本次运行的“${rule}”判定为${isYes ? '是' : '否'}。`,
   againstRaft: '违反 Raft',
   flip: '作相反的决定',
   rows: '故事的各行',

@@ -8,6 +8,7 @@ import { isQuorum, isVoter, type ServerId } from '#raft/configuration.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
 import { evaluate } from '#raft/rules.ts';
 import { peersOf } from '#raft/server.ts';
+import { isRuleReplaced } from '#timeline/decisions.ts';
 import { isRefusalForLeader, type ScriptDriver, type VoteReply } from '../driver.ts';
 import { InstructionError } from '../instruction-error.ts';
 import { Refusal, type Remark } from '../remarks.ts';
@@ -205,7 +206,7 @@ function listRefusals(driver: ScriptDriver, server: ServerId, voters: readonly S
   );
 }
 
-function isAboutLog({ event: { fact } }: VoteReply): boolean {
+function isAboutLog({ event: { fact } }: Pick<VoteReply, 'event'>): boolean {
   if (fact.type !== 'VoteDecided' && fact.type !== 'PreVoteDecided') return false;
   const objection = findVoteObjection(fact.decision.values);
   return objection === 'olderLog' || objection === 'shorterLog';
@@ -221,6 +222,8 @@ export function explainRefusal(driver: ScriptDriver, event: TraceEvent): Remark 
 
   if (isRefusalForLeader(event))
     return { key: leads(driver, server) ? 'refusesAsLeader' : 'refusesAsFollower', server };
+  if ('decision' in fact && isRuleReplaced(driver.engine.spec, fact.decision) && isAboutLog({ event }))
+    return { key: 'refusesByCode', server };
   return { key: 'event', event };
 }
 
