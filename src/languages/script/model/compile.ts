@@ -18,6 +18,7 @@ import { LIMITS } from '#scenario/schema/schema.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ServerJson } from '#scenario/types.ts';
 import { addChecksums } from '#timeline/source-map.ts';
+import { castServers } from './example-cast.ts';
 import type { ParsedLine } from './parse.ts';
 import type { ScriptProblem } from './problems.ts';
 import { addCast, type ReadScript, readLines } from './read.ts';
@@ -201,6 +202,12 @@ function* playScript(
   const breaking = code === undefined ? undefined : setup.find(({ kind }) => kind === 'break');
   if (breaking !== undefined) notes.push({ key: 'codeReplacesRule', line: breaking.line, column: breaking.column });
   if (firstSkippedLine !== null) notes.push({ key: 'outsideBlock', line: firstSkippedLine, column: 1 });
+
+  const last = lines.at(-1);
+  const next = instructions[lines.length];
+  const cast = castServers('', names);
+  if (last?.status === 'refused' && next !== undefined)
+    notes.push({ key: 'notPlayed', found: last.line, line: next.line, column: next.column, cast });
 
   const script: CompiledScript = {
     scenario: { ...start, actions: actions.map(scheduledActionToJson), script: attached },

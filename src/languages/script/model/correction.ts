@@ -5,7 +5,7 @@ import { castExample, castServers } from './example-cast.ts';
 import { type PartialMatch, readClauses } from './grammar/clauses.ts';
 import { LINES } from './grammar/lines.ts';
 import { qualifyClauses } from './grammar/qualifiers.ts';
-import { listStems, type Token, tokenize } from './grammar/tokens.ts';
+import { listStems, MAX_COUNT, type Token, tokenize } from './grammar/tokens.ts';
 import { VARIABLES } from './grammar/variables.ts';
 import { findServer, isKeyword } from './grammar/vocabulary.ts';
 import { type ProblemKey, ScriptError } from './problems.ts';
@@ -75,6 +75,10 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
 
   if (token !== undefined && /^\d+$/.test(token.word) && Number(token.word) > LIMITS.term)
     return new ScriptError({ key: 'numberTooLarge', found: token.text, expected: LIMITS.term }, token.column);
+
+  const countsEntries = /^(?:more|new|entr|command)/.test(tokens[progress.furthest + 1]?.word ?? '');
+  if (token !== undefined && countsEntries && Number(token.word) > MAX_COUNT)
+    return new ScriptError({ key: 'tooManyEntries', found: token.text, expected: MAX_COUNT }, token.column);
 
   if (changesSeveralMembers(source.text, names)) return new ScriptError({ key: 'oneMemberPerLine' });
 

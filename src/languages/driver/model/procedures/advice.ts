@@ -78,6 +78,10 @@ export function blameBrokenRules(driver: ScriptDriver, succeeds: (trial: ScriptD
 function listPreparations(driver: ScriptDriver, instruction: Action): PlannedInstruction[][] {
   if (!('server' in instruction)) return [];
   const { server } = instruction;
+  const named = 'others' in instruction ? [server, ...instruction.others] : [server];
+  const crashed = driver.servers.filter((id) => named.includes(id) && !driver.run.host(id).up);
+  if (crashed.length > 0) return [crashed.map((id) => ({ kind: 'restart', server: id, crashesFirst: false }))];
+
   const { leaderId, role } = driver.state(server);
 
   switch (instruction.kind) {

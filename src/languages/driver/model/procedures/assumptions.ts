@@ -38,8 +38,7 @@ export function* playAndExplain(
 function playAndExplainElection(driver: ScriptDriver, instruction: Instruction<'elect'>): readonly Remark[] | null {
   const { server } = instruction;
   const before = driver.state(server);
-  // This trial is no longer than the instruction, so the limit on actions bounds it, and it is not charged to the questions.
-  const silentLeader = before.role === 'leader' ? null : findBlockingLeader(driver, server, new TrialBudget());
+  const silentLeader = before.role === 'leader' ? null : findSilentLeader(driver, server);
   const isFirstInstruction = driver.actions.every((action) => action.do === 'freezeTimer');
   const mayMeanSetup = instruction.readsAsState === true && isFirstInstruction && canStartAsLeader(driver, server);
   const advice: Remark[] = mayMeanSetup ? [{ key: 'howToStartAsLeader', server, value: before.currentTerm }] : [];
@@ -59,6 +58,18 @@ function playAndExplainElection(driver: ScriptDriver, instruction: Instruction<'
 
   driver.remarks.push({ key: 'wins', server, value: currentTerm }, ...advice);
   return null;
+}
+
+/** Returns the leader whose heartbeats would keep the server from winning, even if no line has sent one yet. */
+function findSilentLeader(driver: ScriptDriver, server: ServerId): ServerId | null {
+  const { preVote, stickiness } = driver.engine.spec.raft;
+  if (!preVote && !stickiness) return null;
+
+  // These trials are no longer than the instruction, so the limit on actions bounds them, and they are not charged to the questions.
+  const trial = driver.copy(new TrialBudget());
+  for (const leader of driver.servers.filter((other) => driver.serverAt(other)?.role === 'leader'))
+    playAction(trial, { kind: 'heartbeat', server: leader, others: [], fate: null });
+  return findBlockingLeader(driver, server, trial.trials) ?? findBlockingLeader(trial, server);
 }
 
 /** Whether the server has every entry of the term in which the cluster starts, and no other server leads. */

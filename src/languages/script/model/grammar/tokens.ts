@@ -83,10 +83,12 @@ export function listStems(word: string): string[] {
 
 const NUMBER_WORDS = ['two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
-/** Reads a number from 1 to 99. */
+export const MAX_COUNT = 99;
+
+/** Reads a number from 1 to `MAX_COUNT`. */
 export function parseCount(word: string): number | null {
   if (NUMBER_WORDS.includes(word)) return NUMBER_WORDS.indexOf(word) + 2;
-  return /^[1-9]\d?$/.test(word) ? Number(word) : null;
+  return /^[1-9]\d*$/.test(word) && Number(word) <= MAX_COUNT ? Number(word) : null;
 }
 
 export function isAdverbOrIgnored(word: string): boolean {

@@ -357,6 +357,7 @@ const scriptTexts = {
     howToHandOver: 'For a leadership transfer, write “{A} hands over to {B}”.',
     noOnly: '“{found}” cannot be checked. Check each part separately, as in “{A} has x=1” and “{B} does not have x=1”.',
     noPreVote: 'Pre-votes are off. Add the line “with: preVote” before the first step.',
+    tooManyEntries: 'A line can add up to {expected} entries. For {found}, use several lines.',
     noCount: 'Write each one out: repeat the line, or list the entries, as in “{A} commits x=1, x=2”.',
     unknownQuestion:
       'This is a step, not a question. Remove the question mark, or try the step with “can”, as in “can {A} commit x=1?”. To ask about the state, write “is {A} leader?” or “what is {A}’s role?”.',
@@ -432,6 +433,8 @@ const scriptTexts = {
     notAServer:
       '“{found}” is not a setting, and no other line uses it as a server. If it is a heading, start the line with #. If it is a server, list it after “servers:”.',
     misspeltSetting: '“{found}” is not a setting. Did you mean “{expected}:”?',
+    notPlayed:
+      'The script stops at line {found}, so the lines from here on were not played. To continue after a refused step, write “tries to”, as in “{A} tries to commit x=1”.',
     outsideBlock: 'Only the first code block is read, so this line is not part of the script.',
     lateSetup:
       'This describes the initial state, so it belongs before the first step, on line {expected}. A comment begins with #.',

@@ -330,6 +330,7 @@ const scriptTexts = {
     howToHandOver: '要转移领导权，请写“{A} hands over to {B}”。',
     noOnly: '无法检查“{found}”。请分别写出，例如“{A} has x=1”和“{B} does not have x=1”。',
     noPreVote: '预投票未开启。请在第一步之前加上一行“with: preVote”。',
+    tooManyEntries: '一行最多可以添加 {expected} 个条目。要添加 {found} 个，请分成几行。',
     noCount: '请逐个写出：重复该行，或列出条目，例如“{A} commits x=1, x=2”。',
     unknownQuestion:
       '这是步骤，不是问题。请去掉问号，或用“can”尝试该步骤，例如“can {A} commit x=1?”。要询问状态，请写“is {A} leader?”或“what is {A}’s role?”。',
@@ -388,6 +389,8 @@ const scriptTexts = {
     notAServer:
       '“{found}”不是设置，也没有其他行把它当作服务器。如果它是标题，请在行首加 #。如果它是服务器，请把它列在“servers:”之后。',
     misspeltSetting: '“{found}”不是设置。您是想写“{expected}:”吗？',
+    notPlayed:
+      '脚本停在第 {found} 行，所以从这里起的各行都没有运行。要在某一步被拒绝后继续，请使用“tries to”，例如“{A} tries to commit x=1”。',
     outsideBlock: '只读取第一个代码块，所以这一行不属于脚本。',
     lateSetup: '这一行描述初始状态，应放在第 {expected} 行的第一步之前。注释以 # 开头。',
     twice: '“{found}”出现了两次。请去掉一个。',
