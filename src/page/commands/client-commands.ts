@@ -36,6 +36,8 @@ export function pickLeader(world: World, selection: Selection | null): Address |
 
 /** Parses a command that the user has typed. Besides the syntax of files, it reads `x=7`, as the picture writes it, and a verb in capitals. */
 export function parseTypedOperation(text: string, { actionBar, betweenSentences }: Texts): Result<Operation, string> {
+  if (text.trim() === '') return fail(actionBar.emptyCommand);
+
   const withVerb = text.replace(/^\s*(\w+)\s*=/, 'set $1 ');
   const parsed = parseOperation(withVerb.replace(/\w+/, (verb) => verb.toLowerCase()));
   if (parsed.ok) return parsed;

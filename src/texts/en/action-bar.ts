@@ -4,6 +4,7 @@ export const actionBar = {
   region: 'Actions',
   field: 'Command',
   send: 'Send command',
+  emptyCommand: 'Type a command, such as x=3.',
   notACommand: (typed: string, forms: string) => `“${typed}” is not a command. Write one like these: ${forms}.`,
   wordTooLong: (length: number, limit: number) =>
     `A key or a value can have up to ${limit} characters. This one has ${length}.`,

@@ -112,6 +112,7 @@ export const roles = {
 export const figureLabels = {
   bars: (events: number) =>
     `There are too many events (${events}) to draw individually. The bars show the number of events per server.`,
+  duplicate: (message: string) => `${message} (duplicate)`,
   /** Column headers of the exported event table. */
   who: 'Who',
   what: 'What',

@@ -110,10 +110,7 @@ export const findings = {
 /** Explains why a stale read does not violate any guarantee under these settings. */
 export const allowances = {
   localRead: 'The settings allow this: a local read is answered without asking a majority.',
-  leaseWithoutStickiness:
-    'This can happen with these settings. A lease needs servers that ignore candidates, and that option was off.',
-  leaseByWrongClocks:
-    'The settings allow this: a lease relies on accurate clocks, and a clock was set back or drifted by more than the configured limit.',
-  leaseWithEarlyElection:
-    'The settings allow this: a lease relies on followers that wait for a full election timeout, and one was made to time out early.',
+  leaseWithoutStickiness: 'The settings allow this: a lease needs the switch “stickiness”, which was off.',
+  leaseByWrongClocks: 'The settings allow this: a clock was set back, or drifted more than the lease allows.',
+  leaseWithEarlyElection: 'The settings allow this: a lease needs full election timeouts, and one was cut short.',
 } as const satisfies { readonly [name in StaleReadExcuse]: string };

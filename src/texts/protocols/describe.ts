@@ -45,7 +45,7 @@ const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: Text
   promised: (value) => (value === 0 ? '' : String(value)),
   accepted: formatProposal,
   us: (value) => formatDurationMs(Number(value)),
-  offsetUs: formatOffset,
+  offsetUs: (value) => (value === 0 ? '' : formatOffset(value)),
   byUs: formatOffset,
   ahead: (value, context) =>
     formatList(
@@ -80,7 +80,7 @@ function formatState(value: Value, { texts }: TextContext): string {
 /** Formats a clock offset such as `+5.000 ms`. Empty for a clock that has not been adjusted. */
 function formatOffset(value: Value): string {
   const us = Number(value);
-  return us === 0 ? '' : `${us > 0 ? '+' : '−'}${formatDurationMs(Math.abs(us))}`;
+  return us === 0 ? formatDurationMs(0) : `${us > 0 ? '+' : '−'}${formatDurationMs(Math.abs(us))}`;
 }
 
 function formatList<T>({ texts }: TextContext, items: readonly T[], format: (item: T) => string): string {

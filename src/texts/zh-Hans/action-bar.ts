@@ -6,6 +6,7 @@ export const actionBar: Texts['actionBar'] = {
   region: '操作',
   field: '命令',
   send: '发送命令',
+  emptyCommand: '请输入命令，例如 x=3。',
   notACommand: (typed, forms) => `“${typed}”不是命令。请仿照这些写法：${forms}。`,
   wordTooLong: (length, limit) => `键或值最多可以有 ${limit} 个字符，而这个有 ${length} 个。`,
   wordCharacters: '键由拉丁字母、数字和“_”组成，不能以数字开头。值可以按任意顺序使用这些字符，还可以包含“.”和“-”。',

@@ -100,6 +100,7 @@ export const roles: Texts['roles'] = {
 
 export const figureLabels: Texts['figureLabels'] = {
   bars: (events) => `${events} 个事件太多，无法逐个画出：竖条表示每台服务器各有多少。`,
+  duplicate: (message) => `${message}（副本）`,
   /** The heads of a table of what happened. */
   who: '谁',
   what: '发生了什么',

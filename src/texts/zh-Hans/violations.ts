@@ -96,7 +96,7 @@ export const findings = {
 /** 读到旧值为什么不算违反保证。 */
 export const allowances = {
   localRead: '设置允许这样：本地读不询问多数派就应答。',
-  leaseWithoutStickiness: '当前设置并不排除这种情况：只有服务器忽略候选人，租约才安全，而该选项当时是关闭的。',
-  leaseByWrongClocks: '设置允许这样：租约依赖于时钟彼此一致，而有时钟被往回调，或者时钟的差异超出了设置所说的范围。',
-  leaseWithEarlyElection: '设置允许这样：租约要求跟随者等满一个选举超时，而有一个跟随者被迫提前超时。',
+  leaseWithoutStickiness: '设置允许这样：租约需要“stickiness”开关，而它当时是关闭的。',
+  leaseByWrongClocks: '设置允许这样：有时钟被往回调，或漂移超出了租约允许的范围。',
+  leaseWithEarlyElection: '设置允许这样：租约要求等满选举超时，而有一次超时被提前了。',
 } as const;

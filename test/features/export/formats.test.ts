@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
+import { toMarkdownEventTable, toMermaidSequenceDiagram } from '#features/export/formats/sequence.ts';
 import { resolveColour, TERM_COLOURS } from '#picture/svg/svg.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/moments.ts';
+import { playScriptForStory } from '../../story/samples.ts';
 import { splitSvgIntoLines } from '../../svg-snapshot.ts';
 import { patternOf } from '../../text-patterns.ts';
 
@@ -143,3 +145,14 @@ describe('TikZ', () => {
     expect(tex).toMatch(/consul.*1\};\n.*consul.*2\};\n.* a-\\kern0pt-b\};/);
   });
 });
+
+it.each([toMermaidSequenceDiagram, toMarkdownEventTable])(
+  'format %# marks only the copy of a duplicated message',
+  (format) => {
+    const script = ['S1 wins', 'S1 appends x=1', 'S1 replicates to S2, duplicated', 'the delayed message arrives'];
+    const requests = format(playScriptForStory(script.join('\n')))
+      .split('\n')
+      .filter((line) => line.includes('AppendEntries'));
+    expect(requests.map((line) => line.includes('(duplicate'))).toEqual([false, true]);
+  },
+);

@@ -28,6 +28,8 @@ it('sends a command, and reports an invalid one', async () => {
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });
   await replaceFieldText(field, 'put x{Enter}');
   expect(screen.getByRole('alert')).toHaveTextContent(en.actionBar.notACommand('put x', `x=3, ${COMMAND_FORMS}`));
+  await replaceFieldText(field, ' {Enter}');
+  expect(screen.getByRole('alert').textContent).toBe(en.actionBar.emptyCommand);
   await replaceFieldText(field, 'x = 7{Enter}');
   expect(screen.queryByRole('dialog')).not.toBeInTheDocument();
   seekToMs(500);

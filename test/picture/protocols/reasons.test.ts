@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { formatAddress } from '#engine/cluster/names.ts';
 import { FIGURE_BUILDERS, type FigureName } from '#features/export/formats/picture.ts';
 import type { FigureInput } from '#picture/figure-input.ts';
 import { findPaxosMajorities } from '#picture/protocols/paxos-attempts.ts';
@@ -7,6 +8,8 @@ import { listArrows } from '#picture/story/arrows.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { buildStory } from '#story/story.ts';
+import { describeEvent } from '#texts/describe/events/events.ts';
+import { en } from '#texts/en/index.ts';
 import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { createFigureInputAt, HIDDEN_BY_QUESTION, loadTestScene } from '../moments.ts';
@@ -188,4 +191,11 @@ it('keeps only the route that has found the file', () => {
 it('names the origin of each part of a file', () => {
   const lesson = { protocol: 'file-parts', numbers: { tracker: 4 }, start: { S2: 3 } } as const;
   expect(read('cluster', play(lesson, 4, [act(5, 'S1', 'search')], 200), 'file-parts')).toBe('1 S2 2 S2 1 2');
+});
+
+it('names a clock correction of 0 ms', () => {
+  const fact = { type: 'Did', deed: 'isCorrected', event: '', values: { byUs: 0 } } as const;
+  expect(describeEvent({ server: 2, fact }, formatAddress, en, null).title).toBe(
+    fillTemplate(protocolTexts.eventTitles.isCorrected, { who: 'S2', byUs: '0 ms' }),
+  );
 });

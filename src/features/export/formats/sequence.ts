@@ -100,8 +100,9 @@ export function toMermaidSequenceDiagram(subject: FigureInput): string {
     // The type is enough for messages between servers. For clients, include the command and its result.
     const isOfClient = message.type === 'ClientRequest' || message.type === 'ClientResponse';
     const label = isOfClient ? describeWireMessage(message, texts) : getMessageNoun(message, texts);
+    const marked = envelope.copy === 0 ? label : texts.figureLabels.duplicate(label);
     const arrow = `${isReply ? '--' : '-'}${fate === 'lost' ? 'x' : '>>'}`;
-    return `${formatAddress(envelope.from)}${arrow}${formatAddress(envelope.to)}: ${escapeMermaid(label)}`;
+    return `${formatAddress(envelope.from)}${arrow}${formatAddress(envelope.to)}: ${escapeMermaid(marked)}`;
   });
 
   const addresses = listLaneAddresses(subject);
@@ -119,7 +120,8 @@ export function toMarkdownEventTable(subject: FigureInput): string {
   const rows = listSequenceItems(subject).map((line) => {
     const who =
       line.kind === 'note' ? name(line.who) : `${name(line.passage.envelope.from)} → ${name(line.passage.envelope.to)}`;
-    const what = line.kind === 'note' ? line.text : describeWireMessage(line.passage.envelope.message, texts);
+    const text = line.kind === 'note' ? line.text : describeWireMessage(line.passage.envelope.message, texts);
+    const what = line.kind === 'message' && line.passage.envelope.copy > 0 ? figureLabels.duplicate(text) : text;
     const isLost = line.kind === 'message' && line.passage.fate === 'lost';
     const cells = [formatFixedMs(line.atUs), who, isLost ? `${what} (${cluster.lost})` : what];
     return `| ${cells.map(toMarkdownText).join(' | ')} |`;

@@ -36,7 +36,7 @@ export const chordSentences = {
   asksHolder:
     '{who}’s successor, {to}, is the first node at or after key {key}. That makes {to} responsible for the key, so {who} forwards the lookup there.',
   asksPredecessor:
-    'Key {key} does not lie between {who}’s predecessor, {to}, and {who}. So {who} does not store the value, and forwards it to {to}.',
+    '{who} is responsible only for the keys between {to} and itself. Key {key} is not one of them, so {who} forwards the value to {to}.',
   asksSuccessor:
     'Key {key} lies beyond {who}’s successor, {to}, so {to} is not responsible for the key and just forwards the lookup.',
   asksNearest:

@@ -34,7 +34,7 @@ export const chordTitles = {
 export const chordSentences = {
   hashes: '{who} 计算 {name} 的 SHA-1。在这个环上，结果是键 {key}。',
   asksHolder: '键 {key} 在 {who} 之后，不超过 {who} 的后继 {to}。所以这个键由 {to} 负责，{who} 把查找请求转给 {to}。',
-  asksPredecessor: '键 {key} 不在 {who} 的前驱 {to} 和 {who} 之间。所以 {who} 不保存这个值，而是把它转给 {to}。',
+  asksPredecessor: '{who} 只负责 {to} 与自己之间的键。键 {key} 不在其中，所以 {who} 把这个值转给 {to}。',
   asksSuccessor: '键 {key} 在 {who} 的后继 {to} 之后。所以它不由 {to} 负责，{to} 只会把查找请求再转下去。',
   asksNearest:
     '键 {key} 在 {who} 的后继 {successor} 之后。在键 {key} 之前、{who} 认识的节点中，{to} 离这个键最近。所以 {who} 把查找请求转给 {to}。',
