@@ -423,8 +423,9 @@ describe('an excerpt without an election', () => {
       at(second + 0.01, 'raft: pre-vote campaign failed, waiting for election timeout: term=4 tally=1 refused=2'),
       at(second + 5.99, 'raft: Election timeout reached, restarting election'),
     ]);
-    expect(analyzeSampleLogs([logOf(1, rounds)]).findings).toContainEqual(
-      expect.objectContaining({ lost: expect.objectContaining({ isPre: true, count: 3 }) }),
-    );
+    const { findings } = analyzeSampleLogs([logOf(1, rounds)]);
+    expect(findings.filter(({ type }) => type === 'electionsLost')).toMatchObject([
+      { lost: { isPre: true, count: 3 } },
+    ]);
   });
 });
