@@ -28,6 +28,7 @@ const SAVED_VARIANTS: Readonly<Record<string, (logs: SampleLogFile[]) => SampleL
   'in another order': (logs) => logs.toReversed(),
   'with the colours of a terminal': (logs) => mapLines(logs, (line) => `${ESCAPE}[32m${line}${ESCAPE}[0m`),
   'with the line ends of Windows': (logs) => mapLines(logs, (line) => `${line}\r`),
+  'with no-break spaces': (logs) => mapLines(logs, (line) => line.replaceAll(' ', '\u00a0')),
   'with line numbers': (logs) => mapLines(logs, (line, index) => `${String(index + 1).padStart(6)}\t${line}`),
   'with each file twice': (logs) => [...logs, ...logs],
   'in one file, one after the other': (logs) => [{ name: 'all.log', lines: logs.flatMap(({ lines }) => lines) }],

@@ -69,7 +69,9 @@ export function stripAnsiEscapes(line: string): string {
 function readValue(value: unknown, outer: Wrapping, onLine: LineCallback): void {
   const wrapping = { times: outer.times, source: outer.source, fields: outer.fields, depth: outer.depth + 1 };
   if (wrapping.depth > MAX_NESTING_DEPTH) return;
-  if (typeof value === 'string') return readText(stripAnsiEscapes(value).trimEnd(), wrapping, onLine);
+  // Text that was copied from a web page may have no-break spaces.
+  if (typeof value === 'string')
+    return readText(stripAnsiEscapes(value).replaceAll('\u00a0', ' ').trimEnd(), wrapping, onLine);
   if (isRecord(value)) return readObject(value, wrapping, onLine);
   if (!Array.isArray(value)) return;
   // journald stores a coloured line as an array of bytes, and Loki returns pairs of a time and a line.
