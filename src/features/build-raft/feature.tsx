@@ -19,12 +19,15 @@ declare module '#page/store/types.ts' {
   interface CodeExercise {
     /** The step of Build Raft, counted from 1. */
     readonly step: number;
+    /** For received code, the last step that it was handed in for. */
+    readonly dueStep?: number | undefined;
   }
 }
 
 declare module '#page/store/view/view-types.ts' {
   interface DialogParams {
     buildHomework: object;
+    buildHandIn: { readonly step: number };
   }
 }
 
@@ -46,9 +49,11 @@ export const buildRaftFeature: Feature = {
     card: StackedCardSlot,
     beforeCourse: Invitation,
     homework: HomeworkButton,
-    share: HandInNote,
   },
-  dialogs: { buildHomework: lazyComponent(() => import('./view/homework-dialog.tsx'), 'dialog') },
+  dialogs: {
+    buildHomework: lazyComponent(() => import('./view/homework-dialog.tsx'), 'dialog'),
+    buildHandIn: lazyComponent(() => import('./view/hand-in-dialog.tsx'), 'dialog'),
+  },
   getLayoutNeeds: (state) => (getCodeExercise(state) === undefined ? null : { card: 'abovePicture' }),
   commands: ({ kind }, { store }) => {
     const { title, about } = getBuildLabels(store.language);
@@ -63,7 +68,8 @@ export const buildRaftFeature: Feature = {
   },
   getLinkHash: (view) => {
     const exercise = getCodeExercise(appStore.getState());
-    return exercise === undefined ? null : buildScenarioLinkHash({ build: String(exercise.step), ...view });
+    if (exercise === undefined) return null;
+    return buildScenarioLinkHash({ build: String(Math.max(exercise.step, exercise.dueStep ?? 0)), ...view });
   },
 };
 
@@ -97,10 +103,4 @@ function Invitation() {
 function HomeworkButton() {
   const { homework } = useFeatureTexts(getBuildLabels);
   return <Button onClick={() => openDialog({ kind: 'buildHomework' })}>{homework}</Button>;
-}
-
-function HandInNote() {
-  const { handIn } = useFeatureTexts(getBuildLabels);
-  const isOwnWork = useAppState((state) => getCodeExercise(state)?.isReceived === false);
-  return isOwnWork && <p className="window-note">{handIn}</p>;
 }

@@ -15,10 +15,10 @@ import { parseArguments, type Subcommand, UsageError } from '#package/cli/subcom
 import { interpreterPort } from '#scenario/code.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { formatGradeBook, isGradeBook } from './describe/grade-book.ts';
-import { describeInputProblem, listInputNotes } from './describe/input.ts';
-import { createRowBuilder, type GradeRow, type GradingOptions } from './describe/rows.ts';
+import { describeInputProblem, describeLayout, listInputNotes } from './describe/input.ts';
+import { createRowBuilder, formatStudent, type GradeRow, type GradingOptions } from './describe/rows.ts';
 import { listAttempts, type OpenedSubmission, openSubmissions } from './model/attempts.ts';
-import { type InputFile, isSystemName } from './model/files.ts';
+import { createEmptyFolder, type InputFile, isSystemName } from './model/files.ts';
 import { type Attempt, gradeAttempt, type Outcome } from './model/grade.ts';
 import { GRADING_LIMITS } from './model/limits.ts';
 import { readSubmissions } from './model/submissions.ts';
@@ -92,7 +92,7 @@ async function checkClass(paths: readonly string[], options: ClassOptions, io: C
     return refuse(buildRows(at(submissions, 0), new Map())?.[0]?.failure ?? '', MISSING_SEEDS);
 
   const notes = listInputNotes(read.value, texts);
-  printDiagnostics(notes, io, 'note');
+  printDiagnostics(json ? notes : [describeLayout(read.value, texts), ...notes], io, 'note');
 
   const nameWidth = Math.min(MAX_NAME_WIDTH, Math.max(...submissions.map((each) => measureWidth(getShownName(each)))));
   const rows: GradeRow[] = [];
@@ -110,7 +110,9 @@ async function checkClass(paths: readonly string[], options: ClassOptions, io: C
 
   const solvedCount = rows.filter(({ solved }) => solved).length;
   const solved = solvedCount === rows.length;
-  const report = { step: options.dueStep, solved, rows: rows.map(rowToJson), skipped: read.value.skipped, notes };
+  const { layout, attachments } = read.value;
+  const skipped = [...read.value.skipped, ...attachments.map((file) => ({ file, line: null }))];
+  const report = { step: options.dueStep, layout, solved, rows: rows.map(rowToJson), skipped, notes };
   printResult(json ? JSON.stringify(report, null, 2) : texts.grading.summary(solvedCount, rows.length), [csv], io);
 
   if (csv !== null) writeOutput('--csv', csv, formatGradeBook(rows, ',', texts), io);
@@ -144,6 +146,7 @@ function listInputFiles(paths: readonly string[], io: CliIo): Result<InputFile[]
       files.push({ path, size: info.size, isNested, read: () => io.read(path, GRADING_LIMITS.totalBytes) });
       return;
     }
+    if (isNested && info.names.every(isSystemName)) files.push(createEmptyFolder(path));
     for (const name of info.names) if (files.length <= GRADING_LIMITS.rows) add(`${path}/${name}`, true);
   };
 
@@ -230,11 +233,12 @@ async function gradeRemaining(task: GradingTask, report: (update: GradingUpdate)
 }
 
 function rowToJson({ submission, solved, task, score, maxScore, failure, warnings }: GradeRow): object {
-  const { name, file, row } = submission;
+  const { name, id, file, row } = submission;
   return {
     line: row?.line ?? 1,
     label: row?.label ?? name,
     name,
+    id,
     file,
     solved,
     task,
@@ -249,8 +253,8 @@ function rowToJson({ submission, solved, task, score, maxScore, failure, warning
 const MAX_NAME_WIDTH = 40;
 const SCORE_WIDTH = '10 of 10'.length;
 
-function getShownName({ name, row }: OpenedSubmission): string {
-  return name === '' ? `line ${row?.line ?? 1}` : name;
+function getShownName(submission: OpenedSubmission): string {
+  return formatStudent(submission) || `line ${submission.row?.line ?? 1}`;
 }
 
 /** Chinese, Japanese and Korean characters take two columns of a terminal. */

@@ -33,7 +33,7 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
   const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
   const reportProblem = useCallback((problem: string) => setProblems([problem]), []);
   const { shareUrl, pending } = useShareUrl(
-    inLanguage ? { ...request, language: appStore.getState().language } : request,
+    inLanguage ? { language: appStore.getState().language } : {},
     reportProblem,
   );
   const { title, copied, tooLong } = isPage ? labels.page : labels;
@@ -145,10 +145,7 @@ interface ShareUrlState {
 }
 
 /** Returns the URL of the screen with the given view options. */
-function useShareUrl(
-  { mode, theme, language, build: labStep }: LinkViewOptions,
-  onProblem: ProblemHandler,
-): ShareUrlState {
+function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: ProblemHandler): ShareUrlState {
   const { failed } = useTexts().dialogs.share;
   const [state, setState] = useState<ShareUrlState>({ shareUrl: null });
   useEffect(() => {
@@ -157,7 +154,6 @@ function useShareUrl(
       ...(mode && { mode }),
       ...(theme && { theme }),
       ...(language && { language }),
-      ...(labStep && { build: labStep }),
     };
     const build = (): void => {
       const pending = buildShareUrl(getPageBaseUrl().url, view);
@@ -179,7 +175,7 @@ function useShareUrl(
       latest = null;
       unsubscribe();
     };
-  }, [mode, theme, language, labStep, failed, onProblem]);
+  }, [mode, theme, language, failed, onProblem]);
   return state;
 }
 

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { messages as buildMessages } from '#features/build-raft/texts/en/index.ts';
 import { labels as buildLabels } from '#features/build-raft/texts/en/labels.ts';
 import { messages as pictureTexts } from '#features/export/texts/en/index.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
@@ -428,6 +429,14 @@ export const SCREENS: { readonly [name: string]: Screen } = {
       await page.goto('./#/teach');
       await page.getByRole('button', { name: learnTexts.teach.chooseHomework }).click();
       await page.getByRole('button', { name: buildLabels.homework }).click();
+    },
+    shows: 'dialog .share-link',
+    sizes: ['smallPhone', 'laptop'],
+  },
+  'build-raft-hand-in': {
+    open: async (page) => {
+      await visit('#/build?due=5')(page);
+      await page.getByRole('button', { name: buildMessages.build.handIn }).click();
     },
     shows: 'dialog .share-link',
     sizes: ['smallPhone', 'laptop'],

@@ -98,7 +98,7 @@ test('a handed-in link gives the same result in the terminal and on a phone, and
 
   await reader.goto(link);
   await expect(reader.getByText(build.received)).toBeVisible();
-  await expect(reader.getByText(build.score(7, 10))).toBeVisible();
+  await expect(reader.getByText(build.score(7, 7))).toBeVisible();
   await expect(reader).toHaveTitle(/Build Raft/);
   await expect(getVerdict(reader)).toContainText(codeVerdict.passesSuite);
   await press(reader, en.listing.editing.edit);

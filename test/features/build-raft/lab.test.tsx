@@ -1,12 +1,13 @@
-import { act, fireEvent, render, screen } from '@testing-library/react';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import { getStepSubject } from '#features/build-raft/model/steps.ts';
 import { buildProgress, saveProgress } from '#features/build-raft/state/progress.ts';
-import { openOwnWork, runOwnRaft } from '#features/build-raft/state/session.ts';
+import { openOwnWork, openStep, runOwnRaft } from '#features/build-raft/state/session.ts';
 import { messages } from '#features/build-raft/texts/en/index.ts';
 import { labels } from '#features/build-raft/texts/en/labels.ts';
+import HandInDialog from '#features/build-raft/view/hand-in-dialog.tsx';
 import HomeworkDialog from '#features/build-raft/view/homework-dialog.tsx';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { typeIntoDraft } from '#features/debugger/code/editing/follow-program.ts';
@@ -15,9 +16,12 @@ import { createTestRun } from '#features/find-run/model/code/tests.ts';
 import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
 import { buildScenarioHash } from '#package/cli/page.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import * as saveFile from '#page/sharing/save-file.ts';
 import { NotRaftWarning } from '#page/shell/not-raft.tsx';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
+import { parseLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '../../english.ts';
 import { app } from '../../page/page.tsx';
 import { Tab } from '../../page/tab.ts';
@@ -94,12 +98,16 @@ it('keeps the marks of an older release until the code changes', async () => {
   expect(buildProgress.get().passedStep).toBe(0);
 });
 
-it('shows the score of received code, and whose it is', async () => {
+it('opens received code in the first step that it fails, with its score of the steps that are due', async () => {
   await tab.visit(await buildScenarioHash({ raftlight: 1, servers: 3, code: getSolution(2) }, { build: '7' }));
   await showLab();
-  expect(screen.getByText('2 of 10 steps pass.')).toBeVisible();
+  expect(screen.getByText(build.score(2, 7))).toBeVisible();
+  expect(getCodeExercise(app())).toMatchObject({ step: 3, isReceived: true });
   expect(screen.getByText(en.edits.receivedCode)).toBeVisible();
 
+  await perform(() => openStep(1, true));
+  await perform(() => undefined);
+  expect(screen.getByText(build.score(2, 7))).toBeVisible();
   await perform(() => screen.getByText(build.showFailure(3)).click());
   expect(getCodeExercise(app())).toMatchObject({ step: 3, isReceived: true });
 });
@@ -123,6 +131,44 @@ it('says that a link has older code than a text with an error', async () => {
 
   await type(`)\n${getSolution(1)}`);
   expect(container).toHaveTextContent(en.listing.editing.linkIsOlder(1));
+});
+
+/** Returns the programs in the link and in the file of the open Hand in dialog. */
+async function readHandedIn(): Promise<unknown[]> {
+  await perform(() => undefined);
+  const download = vi.spyOn(saveFile, 'downloadFile').mockReturnValue();
+  fireEvent.click(within(screen.getByRole('dialog')).getByText(en.dialogs.share.save));
+
+  const { hash } = new URL(screen.getByLabelText<HTMLInputElement>(en.dialogs.share.link).value);
+  const link = await parseLink(hash, deflateCompression);
+  return [link.ok && link.value.kind === 'run' && link.value.scenario.code, download.mock.lastCall?.[1]];
+}
+
+it('hands in the last version that ran as link and as file, if the text has an error', async () => {
+  await showLab();
+  await type(getSolution(1));
+  await type(`)\n${getSolution(1)}`);
+  render(<HandInDialog request={{ step: 1 }} />);
+
+  expect(await readHandedIn()).toEqual([getSolution(1), getSolution(1)]);
+  expect(screen.getByText(build.handingIn.hasError(1))).toBeVisible();
+});
+
+it('offers to hand in the version from before a small edit that has lowered the score', async () => {
+  const slip = getSolution(2).replace('isMajority(votes)', 'false');
+  saveProgress({ dueStep: 3 });
+  await showLab();
+  await perform(() => openOwnWork(3));
+  await type(getSolution(2));
+  await type(slip);
+  render(<HandInDialog request={{ step: 3 }} />);
+
+  expect(await readHandedIn()).toEqual([slip, slip]);
+  expect(screen.getByText(build.score(1, 3))).toBeVisible();
+
+  fireEvent.click(screen.getByText(build.handingIn.useBetter));
+  expect(await readHandedIn()).toEqual([getSolution(2), getSolution(2)]);
+  expect(screen.getByText(build.score(2, 3))).toBeVisible();
 });
 
 it('gives a lecturer a link without their code', async () => {

@@ -132,6 +132,29 @@ it('writes a grade book with the input’s columns, in which a name is no formul
   expect(io.files.get('grades.csv')?.replace(link, 'LINK').split('\r\n')).toMatchSnapshot();
 });
 
+it('names the layout, each student’s ID, and the file that has earned the score', async () => {
+  const files = {
+    'class/Wei Li_17_assignsubmission_file/a.py': getSolution(1),
+    'class/Wei Li_17_assignsubmission_file/b.py': getSolution(2),
+    'class/Wei Li_18_assignsubmission_file/a.py': getSolution(1),
+  };
+  const { output, io } = await runCliInMemory('check class --step 2 --json --csv grades.csv', files);
+
+  expect(JSON.parse(output)).toMatchObject({
+    layout: 'Moodle',
+    rows: [
+      { id: '17', score: 2 },
+      { id: '18', score: 1, warnings: [] },
+    ],
+  });
+  expect(io.files.get('grades.csv')).toContain('\nWei Li,class/Wei Li_17_assignsubmission_file/b.py,17,Build Raft,2,');
+});
+
+it('keeps a negative number a number', async () => {
+  const list = 'Name,Late,Sum,Link\nAda,-2,-2+3,#/task/new-leader';
+  expect((await runCliInMemory('check a.csv --csv -', { 'a.csv': list })).output).toContain("Ada,-2,'-2+3,");
+});
+
 it('asks for the steps that a students’ link says are due', async () => {
   const { exit } = await runCliInMemory('check #/build?due=2 --code my.py', { 'my.py': getSolution(2) });
   expect(exit).toBe(0);

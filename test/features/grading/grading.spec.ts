@@ -73,7 +73,7 @@ test('homework goes from the students’ link to a grade book that equals the co
 
   await press(page, grading.openWork('=1+1'));
   await expect(page.getByRole('heading', { name: build.steps.keep.title })).toBeVisible();
-  await expect(page.getByText(build.score(2, 10))).toBeVisible();
+  await expect(page.getByText(build.score(2, 3))).toBeVisible();
   await press(page, grading.back);
   await expect(getScores(page)).toHaveCount(4);
   expect(await readStorage(page)).toEqual(ownWork);
@@ -103,7 +103,9 @@ test('grading a folder can be cancelled and continued', async ({ page }) => {
   await expect(getScores(page)).toHaveText(['1 of 10', '2 of 10']);
 });
 
-test('a dropped scenario is graded rather than opened, and the lab’s File opens its program', async ({ page }) => {
+test('a dropped scenario is graded rather than opened, a second one is added, and the lab’s File opens its program', async ({
+  page,
+}) => {
   const text = JSON.stringify({ raftlight: 1, servers: 3, code: `# Ada\n${getSolution(2)}` });
   await page.goto('./#/teach/grading');
   await page.getByLabel(build.homework.dueStep).selectOption('2');
@@ -115,6 +117,11 @@ test('a dropped scenario is graded rather than opened, and the lab’s File open
   }, text);
   await page.dispatchEvent('body', 'drop', { dataTransfer });
   await expect(getScores(page)).toHaveText(['2 of 2']);
+
+  await page.dispatchEvent('body', 'drop', { dataTransfer });
+  await expect(getScores(page)).toHaveText(['2 of 2', '2 of 2']);
+  await press(page, grading.clear);
+  await expect(getScores(page)).toHaveCount(0);
 
   await page.goto('./#/build');
   await waitUntilIdle(page);

@@ -40,7 +40,7 @@ describe.each([
     const contents = {
       'ada.py': PROGRAM,
       'bo.raftlight.json': '{}',
-      'cy.txt': `Hello,\nstep 2: ${LINK}\nstep 3: ${LINK}&at=1s\nCy`,
+      'cy.txt': `Hello,\n${LINK} ${LINK}&at=1s\nCy`,
       'dee.pdf': '%PDF-1.7',
       'eve.docx': zip({ '[Content_Types].xml': '' }),
       'fay.txt': PROGRAM,
@@ -96,6 +96,79 @@ describe.each([
     expect(await listKinds(pack(contents))).toEqual(names.map((name) => `${name}: program`));
   });
 
+  it.each([
+    [
+      ['j.doe/raft.py', 'j.roe/raft.py'],
+      ['j.doe', 'j.roe'],
+    ],
+    [
+      ['mon_1_11_a.py', 'mon_1_12_b.py', 'tue_2_13_c.py', 'tue_2_14_d.py'],
+      ['mon_1_11_a', 'mon_1_12_b', 'tue_2_13_c', 'tue_2_14_d'],
+    ],
+    [
+      ['ada/hw_1_2_a.py', 'bo/lab_3_4_b.py'],
+      ['ada/hw_1_2_a', 'bo/lab_3_4_b'],
+    ],
+    [
+      ['Team A_5_assignsubmission_file/a.py', 'Default group_assignsubmission_file/a.py'],
+      ['Team A', 'Default group'],
+    ],
+    [
+      ['Ada_17_assignsubmission_file_/a.py', 'Bo_18_assignsubmission_file_/a.py', 'late.py'],
+      ['Ada', 'Bo', 'late'],
+    ],
+  ])('names the students of %j', async (paths, names) => {
+    const contents = Object.fromEntries(paths.map((path) => [path, PROGRAM]));
+    expect(await listKinds(pack(contents))).toEqual(names.map((name) => `${name}: program`));
+  });
+
+  it('reads the only student of an export as a student, and not as a list', async () => {
+    const contents = { 'Ada_17_assignsubmission_file/link.txt': `Dear Prof,\n${LINK}\nThanks` };
+    expect(await listKinds(pack(contents))).toEqual(['Ada: link']);
+  });
+
+  it('gives each line of a text with several links a row, and says so', async () => {
+    expect(await read(toFiles(pack({ 'ada.py': PROGRAM, 'late.txt': `Bo ${LINK}\nCy ${LINK}` })))).toMatchObject({
+      value: {
+        submissions: [{ name: 'late: Bo' }, { name: 'late: Cy' }, { name: 'ada' }],
+        doubtfulLists: [expect.any(String)],
+      },
+    });
+  });
+
+  it('skips a report in a student’s own folder, but not in a section’s', async () => {
+    const own = { 'ann/raft.py': PROGRAM, 'bob/raft.py': PROGRAM, 'bob/report.pdf': '%PDF' };
+    expect(await read(toFiles(pack(own)))).toMatchObject({
+      value: { submissions: [{ name: 'ann' }, { name: 'bob' }], attachments: [expect.stringContaining('report.pdf')] },
+    });
+    expect(await listKinds(pack({ 'mon/ann.py': PROGRAM, 'mon/bob.pdf': '%PDF', 'tue/cy.py': PROGRAM }))).toHaveLength(
+      3,
+    );
+  });
+
+  it.each([
+    [
+      'Ada_17_assignsubmission_onlinetext/onlinetext.html',
+      '<body><p>on start():</p>\n<p>&nbsp; x = 1 &lt; 2</p></body>',
+    ],
+    [
+      'ada_17_text.html',
+      '<title>Lab: Ada</title>\n<h1>Lab: Ada</h1>\n<div>\n  <pre>on start():\n  x = 1 &lt; 2</pre>\n</div>',
+    ],
+    [
+      'Lab_ada_attempt_2027-01-03-10-00-00.txt',
+      'Name: Ada (ada)\n\nSubmission Field:\n<p>on start():<br>&#160; x = 1 &#x3c; 2</p>\n\nComments:\nHi',
+    ],
+  ])('finds the program that is pasted into %s', async (path, text) => {
+    expect(await read(toFiles(pack({ [path]: text })))).toMatchObject({
+      value: {
+        submissions: [
+          { items: [{ kind: 'program', text: expect.stringMatching(/^on start\(\):\n {2}x = 1 < 2\s*$/) as string }] },
+        ],
+      },
+    });
+  });
+
   it('skips only system files, and lists them', async () => {
     const result = await read(toFiles(pack({ 'ada.py': PROGRAM, '.DS_Store': '', '__MACOSX/._ada.py': '' })));
     expect(result).toMatchObject({
@@ -115,6 +188,54 @@ it('loses only the damaged file of an archive', async () => {
   archive.fill(0xff, start, start + 4);
 
   expect(await listKinds({ 'class.zip': archive })).toEqual(['ada: program', 'bo: unreadable', 'cy: program']);
+});
+
+describe('an archive', () => {
+  /** Stores the files without compression, and replaces bytes everywhere. */
+  function patch(contents: Record<string, string>, before: string, after: string): Contents {
+    const stored = zipSync(Object.fromEntries(Object.entries(contents).map(([name, text]) => [name, strToU8(text)])), {
+      level: 0,
+    });
+    return { 'class.zip': Buffer.from(Buffer.from(stored).toString('latin1').replaceAll(before, after), 'latin1') };
+  }
+
+  it('gives no score to a file whose checksum is wrong', async () => {
+    const contents = patch({ 'ada.py': `${PROGRAM}# intact`, 'bo.py': PROGRAM }, 'intact', 'broken');
+    expect(await listKinds(contents)).toEqual(['ada: unreadable', 'bo: program']);
+  });
+
+  it.each([
+    ['M\x81ller', 'Müller'],
+    ['M\xfcller', 'Müller'],
+    ['Jos\xc3\xa9e', 'Josée'],
+  ])('has the name %j without a stated encoding', async (bytes, name) => {
+    expect(await listKinds(patch({ 'xxxxxx.py': PROGRAM }, 'xxxxxx', bytes))).toEqual([`${name}: program`]);
+  });
+
+  it('keeps both files of one name', async () => {
+    expect(await read(toFiles(patch({ 'one.py': '# 1', 'two.py': '# 2' }, 'two.py', 'one.py')))).toMatchObject({
+      value: { submissions: [{ items: [{ text: '# 1' }] }, { items: [{ text: '# 2' }] }] },
+    });
+  });
+
+  it.each([
+    ['Ada_1_assignsubmission_file', 'Eve_2_assignsubmission_file'],
+    ['Ada', 'Eve'],
+  ])('has a row for the empty folder beside %s', async (ada, eve) => {
+    const contents = { [`${ada}/`]: '', [`${ada}/raft.py`]: PROGRAM, [`${eve}/`]: '', [`${eve}/.DS_Store`]: '' };
+    expect(await listKinds({ 'class.zip': zip(contents) })).toEqual([
+      expect.stringMatching(/^Ada.*: program$/),
+      'Eve: emptyFolder',
+    ]);
+  });
+});
+
+it.each([
+  ['list.html', `Ann ${LINK}<br>\nBob ${LINK}<br>\n`],
+  ['list.html', `<ul><li><a href="${LINK}">Ann</a><li><a href="${LINK}">Bob</a></ul>`],
+  ['cs_101_2027_list.txt', `Ann ${LINK}\nBob ${LINK}`],
+])('reads %s as a list', async (path, text) => {
+  expect(await listKinds({ [path]: text })).toEqual(['Ann: link', 'Bob: link']);
 });
 
 it('shortens a huge name', async () => {

@@ -25,3 +25,34 @@ export function* scoreProgram(code: string, dueStep: number): Work<Score, number
   }
   return { passedStep: dueStep - 1, judgement: due ?? (yield* judge(dueStep)) };
 }
+
+export interface ScoredVersion {
+  readonly code: string;
+  readonly passedStep: number;
+}
+
+/** Scores the latest version, and finds the first of the earlier ones with the highest score, if that is higher. */
+export function* scoreVersions(
+  latest: string,
+  earlier: readonly string[],
+  dueStep: number,
+): Work<{ readonly latestScore: number; readonly better: ScoredVersion | null }> {
+  const latestScore = (yield* scoreProgram(latest, dueStep)).passedStep;
+
+  let better: ScoredVersion | null = null;
+  for (const code of earlier) {
+    const toBeat: number = better?.passedStep ?? latestScore;
+    if (toBeat === dueStep || !isFlawless(yield* runStepTests(toBeat + 1, code))) continue;
+
+    const score = yield* scoreProgram(code, dueStep);
+    if (score.passedStep > toBeat) better = { code, passedStep: score.passedStep };
+  }
+  return { latestScore, better };
+}
+
+/** Returns the first step whose fixed tests fail, or else `lastStep`. */
+export function* findFailingStep(code: string, lastStep: number): Work<number> {
+  let step = lastStep;
+  while (step > 1 && !isFlawless(yield* runStepTests(step - 1, code))) step--;
+  return step;
+}

@@ -9,7 +9,7 @@ import { pageState } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { LAST_STEP } from '../model/step-numbers.ts';
 import { runStepTests } from '../model/steps.ts';
-import { buildProgress, hasProgramChanged, markAsEdited, saveProgress } from './progress.ts';
+import { buildProgress, hasProgramChanged, keepIfBest, markAsEdited, saveProgress } from './progress.ts';
 import { playIfNewlyPassed } from './success.ts';
 
 /** Keeps the marks of passed steps true of the user's code. A verdict covers only the open step, so this tests the others. */
@@ -27,10 +27,12 @@ function markUpTo(passedStep: number): void {
 }
 
 async function updateMarks(verdict: Judgement, step: number, signal: AbortSignal): Promise<void> {
+  const { code } = verdict.subject;
   const marked = Math.min(buildProgress.get().passedStep, LAST_STEP);
   // An older release may have given the marks by other tests. They stand until the user changes the code.
   if (!hasProgramChanged()) {
     if (isFlawless(verdict)) markUpTo(Math.max(marked, step));
+    if (buildProgress.get().best === undefined) keepIfBest(code, buildProgress.get().passedStep);
     return;
   }
 
@@ -38,8 +40,12 @@ async function updateMarks(verdict: Judgement, step: number, signal: AbortSignal
   const highest = isFlawless(verdict) ? Math.max(marked, step) : Math.min(marked, step - 1);
   markUpTo(highest);
 
-  const passedStep = await runWork(findPassedStep(verdict.subject.code, known, highest), { signal });
-  if (passedStep !== undefined && !signal.aborted && passedStep < highest) markUpTo(passedStep);
+  // The code may pass earlier steps that the user has skipped. They get no mark, but count for Hand in.
+  const passedStep = await runWork(findPassedStep(code, known, Math.max(highest, step - 1)), { signal });
+  if (passedStep === undefined || signal.aborted) return;
+
+  if (passedStep < highest) markUpTo(passedStep);
+  keepIfBest(code, passedStep);
 }
 
 watchStore(codeVerdictStore, (verdict) => {

@@ -5,6 +5,7 @@ import { persistedValue } from '#page/store/persisted.ts';
 import { savedPrograms } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { onPageStart, pageState } from '#scheduler/page-lifetime.ts';
+import type { ScoredVersion } from '../model/score.ts';
 import { LAST_STEP, parseStepNumber } from '../model/step-numbers.ts';
 import { getBuildLabels } from '../texts/labels.ts';
 
@@ -18,6 +19,8 @@ interface BuildProgress {
   readonly dueStep?: number;
   /** The steps in which the user has changed the code. */
   readonly editedSteps?: readonly number[];
+  /** The latest code that has passed the most steps. "Your work" keeps no version from before a small edit. */
+  readonly best?: ScoredVersion;
   /** Older releases kept the editor's text here, and the last one that ran. */
   readonly text?: unknown;
   readonly code?: unknown;
@@ -42,6 +45,12 @@ export function saveProgress(change: Partial<BuildProgress>): void {
 export function markAsEdited(step: number): void {
   const { editedSteps = [] } = buildProgress.get();
   if (!editedSteps.includes(step)) saveProgress({ editedSteps: [...editedSteps, step] });
+}
+
+export function keepIfBest(code: string, passedStep: number): void {
+  const { best } = buildProgress.get();
+  const isKnown = best?.code === code && best.passedStep === passedStep;
+  if (passedStep >= (best?.passedStep ?? 1) && !isKnown) saveProgress({ best: { code, passedStep } });
 }
 
 export function usePassedStep(): number {

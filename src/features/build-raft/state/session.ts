@@ -19,6 +19,7 @@ import { switchWorkspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { exitPresentationMode } from '#page/scene/presenting.ts';
 import { waitForSeekToFinish } from '#page/sharing/share.ts';
+import { getCodeExercise } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
 import { hasUnsavedWork } from '#page/store/saved-work.ts';
@@ -30,6 +31,7 @@ import { interpreterPort } from '#scenario/code.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
 import { runWork } from '#scheduler/run-work.ts';
+import { findFailingStep } from '../model/score.ts';
 import { getSolution } from '../model/solution.ts';
 import { LAST_STEP, parseStepNumber } from '../model/step-numbers.ts';
 import { getBuildStep, getStepSuite, runStepTests } from '../model/steps.ts';
@@ -51,19 +53,25 @@ function listTexts(isReceived: boolean): (string | undefined)[] {
   return [program?.text, program?.ranText];
 }
 
+interface ReceivedProgram {
+  readonly code: string;
+  readonly dueStep: number;
+}
+
 /** Opens a step on the run in which the code fails it, with the editor at the cause, or else on its success. */
-export async function openStep(step: number, isReceived: boolean, receivedCode?: string): Promise<void> {
+export async function openStep(step: number, isReceived: boolean, received?: ReceivedProgram): Promise<void> {
   const navigation = beginNavigation();
   await withLoadError('rest', interpreterPort.load());
 
   const code =
-    receivedCode ??
+    received?.code ??
     listTexts(isReceived).find((text) => text !== undefined && compileProgram(text, {}).ok) ??
     getSolution(0);
-  const receivedId = receivedCode === undefined ? findDraft()?.programId : undefined;
+  const receivedId = received === undefined ? findDraft()?.programId : undefined;
   const programId = isReceived ? (receivedId ?? createProgramId()) : EXERCISE_PROGRAM_ID;
   const untouchedCode = isReceived || hasWorkedOn(step) ? undefined : code;
-  const exercise = { ...createExercise(step, isReceived), untouchedCode };
+  const dueStep = isReceived ? (received ?? getCodeExercise(appStore.getState()))?.dueStep : undefined;
+  const exercise = { ...createExercise(step, isReceived), untouchedCode, dueStep };
   // The fixed tests are enough to choose a run. The verdict then tries the rest.
   const judgement = await withProgressBar(runWork(runStepTests(step, code)));
   if (navigation.isSuperseded()) return;
@@ -135,8 +143,8 @@ export function openOwnWork(step = getLastOpenedStep()): Promise<void> {
 }
 
 /** Opens somebody else's valid program in a step, and leaves the user's own work alone. */
-export function openReceivedProgram(code: string, step: number): Promise<void> {
-  return openStep(step, true, code);
+export function openReceivedProgram(program: ReceivedProgram, step: number): Promise<void> {
+  return openStep(step, true, program);
 }
 
 /** Makes a text the user's own work. What it replaces is kept as an earlier version. */
@@ -188,7 +196,7 @@ export async function openStepLink(request: Extract<LinkFeatureRequest, { kind: 
   return unknown === undefined ? null : describeUnknownStep(unknown);
 }
 
-/** Puts the run that a link has opened into its step. It is the user's own work only if the code is the same. */
+/** Puts the run that a link has opened into its step. Code other than the user's own goes into the first one that it fails. */
 export async function openHandedInLink(written: string): Promise<string | null> {
   await waitForSeekToFinish();
   applyLinkView(omit(appStore.getState().view, 'build'));
@@ -199,6 +207,14 @@ export async function openHandedInLink(written: string): Promise<string | null> 
   const { code } = appStore.getState().scenario;
   // A lecturer's link to a step has the empty handlers, and leads each student to their own code.
   if (code === undefined || code === getSolution(0)) await openOwnWork(step);
-  else adoptAsExercise(createExercise(step, code !== findProgram(EXERCISE_PROGRAM_ID)?.text));
+  else if (code === findProgram(EXERCISE_PROGRAM_ID)?.text) adoptAsExercise(createExercise(step, false));
+  else await adoptReceivedRun({ code, dueStep: step });
   return null;
+}
+
+async function adoptReceivedRun({ code, dueStep }: ReceivedProgram): Promise<void> {
+  const { source } = appStore.getState();
+  const step = await withProgressBar(runWork(findFailingStep(code, dueStep)));
+  // The user may have opened another run meanwhile.
+  if (appStore.getState().source === source) adoptAsExercise({ ...createExercise(step, true), dueStep });
 }

@@ -15,7 +15,7 @@ import { openDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { LAST_STEP } from '../model/step-numbers.ts';
 import { getBuildStep } from '../model/steps.ts';
-import { buildProgress, useAssignedStep, useDueStep } from '../state/progress.ts';
+import { useAssignedStep, useDueStep } from '../state/progress.ts';
 import { openOwnWork, openStep, replaceLabProgram, runOwnRaft } from '../state/session.ts';
 import { playSuccess } from '../state/success.ts';
 import { getBuildTexts } from '../texts/index.ts';
@@ -50,7 +50,7 @@ export default function StepCard({ exercise }: Props) {
         <StepMenu exercise={exercise} passedStep={score ?? 0} />
       </PaneHeader>
       {isReceived ? (
-        <ReceivedNote step={step} score={score} />
+        <ReceivedNote exercise={exercise} score={score} />
       ) : (
         <Task exercise={exercise} isFolded={canFold && isFolded} onWatch={() => setIsFolded(true)} />
       )}
@@ -116,7 +116,7 @@ function Task({ exercise, isFolded, onWatch }: NextStepProps & { readonly isFold
               </a>
             )}
             <SolutionMenu step={exercise.step} />
-            <HandInButton />
+            <HandInButton step={exercise.step} />
           </div>
         )}
         <NextStep exercise={exercise} onWatch={onWatch} />
@@ -125,17 +125,10 @@ function Task({ exercise, isFolded, onWatch }: NextStepProps & { readonly isFold
   );
 }
 
-/** The link names the step that is due, or without an assignment the open one. */
-function HandInButton({ variant }: { readonly variant?: 'primary' }) {
+function HandInButton({ step, variant }: { readonly step: number; readonly variant?: 'primary' }) {
   const { build } = useFeatureTexts(getBuildTexts);
-
-  const handIn = (): void => {
-    const { dueStep } = buildProgress.get();
-    openDialog(dueStep === undefined ? { kind: 'share' } : { kind: 'share', build: String(dueStep) });
-  };
-
   return (
-    <Button {...(variant && { variant })} onClick={handIn}>
+    <Button {...(variant && { variant })} onClick={() => openDialog({ kind: 'buildHandIn', step })}>
       {build.handIn}
     </Button>
   );
@@ -185,7 +178,7 @@ function NextStep({ exercise: { step, untouchedCode }, onWatch }: NextStepProps)
         </Button>
       )}
       {isAllDone ? (
-        <HandInButton variant="primary" />
+        <HandInButton step={step} variant="primary" />
       ) : (
         <Button variant="primary" onClick={() => (isLast ? runOwnRaft(code) : void openOwnWork(step + 1))}>
           {isLast ? build.run : build.next}
@@ -195,15 +188,17 @@ function NextStep({ exercise: { step, untouchedCode }, onWatch }: NextStepProps)
   );
 }
 
-function ReceivedNote({ step, score }: { readonly step: number; readonly score: number | null }) {
+function ReceivedNote({ exercise, score }: Props & { readonly score: number | null }) {
+  const { step, dueStep = LAST_STEP } = exercise;
   const { build } = useFeatureTexts(getBuildTexts);
   const code = useAppState(({ scenario }) => scenario.code ?? '');
-  const failingStep = score === null || score === LAST_STEP ? null : score + 1;
+  const failingStep = score === null || score >= dueStep ? null : score + 1;
 
   return (
     <>
       <p role="status">
-        <b>{score === null ? build.scoring : build.score(score, LAST_STEP)}</b> {build.received}
+        <b>{score === null ? build.scoring : build.score(score, score > dueStep ? LAST_STEP : dueStep)}</b>{' '}
+        {build.received}
       </p>
       <div className="text-buttons">
         {failingStep !== null && failingStep !== step && (

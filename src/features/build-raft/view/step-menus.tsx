@@ -15,11 +15,12 @@ interface StepMenuProps {
 }
 
 /** The progress bar, which opens the list of steps. */
-export function StepMenu({ exercise: { step, isReceived }, passedStep }: StepMenuProps) {
+export function StepMenu({ exercise, passedStep }: StepMenuProps) {
+  const { step, isReceived } = exercise;
   const { build } = useFeatureTexts(getBuildTexts);
   const ownDueStep = useDueStep();
-  const dueStep = isReceived ? LAST_STEP : ownDueStep;
-  const stepCount = step > dueStep ? LAST_STEP : dueStep;
+  const dueStep = isReceived ? (exercise.dueStep ?? LAST_STEP) : ownDueStep;
+  const stepCount = step > dueStep || (isReceived && passedStep > dueStep) ? LAST_STEP : dueStep;
   const label = build.stepList(step, stepCount);
 
   const bar = BUILD_STEPS.slice(0, stepCount).map(({ name }, index) => (

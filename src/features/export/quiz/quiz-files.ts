@@ -159,7 +159,7 @@ function premiseToLines(premise: Premise): readonly string[] {
   }
 }
 
-/** A spreadsheet would read an answer such as 2/3 as a date, unless it begins with an apostrophe. */
+/** A spreadsheet would read an answer such as 2/3 as a date, and +1 as a number, unless it begins with an apostrophe. */
 function keepAsText(value: string): string {
-  return /^\d+(?:[-/:]\d+)+$/.test(value) ? `'${value}` : value;
+  return /^(?:\d+(?:[-/:]\d+)+$|[-+]\d)/.test(value) ? `'${value}` : value;
 }

@@ -40,7 +40,7 @@ function listResultHeadings({ grading: { columns } }: GradingTexts): string[] {
   return [columns.task, columns.score, columns.maxScore, columns.failure, columns.warnings];
 }
 
-function listInputCells({ row, name, file }: OpenedSubmission, { grading }: GradingTexts): InputCell[] {
+function listInputCells({ row, name, id, file }: OpenedSubmission, { grading }: GradingTexts): InputCell[] {
   const { columns } = grading;
   const written: [heading: string, value: string][] = [];
 
@@ -48,6 +48,7 @@ function listInputCells({ row, name, file }: OpenedSubmission, { grading }: Grad
   const header = row?.separator === null ? null : (row?.header ?? null);
   if (header === null) written.push([columns.name, name]);
   if (row === null) written.push([columns.file, file]);
+  if (id !== null) written.push([columns.id, id]);
 
   const cells = row?.cells ?? [];
   for (let column = 0; column < Math.max(cells.length, header?.length ?? 0); column++)

@@ -22,13 +22,22 @@ export function describeInputProblem(problem: InputProblem, { grading }: Grading
   }
 }
 
+export function describeLayout({ layout }: ClassSubmissions, { grading }: GradingTexts): string {
+  return layout === 'list' || layout === 'files' ? grading.layouts[layout] : grading.layouts.export(layout);
+}
+
 /** The JSON output has all of them. */
 const MAX_NAMED_FILES = 5;
 
 /** Says what was skipped or guessed. */
-export function listInputNotes({ skipped, guessedEncodings }: ClassSubmissions, texts: GradingTexts): string[] {
+export function listInputNotes(input: ClassSubmissions, texts: GradingTexts): string[] {
   const { grading, betweenNames } = texts;
-  const notes: string[] = [];
+  const { skipped, attachments, doubtfulLists, guessedEncodings } = input;
+  const formatFiles = (files: readonly string[]): string =>
+    (files.length > MAX_NAMED_FILES ? [...files.slice(0, MAX_NAMED_FILES), '…'] : files).join(betweenNames);
+
+  const notes = doubtfulLists.map(grading.doubtfulList);
+  if (input.isAmbiguous) notes.push(grading.ambiguousNames);
 
   const skippedLines = skipped.filter(({ line }) => line !== null);
   for (const file of new Set(skippedLines.map((each) => each.file))) {
@@ -37,9 +46,8 @@ export function listInputNotes({ skipped, guessedEncodings }: ClassSubmissions, 
   }
 
   const skippedFiles = skipped.filter(({ line }) => line === null).map(({ file }) => file);
-  const named = skippedFiles.slice(0, MAX_NAMED_FILES);
-  if (skippedFiles.length > MAX_NAMED_FILES) named.push('…');
-  if (skippedFiles.length > 0) notes.push(grading.skippedFiles(skippedFiles.length, named.join(betweenNames)));
+  if (skippedFiles.length > 0) notes.push(grading.skippedFiles(skippedFiles.length, formatFiles(skippedFiles)));
+  if (attachments.length > 0) notes.push(grading.skippedAttachments(formatFiles(attachments)));
 
   for (const { file, encoding } of guessedEncodings) notes.push(grading.guessedEncoding(file, encoding));
   return notes;

@@ -34,6 +34,7 @@ interface Grade {
 }
 
 export interface GradeRow extends Grade {
+  /** Its `file` is the one that the row is about. */
   readonly submission: OpenedSubmission;
   /** What the score is of. Null if the row has no score. */
   readonly work: { readonly handedIn: HandedIn; readonly attempt: Attempt } | null;
@@ -49,8 +50,13 @@ export function createRowBuilder(all: readonly OpenedSubmission[], options: Grad
   return (submission: OpenedSubmission, outcomes: Outcomes): GradeRow[] | null => {
     const graded: GradeRow[] = [];
     for (const { handedIn, opened } of submission.items) {
+      const withFile = { ...submission, file: handedIn.file };
       if (!opened.ok) {
-        graded.push({ ...refuse(describeItemProblem(opened.error, handedIn, texts)), submission, work: null });
+        graded.push({
+          ...refuse(describeItemProblem(opened.error, handedIn, texts)),
+          submission: withFile,
+          work: null,
+        });
         continue;
       }
 
@@ -59,14 +65,14 @@ export function createRowBuilder(all: readonly OpenedSubmission[], options: Grad
       if (outcome === undefined) return null;
 
       const grade = describeOutcome(opened.value, outcome, options, texts);
-      graded.push({ ...grade, submission, work: grade.task === null ? null : { handedIn, attempt } });
+      graded.push({ ...grade, submission: withFile, work: grade.task === null ? null : { handedIn, attempt } });
     }
 
     return mergeByTask(submission, graded, texts).map((row) => {
       if (row.task === null) return row;
 
       const warnings: string[] = [];
-      const count = nameCounts.get(getNameKey(submission.name, row.task)) ?? 0;
+      const count = nameCounts.get(getNameKey(submission, row.task)) ?? 0;
       if (count > 1) warnings.push(texts.grading.repeatedName(count));
       if (expectsLab && row.task !== LAB_TASK) warnings.push(texts.grading.notTheLab(row.task));
       return addWarnings(row, ...warnings);
@@ -74,22 +80,27 @@ export function createRowBuilder(all: readonly OpenedSubmission[], options: Grad
   };
 }
 
+/** Returns the name with the platform's ID, which tells students of the same name apart. */
+export function formatStudent({ name, id }: OpenedSubmission): string {
+  return id === null || id === name ? name : `${name} (${id})`;
+}
+
 function getTask(attempt: Attempt): string {
   return attempt.kind === 'lab' ? LAB_TASK : attempt.task.name;
 }
 
-function getNameKey(name: string, task: string): string {
-  return `${task}\n${name.toLowerCase()}`;
+function getNameKey({ name, id }: OpenedSubmission, task: string): string {
+  return `${task}\n${id}\n${name.toLowerCase()}`;
 }
 
 /** Counts the submissions for each name and task. */
 function countNames(all: readonly OpenedSubmission[]): Map<string, number> {
   const counts = new Map<string, number>();
-  for (const { name, items } of all) {
-    if (name === '') continue;
-    const tasks = items.flatMap(({ opened }) => (opened.ok ? getTask(opened.value.attempt) : []));
+  for (const submission of all) {
+    if (submission.name === '') continue;
+    const tasks = submission.items.flatMap(({ opened }) => (opened.ok ? getTask(opened.value.attempt) : []));
     for (const task of new Set(tasks))
-      counts.set(getNameKey(name, task), (counts.get(getNameKey(name, task)) ?? 0) + 1);
+      counts.set(getNameKey(submission, task), (counts.get(getNameKey(submission, task)) ?? 0) + 1);
   }
   return counts;
 }
@@ -123,7 +134,7 @@ function refuse(failure: string): Grade {
 
 function describeItemProblem(problem: ItemProblem, { file, kind }: HandedIn, texts: GradingTexts): string {
   const { grading, links } = texts;
-  const fileName = file.slice(file.lastIndexOf('/') + 1);
+  const fileName = file.split('/').findLast((part) => part !== '') ?? file;
 
   switch (problem.kind) {
     case 'noCode':

@@ -75,11 +75,10 @@ function findSeparator(masked: string): string | null {
   return countLines(best) > 0 ? best : null;
 }
 
-/** Splits as RFC 4180 says, except that a stray quote cannot merge the rows of two students. */
+/** Splits as RFC 4180 says. A quote that begins no valid cell is an ordinary character. */
 function splitRecords(masked: string, separator: string): TableRow[] {
   const quotedCell = new RegExp(` *"([^"]*(?:""[^"]*)*)" *([${separator}\\n]|$)`, 'y');
   const bareCell = new RegExp(`([^${separator}\\n]*)([${separator}\\n]|$)`, 'y');
-  const looksLikeRow = (line: string): boolean => line.includes(PLACEHOLDER) && line.includes(separator);
 
   const records: TableRow[] = [];
   let record = { line: 1, cells: [] as string[] };
@@ -89,7 +88,7 @@ function splitRecords(masked: string, separator: string): TableRow[] {
     quotedCell.lastIndex = position;
     bareCell.lastIndex = position;
     const quoted = quotedCell.exec(masked);
-    const isQuoted = quoted !== null && (quoted[1] ?? '').split('\n').filter(looksLikeRow).length <= 1;
+    const isQuoted = quoted !== null && !enclosesRows(quoted[1] ?? '', record.cells.length, separator);
     const [whole = '', content = '', end = ''] = (isQuoted ? quoted : bareCell.exec(masked)) ?? [];
 
     record.cells.push((isQuoted ? content.replaceAll('""', '"') : content).trim());
@@ -102,6 +101,21 @@ function splitRecords(masked: string, separator: string): TableRow[] {
     record = { line, cells: [] };
   }
   return records;
+}
+
+/**
+ * Two stray quotes can make one valid cell of several students' rows. It shows in that its lines, read as rows, all have
+ * their link in the same column. The cell itself begins in `column`.
+ */
+function enclosesRows(cell: string, column: number, separator: string): boolean {
+  const lines = cell.split('\n');
+  if (lines.filter((line) => line.includes(PLACEHOLDER) && line.includes(separator)).length < 2) return false;
+
+  const linkColumns = lines.flatMap((line, index) => {
+    const position = line.split(separator).findIndex((part) => part.includes(PLACEHOLDER));
+    return position < 0 ? [] : position + (index === 0 ? column : 0);
+  });
+  return new Set(linkColumns).size === 1;
 }
 
 /** Removes the links with the brackets and signs that set them off. */

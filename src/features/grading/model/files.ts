@@ -1,10 +1,9 @@
-import { type UnzipFileInfo, unzipSync } from 'fflate';
-import { decodeFileText } from '#scenario/json/json-text.ts';
+import { listZipEntries } from './zip.ts';
 
 /** The files that a lecturer has chosen. Their sizes are known before any is read. */
 
 export interface InputFile {
-  /** With forward slashes. A file in an archive has the archive's path as its folder. */
+  /** With forward slashes. A file in an archive has the archive's path as its folder. An empty folder ends in one. */
   readonly path: string;
   readonly size: number;
   /** Whether the user has chosen its folder or archive, rather than the file itself. */
@@ -18,63 +17,41 @@ export function isSystemName(name: string): boolean {
   return /^(?:\.[^.].*|__MACOSX|Thumbs\.db|desktop\.ini)$/i.test(name);
 }
 
-export function isZip(bytes: Uint8Array): boolean {
-  return bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] === 3 || bytes[2] === 5);
+/** Folders above the chosen one may be hidden, so only those of macOS and Git count besides the name. */
+export function isSystemFile({ path, isNested }: InputFile): boolean {
+  const parts = path.split('/').filter((part) => part !== '');
+  return isNested && (isSystemName(parts.at(-1) ?? '') || parts.includes('__MACOSX') || parts.includes('.git'));
 }
 
-/** Each call of `unzipSync` scans the whole directory of the archive, so neighbouring files are unpacked together. */
-const BATCH = { files: 100, bytes: 4_000_000 };
+/** Stands for a folder without files, which may be all that a student has handed in. */
+export function createEmptyFolder(path: string): InputFile {
+  return { path: `${path}/`, size: 0, isNested: true, read: () => new Uint8Array() };
+}
 
-/** Lists the files of a ZIP archive without unpacking any. Null for an office document. Throws if it is damaged. */
+/** Lists the files and empty folders of a ZIP archive. Null for an office document. Throws if it is damaged. */
 export function listArchive(path: string, zip: Uint8Array): InputFile[] | null {
-  const entries: UnzipFileInfo[] = [];
-  unzipSync(zip, {
-    filter: (entry) => {
-      if (!/[/\\]$/.test(entry.name)) entries.push(entry);
-      return false;
-    },
-  });
+  const entries = listZipEntries(zip);
   if (entries.some(({ name }) => name === '[Content_Types].xml' || name === 'mimetype')) return null;
 
-  const unpack = (names: ReadonlySet<string>) => unzipSync(zip, { filter: ({ name }) => names.has(name) });
-  let unpacked: Record<string, Uint8Array | undefined> = {};
-
-  const read = (position: number, name: string): Uint8Array => {
-    if (!Object.hasOwn(unpacked, name)) {
-      try {
-        unpacked = unpack(listBatch(entries, position));
-      } catch {
-        // A damaged neighbour must not affect this file.
-        unpacked = unpack(new Set([name]));
-      }
-    }
-    return unpacked[name] ?? new Uint8Array();
-  };
-
-  return entries.map(({ name, originalSize }, position) => ({
-    path: `${path}/${decodeEntryName(name)}`,
-    size: originalSize,
-    isNested: true,
-    read: () => read(position, name),
-  }));
+  const members = entries.map(({ name, size, read }) => ({ path: `${path}/${name}`, size, isNested: true, read }));
+  const occupied = new Set<string>();
+  for (const member of members.filter((each) => !isSystemFile(each)))
+    for (const slash of member.path.matchAll(/\/(?=.)/g)) occupied.add(member.path.slice(0, slash.index + 1));
+  return members.filter((member) => !member.path.endsWith('/') || !(occupied.has(member.path) || isSystemFile(member)));
 }
 
-function listBatch(entries: readonly UnzipFileInfo[], first: number): Set<string> {
-  const names = new Set<string>();
-  let bytes = 0;
-  for (const { name, originalSize } of entries.slice(first, first + BATCH.files)) {
-    bytes += originalSize;
-    if (names.size > 0 && bytes > BATCH.bytes) break;
-    names.add(name);
-  }
-  return names;
+/** macOS decomposes the accented letters of a name. */
+export function splitPath(path: string): string[] {
+  return path.normalize('NFC').split('/');
 }
 
-/** fflate reads a name as Latin-1 unless it is flagged as UTF-8, which macOS and Windows often leave out. */
-function decodeEntryName(name: string): string {
-  const mayBeBytes = /^[ -\xff]*$/.test(name);
-  const decoded = mayBeBytes
-    ? decodeFileText(Uint8Array.from(name, (character) => character.charCodeAt(0))).text
-    : name;
-  return decoded.replaceAll('\\', '/');
+/** Counts the leading parts that all paths share, and leaves at least one part to each. */
+export function countSharedParts(paths: readonly (readonly string[])[]): number {
+  const [first = []] = paths;
+  const isShared = (depth: number): boolean =>
+    paths.every((path) => depth < path.length - 1 && path[depth] === first[depth]);
+
+  let count = 0;
+  while (count < first.length && isShared(count)) count++;
+  return count;
 }

@@ -3,10 +3,13 @@ import { fail, ok, type Result } from '#base/result.ts';
 import type { AsyncWork } from '#base/work.ts';
 import { type DecodedFile, decodeFileText } from '#scenario/json/json-text.ts';
 import { type ClassList, parseClassList } from './class-list.ts';
-import { type InputFile, isSystemName, isZip, listArchive } from './files.ts';
+import { type InputFile, isSystemFile, listArchive } from './files.ts';
+import { htmlToText } from './html-text.ts';
 import { GRADING_LIMITS } from './limits.ts';
 import { cleanLinks, maskLinks } from './links-in-text.ts';
-import { findOwners } from './owners.ts';
+import { createAttachmentTest, nameByPath } from './plain-files.ts';
+import { type Owner, type Platform, parseReceipt, recognizeExport } from './platforms.ts';
+import { isZip } from './zip.ts';
 
 /**
  * The one reader of what a class has handed in: lists of links, single files, folders and ZIP archives. Every file and
@@ -14,7 +17,7 @@ import { findOwners } from './owners.ts';
  */
 
 /** Why a file has nothing to grade. */
-export type FileProblem = 'unreadable' | 'tooLarge' | 'officeDocument' | 'unknownKind';
+export type FileProblem = 'unreadable' | 'tooLarge' | 'officeDocument' | 'unknownKind' | 'emptyFolder';
 
 /** One thing that a student has handed in. */
 export type HandedIn = { readonly file: string } & (
@@ -28,6 +31,8 @@ export interface Submission {
   /** Null if the submission is a whole file. */
   readonly row: ListRow | null;
   readonly name: string;
+  /** The platform's ID of the student or group. Null outside an export. */
+  readonly id: string | null;
   /** Empty for a row without a link. */
   readonly items: readonly HandedIn[];
 }
@@ -45,6 +50,13 @@ interface SkippedInput {
 }
 
 export interface ClassSubmissions {
+  readonly layout: Platform | 'list' | 'files';
+  /** Whether some names look like a platform's, but do not prove whose the files are. */
+  readonly isAmbiguous: boolean;
+  /** The files that may be a list or one student's text, and are read as lists. */
+  readonly doubtfulLists: readonly string[];
+  /** The files that are skipped because they only accompany a student's work. */
+  readonly attachments: readonly string[];
   readonly submissions: readonly Submission[];
   readonly skipped: readonly SkippedInput[];
   readonly guessedEncodings: readonly {
@@ -61,6 +73,13 @@ export type InputProblem =
 /** A file after its archive has been opened. It has a problem if it was an archive that could not be. */
 interface ListedFile extends InputFile {
   readonly problem?: FileProblem;
+}
+
+/** A file that is no list. It has at least one item. */
+interface StudentFile {
+  readonly path: string;
+  readonly owner: Owner | null;
+  readonly items: readonly HandedIn[];
 }
 
 const MAX_NAME_LENGTH = 60;
@@ -81,48 +100,61 @@ export async function* readSubmissions(
 
   const skipped: SkippedInput[] = listed.value.filter(isSystemFile).map(({ path }) => ({ file: path, line: null }));
   const guessedEncodings: ClassSubmissions['guessedEncodings'][number][] = [];
+  const doubtfulLists: string[] = [];
   const ofLists: Submission[] = [];
-  const ofFiles: HandedIn[][] = [];
+  const studentFiles: StudentFile[] = [];
 
-  for (const file of files) {
+  const paths = files.map(({ path }) => path);
+  const { platform, owners, isAmbiguous } = recognizeExport(paths);
+  const pathNames = nameByPath(paths);
+  const isOnlyFile = files.length === 1 && platform === null;
+
+  for (const [index, file] of files.entries()) {
     yield;
+    const { path } = file;
+    const owner = owners[index] ?? null;
     const decoded = await readText(file);
-    if (!decoded.ok && files.length === 1) return fail({ kind: decoded.error, file: file.path });
+    if (!decoded.ok && isOnlyFile) return fail({ kind: decoded.error, file: path });
     if (!decoded.ok) {
-      ofFiles.push([{ kind: decoded.error, file: file.path }]);
+      studentFiles.push({ path, owner, items: [{ kind: decoded.error, file: path }] });
       continue;
     }
 
     const { text, guessed } = decoded.value;
-    if (guessed !== null) guessedEncodings.push({ file: file.path, encoding: guessed });
+    if (guessed !== null) guessedEncodings.push({ file: path, encoding: guessed });
 
-    const content = readContent(file, text, files.length === 1);
-    if (Array.isArray(content)) {
-      ofFiles.push(content);
+    const list = owner === null ? readList(path, text, isOnlyFile) : null;
+    if (list === null) {
+      studentFiles.push(readStudentFile(path, text, owner));
       continue;
     }
 
-    const hasLinks = content.rows.some(({ links }) => links.length > 0);
-    if (!hasLinks && files.length === 1) return fail({ kind: 'noLinks', file: file.path });
-    if (ofLists.length + content.rows.length > GRADING_LIMITS.rows) return fail({ kind: 'tooManyRows' });
+    if (list.rows.every(({ links }) => links.length === 0)) return fail({ kind: 'noLinks', file: path });
+    if (ofLists.length + list.rows.length > GRADING_LIMITS.rows) return fail({ kind: 'tooManyRows' });
 
-    ofLists.push(...listRowSubmissions(file.path, content));
-    for (const line of content.skippedLines) skipped.push({ file: file.path, line });
+    const isDoubtful = file.isNested && !isOnlyFile && !TABLE_NAME.test(path);
+    if (isDoubtful) doubtfulLists.push(path);
+    ofLists.push(...listRowSubmissions(path, list, isDoubtful ? `${at(pathNames, index)}: ` : ''));
+    for (const line of list.skippedLines) skipped.push({ file: path, line });
   }
 
-  const submissions = [...ofLists, ...groupByOwner(ofFiles)];
+  const attachments = findAttachments(studentFiles);
+  const submissions = [...ofLists, ...groupByOwner(studentFiles.filter((file) => !attachments.has(file)))];
   if (submissions.length > GRADING_LIMITS.rows) return fail({ kind: 'tooManyRows' });
-  return ok({ submissions, skipped, guessedEncodings });
+
+  return ok({
+    layout: platform ?? (studentFiles.length === 0 ? 'list' : 'files'),
+    isAmbiguous: isAmbiguous && files.length > 1,
+    doubtfulLists,
+    attachments: [...attachments].map(({ path }) => path),
+    submissions,
+    skipped,
+    guessedEncodings,
+  });
 }
 
 function sumSizes(files: readonly InputFile[]): number {
   return files.reduce((sum, { size }) => sum + size, 0);
-}
-
-/** Folders above the chosen one may be hidden, so only macOS's folder of resource forks counts besides the name. */
-function isSystemFile({ path, isNested }: InputFile): boolean {
-  const parts = path.split('/');
-  return isNested && (isSystemName(parts.at(-1) ?? '') || parts.includes('__MACOSX') || parts.includes('.git'));
 }
 
 /** Replaces each archive by its files. The limits are checked on an archive's directory, before any of it is unpacked. */
@@ -163,6 +195,7 @@ async function openArchive(file: InputFile): Promise<Result<InputFile[], FilePro
 
 async function readText(file: ListedFile): Promise<Result<DecodedFile, FileProblem>> {
   if (file.problem !== undefined) return fail(file.problem);
+  if (file.path.endsWith('/')) return fail('emptyFolder');
   if (file.size > GRADING_LIMITS.fileBytes) return fail('tooLarge');
 
   let bytes: Uint8Array;
@@ -179,47 +212,93 @@ async function readText(file: ListedFile): Promise<Result<DecodedFile, FileProbl
 }
 
 const PROGRAM_LINE = /^(?:declare (?:persistent|volatile):|on \w+\(.*\) *:)/m;
+/** A pasted program may follow a heading or a greeting. */
+const PROGRAM_START = /^(?:declare \w+:|(?:on|def) \w+\(|#(?!\/))/m;
+const TABLE_NAME = /\.[ct]sv$/i;
 
-/** Returns a list, or else the items of one student's file, of which there is at least one. */
-function readContent({ path: file, isNested }: InputFile, text: string, isOnlyFile: boolean): ClassList | HandedIn[] {
-  if (text.trimStart().startsWith('{') && !text.startsWith('{\\rtf')) return [{ kind: 'scenario', file, text }];
-  if (/\.py$/i.test(file)) return [{ kind: 'program', file, text }];
-
-  const isHtml = /\.html?$/i.test(file) || /^\s*<(?:!doctype )?html/i.test(text);
-  const isTable = /\.[ct]sv$/i.test(file);
-  if (!isHtml && !isTable && PROGRAM_LINE.test(text)) return [{ kind: 'program', file, text }];
-
-  // A text in a folder or an archive is one student's, whatever is written around the link.
-  if (isTable || (!isHtml && (isOnlyFile || !isNested))) {
-    const list = parseClassList(text);
-    const rowsWithLinks = list.rows.filter(({ links }) => links.length > 0).length;
-    if (isOnlyFile || rowsWithLinks > (isTable ? 0 : 1)) return list;
-  }
-
-  const links = cleanLinks(maskLinks(text).links);
-  return links.length === 0
-    ? [{ kind: 'unknownKind', file }]
-    : links.map((link) => ({ kind: 'link', file, text: link }));
+function isHtml(path: string, text: string): boolean {
+  return /\.html?$/i.test(path) || /^\s*<(?:!doctype )?html/i.test(text);
 }
 
-function listRowSubmissions(file: string, { rows, header, separator }: ClassList): Submission[] {
+function findWholeFileKind(path: string, text: string): 'scenario' | 'program' | null {
+  if (text.trimStart().startsWith('{') && !text.startsWith('{\\rtf')) return 'scenario';
+  if (/\.py$/i.test(path)) return 'program';
+  return !isHtml(path, text) && !TABLE_NAME.test(path) && PROGRAM_LINE.test(text) ? 'program' : null;
+}
+
+/** Reads a file outside an export. Links on several lines may be several students', so they always make it a list. */
+function readList(path: string, text: string, isOnlyFile: boolean): ClassList | null {
+  if (findWholeFileKind(path, text) !== null) return null;
+
+  const hasMarkup = isHtml(path, text);
+  const shown = hasMarkup ? htmlToText(text) : text;
+  const list = parseClassList(shown);
+  const linkRowCount = list.rows.filter(({ links }) => links.length > 0).length;
+  if (linkRowCount > (TABLE_NAME.test(path) ? 0 : 1)) return list;
+
+  const isOneStudent = hasMarkup && (list.rows.length === 1 || linkRowCount === 0 || PROGRAM_LINE.test(shown));
+  return isOnlyFile && !isOneStudent ? list : null;
+}
+
+function readStudentFile(path: string, text: string, owner: Owner | null): StudentFile {
+  const receipt = owner?.isReceipt === true ? parseReceipt(text, owner) : null;
+  const kind = receipt === null ? findWholeFileKind(path, text) : null;
+  if (kind !== null) return { path, owner, items: [{ kind, file: path, text }] };
+
+  const items: HandedIn[] = cleanLinks(maskLinks(text).links).map((link) => ({ kind: 'link', file: path, text: link }));
+  const typed = htmlToText(receipt?.submission ?? (isHtml(path, text) ? text : ''));
+  if (PROGRAM_LINE.test(typed))
+    items.push({ kind: 'program', file: path, text: typed.slice(typed.search(PROGRAM_START)) });
+
+  if (items.length === 0) items.push({ kind: 'unknownKind', file: path });
+  return { path, owner: receipt?.owner ?? owner, items };
+}
+
+function listRowSubmissions(file: string, { rows, header, separator }: ClassList, namePrefix: string): Submission[] {
   return rows.map(({ line, label, name, cells, links }) => ({
     file,
     row: { line, label, cells, header, separator },
-    name: shortenName(name),
+    name: shortenName(namePrefix + name),
+    id: null,
     items: links.map((text) => ({ kind: 'link', file, text })),
   }));
 }
 
-function groupByOwner(ofFiles: readonly (readonly HandedIn[])[]): Submission[] {
-  const paths = ofFiles.map((items) => at(items, 0).file);
-  const byOwner = new Map<string, Submission>();
+/** A file that cannot be read may be a program, so it is not among these. */
+const WITHOUT_WORK: readonly HandedIn['kind'][] = ['officeDocument', 'unknownKind', 'emptyFolder'];
 
-  for (const [index, { key, name }] of findOwners(paths).entries()) {
-    const earlier = byOwner.get(key) ?? { file: at(paths, index), row: null, name: shortenName(name), items: [] };
-    byOwner.set(key, { ...earlier, items: [...earlier.items, ...at(ofFiles, index)] });
+function findAttachments(files: readonly StudentFile[]): Set<StudentFile> {
+  const hasNoWork = ({ items }: StudentFile): boolean => WITHOUT_WORK.includes(at(items, 0).kind);
+  const plainFiles = files.filter(({ owner }) => owner === null);
+  const isAttachment = createAttachmentTest(plainFiles.filter((file) => !hasNoWork(file)).map(({ path }) => path));
+  return new Set(plainFiles.filter((file) => hasNoWork(file) && isAttachment(file.path)));
+}
+
+function groupByOwner(files: readonly StudentFile[]): Submission[] {
+  const plainFiles = files.filter(({ owner }) => owner === null);
+  const plainNames = new Map(
+    nameByPath(plainFiles.map(({ path }) => path)).map((name, index) => [plainFiles[index], name]),
+  );
+
+  const groups = new Map<string | StudentFile, StudentFile[]>();
+  for (const file of files) {
+    const key = file.owner?.key ?? file;
+    groups.set(key, [...(groups.get(key) ?? []), file]);
   }
-  return [...byOwner.values()];
+
+  return [...groups.values()].map((group) => {
+    const first = at(group, 0);
+    const { owner } = group.find((file) => file.owner?.isReceipt) ?? first;
+    const name = shortenName(owner?.name ?? plainNames.get(first) ?? '');
+    const handedIn = group.filter((file) => !isAddedByPlatform(file));
+    const items = handedIn.length === 0 ? first.items : handedIn.flatMap((file) => file.items);
+    return { file: first.path, row: null, name, id: owner?.id ?? null, items };
+  });
+}
+
+function isAddedByPlatform({ owner, items }: StudentFile): boolean {
+  const { kind } = at(items, 0);
+  return kind === 'emptyFolder' || (kind === 'unknownKind' && owner?.isReceipt === true);
 }
 
 function shortenName(name: string): string {

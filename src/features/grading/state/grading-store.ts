@@ -20,48 +20,63 @@ import type { GradingJobTask, GradingJobUpdate } from './job.ts';
 
 export interface ClassState {
   readonly phase: 'grading' | 'cancelled' | 'done';
-  readonly input: ClassSubmissions;
+  /** One for each time that the user has chosen or dropped files. */
+  readonly inputs: readonly ClassSubmissions[];
   readonly submissions: readonly OpenedSubmission[];
   readonly outcomes: Outcomes;
 }
 
-type GradingState =
-  | { readonly phase: 'empty' | 'reading' }
-  | { readonly phase: 'refused'; readonly problem: InputProblem }
-  | ClassState;
-
-export const gradingStore = createPageStore<GradingState>(() => ({ phase: 'empty' }));
-
-const current = pageState(() => ({ controller: new AbortController() }));
-
-/** Stops the reading or grading that is under way, and returns the signal of the next. */
-function restart(): AbortSignal {
-  current().controller.abort();
-  current().controller = new AbortController();
-  return current().controller.signal;
+interface GradingState {
+  readonly graded: ClassState | null;
+  /** How many choices of files are being read. */
+  readonly readingCount: number;
+  /** Why the latest choice has added nothing. */
+  readonly problem: InputProblem | null;
 }
 
-/** Reads the files and grades them, in place of the previous class. */
+export const gradingStore = createPageStore<GradingState>(() => ({ graded: null, readingCount: 0, problem: null }));
+
+const controllers = pageState(() => ({ reading: new AbortController(), grading: new AbortController() }));
+
+/** Stops the reading or grading that is under way, and returns the signal of the next. */
+function restart(activity: 'reading' | 'grading'): AbortSignal {
+  controllers()[activity].abort();
+  controllers()[activity] = new AbortController();
+  return controllers()[activity].signal;
+}
+
+/** Reads the files and adds their rows to the table. */
 export async function gradeFiles(listing: Promise<readonly InputFile[]>): Promise<void> {
-  const signal = restart();
-  gradingStore.setState({ phase: 'reading' }, true);
+  const { signal } = controllers().reading;
+  gradingStore.setState(({ readingCount }) => ({ readingCount: readingCount + 1, problem: null }));
 
-  const [files] = await Promise.all([listing, loadWithRetry('rest', interpreterPort.load)]);
-  const read = await runWork(readSubmissions(files), { signal });
-  if (read === undefined) return;
-  if (!read.ok) {
-    gradingStore.setState({ phase: 'refused', problem: read.error }, true);
-    return;
+  try {
+    const [files] = await Promise.all([listing, loadWithRetry('rest', interpreterPort.load)]);
+    const read = await runWork(readSubmissions(files), { signal });
+    if (read?.ok === false) gradingStore.setState({ problem: read.error });
+    if (read?.ok !== true) return;
+
+    const added = await runWork(openSubmissions(read.value.submissions, deflateCompression), { signal });
+    if (added === undefined) return;
+
+    const { inputs = [], submissions = [], outcomes = new Map() } = gradingStore.getState().graded ?? {};
+    gradeRest({ phase: 'grading', inputs: [...inputs, read.value], submissions: [...submissions, ...added], outcomes });
+  } finally {
+    gradingStore.setState(({ readingCount }) => ({ readingCount: readingCount - 1 }));
   }
+}
 
-  const submissions = await runWork(openSubmissions(read.value.submissions, deflateCompression), { signal });
-  if (submissions !== undefined) gradeRest({ phase: 'grading', input: read.value, submissions, outcomes: new Map() });
+export function cancelReading(): void {
+  restart('reading');
 }
 
 export function cancelGrading(): void {
-  restart();
-  const state = gradingStore.getState();
-  gradingStore.setState('outcomes' in state ? { ...state, phase: 'cancelled' } : { phase: 'empty' }, true);
+  restart('grading');
+  gradingStore.setState(({ graded }) => ({ graded: graded && { ...graded, phase: 'cancelled' } }));
+}
+
+export function clearGrades(): void {
+  gradingStore.setState({ graded: null, problem: null });
 }
 
 /** One core is left to the page. */
@@ -69,15 +84,15 @@ const MAX_WORKERS = 4;
 
 /** Grades the attempts that have no outcome yet. */
 export function gradeRest(state: ClassState): void {
-  const signal = restart();
+  const signal = restart('grading');
   const outcomes = new Map(state.outcomes);
   const all = listAttempts(state.submissions);
   const remaining = all.filter((attempt) => !outcomes.has(attempt));
 
   const publish = (): void => {
     const isDone = outcomes.size === all.length;
-    gradingStore.setState({ ...state, phase: isDone ? 'done' : 'grading', outcomes: new Map(outcomes) }, true);
-    if (isDone) restart();
+    gradingStore.setState({ graded: { ...state, phase: isDone ? 'done' : 'grading', outcomes: new Map(outcomes) } });
+    if (isDone) restart('grading');
   };
 
   const startWorker = (attempts: readonly Attempt[]): void => {
@@ -104,6 +119,6 @@ export function gradeRest(state: ClassState): void {
 
 // Scores are always of the step that is shown as due.
 watchStore(assignmentStore, () => {
-  const state = gradingStore.getState();
-  if ('outcomes' in state) gradeRest({ ...state, outcomes: new Map() });
+  const { graded } = gradingStore.getState();
+  if (graded !== null) gradeRest({ ...graded, outcomes: new Map() });
 });

@@ -6,8 +6,8 @@ import { toHash } from '../model/attempts.ts';
 import { getGradingTexts } from '../texts/index.ts';
 
 /** Opens a row's program at its first failure, or the link of its task. */
-export async function openWork({ work, solved, score }: GradeRow, name: string): Promise<void> {
-  if (work === null || score === null) return;
+export async function openWork({ work, solved, score, maxScore }: GradeRow, name: string): Promise<void> {
+  if (work === null || score === null || maxScore === null) return;
 
   const { attempt, handedIn } = work;
   if (attempt.kind === 'task') {
@@ -15,7 +15,7 @@ export async function openWork({ work, solved, score }: GradeRow, name: string):
     return;
   }
 
-  await openReceivedProgram(attempt.code, solved ? score : score + 1);
+  await openReceivedProgram({ code: attempt.code, dueStep: maxScore }, solved ? score : score + 1);
 
   const { language, route, setNotice } = appStore.getState();
   if (route !== null) return;

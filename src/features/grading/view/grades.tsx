@@ -6,9 +6,9 @@ import { Button } from '#page/controls/button.tsx';
 import { downloadFile, getCsvSeparator } from '#page/sharing/save-file.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { formatGradeBook } from '../describe/grade-book.ts';
-import { listInputNotes } from '../describe/input.ts';
-import { createRowBuilder, type GradeRow, LAB_TASK } from '../describe/rows.ts';
-import { type ClassState, cancelGrading, gradeRest } from '../state/grading-store.ts';
+import { describeLayout, listInputNotes } from '../describe/input.ts';
+import { createRowBuilder, formatStudent, type GradeRow, LAB_TASK } from '../describe/rows.ts';
+import { type ClassState, cancelGrading, clearGrades, gradeRest } from '../state/grading-store.ts';
 import { openWork } from '../state/open-work.ts';
 import { getGradingTexts } from '../texts/index.ts';
 
@@ -37,7 +37,7 @@ export function Grades({ state }: { readonly state: ClassState }) {
 function Results({ state }: { readonly state: ClassState }) {
   const texts = useFeatureTexts(getGradingTexts);
   const { grading } = texts;
-  const { phase, input, submissions, outcomes } = state;
+  const { phase, inputs, submissions, outcomes } = state;
   const dueStep = useStore(assignmentStore, (assignment) => assignment.dueStep);
 
   const bySubmission = useMemo(() => {
@@ -47,6 +47,7 @@ function Results({ state }: { readonly state: ClassState }) {
   const rows = bySubmission.flat();
 
   const download = (): void => downloadFile('grades.csv', formatGradeBook(rows, getCsvSeparator(), texts), 'text/csv');
+  const notes = new Set(inputs.flatMap((input) => [describeLayout(input, texts), ...listInputNotes(input, texts)]));
   const isDone = phase === 'done';
   const solvedCount = rows.filter(({ solved }) => solved).length;
 
@@ -58,12 +59,15 @@ function Results({ state }: { readonly state: ClassState }) {
             ? grading.summary(solvedCount, rows.length)
             : grading.cancelled(bySubmission.length, submissions.length)}
         </h2>
+        <Button variant="secondary" onClick={clearGrades}>
+          {grading.clear}
+        </Button>
         {/* A file with some of the rows would look like the whole class. */}
         <Button variant="primary" onClick={isDone ? download : () => gradeRest(state)}>
           {isDone ? grading.download : grading.resume}
         </Button>
       </div>
-      {listInputNotes(input, texts).map((note) => (
+      {[...notes].map((note) => (
         <p key={note} className="window-note">
           {note}
         </p>
@@ -78,8 +82,9 @@ function Results({ state }: { readonly state: ClassState }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map((row) => (
-            <Row key={`${row.submission.file} ${row.submission.row?.line} ${row.task}`} row={row} />
+          {rows.map((row, position) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two rows can have the same file, name and task
+            <Row key={position} row={row} />
           ))}
         </tbody>
       </table>
@@ -91,7 +96,7 @@ const Row = memo(function Row({ row }: { readonly row: GradeRow }) {
   const { grading } = useFeatureTexts(getGradingTexts);
   const { title } = useFeatureTexts(getBuildLabels);
   const { submission, solved, task, score, maxScore, failure, warnings, work } = row;
-  const name = submission.name || grading.unnamed(submission.row?.line ?? 1);
+  const name = formatStudent(submission) || grading.unnamed(submission.row?.line ?? 1);
 
   return (
     <tr data-solved={solved}>

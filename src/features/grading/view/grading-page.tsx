@@ -7,7 +7,7 @@ import { ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { describeInputProblem } from '../describe/input.ts';
-import { cancelGrading, gradeFiles, gradingStore } from '../state/grading-store.ts';
+import { cancelReading, gradeFiles, gradingStore } from '../state/grading-store.ts';
 import { getGradingTexts } from '../texts/index.ts';
 import { getGradingLabels } from '../texts/labels.ts';
 import { Grades } from './grades.tsx';
@@ -18,7 +18,7 @@ export default function GradingPage() {
   const texts = useFeatureTexts(getGradingTexts);
   const { grading, dialogs } = texts;
   const { title } = useFeatureTexts(getGradingLabels);
-  const state = useStore(gradingStore);
+  const { graded, readingCount, problem } = useStore(gradingStore);
   useEffect(listenForDrops, []);
 
   return (
@@ -28,23 +28,23 @@ export default function GradingPage() {
         <DueStepField />
         <div className="grading-drop">
           <p>
-            <b>{grading.drop}</b> {grading.accepted}
+            <b>{grading.drop}</b> {graded === null ? grading.accepted : grading.addsRows}
           </p>
           <ChooseButton label={grading.chooseFiles} isFolder={false} />
           <ChooseButton label={grading.chooseFolder} isFolder />
         </div>
-        {state.phase === 'refused' && <ValidationErrorList problems={[describeInputProblem(state.problem, texts)]} />}
+        {problem !== null && <ValidationErrorList problems={[describeInputProblem(problem, texts)]} />}
       </section>
-      {state.phase === 'reading' && (
+      {readingCount > 0 && (
         <section className="pane place-box place-row">
           <span role="status">{grading.reading}</span>
           <progress aria-label={grading.reading} />
-          <Button variant="secondary" onClick={cancelGrading}>
+          <Button variant="secondary" onClick={cancelReading}>
             {dialogs.cancel}
           </Button>
         </section>
       )}
-      {'outcomes' in state && <Grades state={state} />}
+      {graded !== null && <Grades state={graded} />}
     </div>
   );
 }

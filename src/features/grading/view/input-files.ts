@@ -1,4 +1,4 @@
-import { type InputFile, isSystemName } from '../model/files.ts';
+import { createEmptyFolder, type InputFile, isSystemName } from '../model/files.ts';
 import { GRADING_LIMITS } from '../model/limits.ts';
 
 /** Lists the files that the user has chosen or dropped, without reading any. */
@@ -36,7 +36,11 @@ async function addEntry(entry: FileSystemEntry, listed: InputFile[]): Promise<vo
   try {
     if (entry.isFile) listed.push(toInputFile(await getFile(entry as FileSystemFileEntry), path));
     else if (isSystemName(entry.name)) listed.push(unreadable);
-    else for (const child of await listChildren(entry as FileSystemDirectoryEntry)) await addEntry(child, listed);
+    else {
+      const children = await listChildren(entry as FileSystemDirectoryEntry);
+      if (children.every(({ name }) => isSystemName(name))) listed.push(createEmptyFolder(path));
+      for (const child of children) await addEntry(child, listed);
+    }
   } catch {
     listed.push(unreadable);
   }

@@ -48,8 +48,7 @@ export interface DialogParams {
   edit: { readonly server: Address };
   partition: object;
   settings: object;
-  /** `build` is the step of Build Raft that the link names, in place of the open one. */
-  share: { readonly build?: string; readonly isReply?: true };
+  share: { readonly isReply?: true };
   present: object;
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };

@@ -181,6 +181,15 @@ export const messages = {
     openOwn: 'Open my own',
     adopt: 'Continue with this code',
     noStep: (step: string, count: number) => `Build Raft has no step “${step}”. Its steps are 1 to ${count}.`,
+    handingIn: {
+      about: 'Send the link or the file. Both contain the same program.',
+      copied: 'The link to your program is copied.',
+      hasError: (line: number) => `Your code has an error in line ${line}, so this is the last version that ran.`,
+      hasBetter: (passed: number, count: number) => `An earlier version passes ${passed} of ${count}.`,
+      isEarlier: 'This is an earlier version. Your code in the editor is unchanged.',
+      useBetter: 'Use the earlier version',
+      useLatest: 'Use the latest version',
+    },
     homework: {
       title: 'Build Raft as homework',
       aboutLink: 'Give your students this link. It has none of your code: each student works on their own.',

@@ -8,6 +8,5 @@ export const labels = {
   resume: 'Continue the lab',
   progress: (passed: number, count: number) =>
     fillTemplate('{passed} of {count} {count:step|steps} passed', { passed, count }),
-  handIn: 'To hand in your work, send the link above. Whoever opens it sees your code and how many steps it passes.',
   homework: 'Build Raft: students write it, and hand in a link',
 };

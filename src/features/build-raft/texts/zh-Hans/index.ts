@@ -166,6 +166,15 @@ export const messages: typeof english = {
     openOwn: '打开我自己的',
     adopt: '用这段代码继续',
     noStep: (step, count) => `“动手实现 Raft”没有“${step}”这一步，只有第 1 到 ${count} 步。`,
+    handingIn: {
+      about: '请发送链接或文件，两者包含同一个程序。',
+      copied: '已复制您的程序的链接。',
+      hasError: (line) => `您的代码第 ${line} 行有错误，所以这里用的是最后一个能运行的版本。`,
+      hasBetter: (passed, count) => `有一个较早的版本通过 ${passed} 步，共 ${count} 步。`,
+      isEarlier: '这是较早的版本。编辑器中的代码没有改变。',
+      useBetter: '使用较早的版本',
+      useLatest: '使用最新的版本',
+    },
     homework: {
       title: '把“动手实现 Raft”布置为作业',
       aboutLink: '把这个链接发给学生。它不含您的代码，每位学生编写自己的代码。',

@@ -7,6 +7,5 @@ export const labels: typeof english = {
   start: '打开编程实验',
   resume: '继续编程实验',
   progress: (passed, count) => `已通过 ${passed} 步，共 ${count} 步`,
-  handIn: '发送上面的链接即可提交作业。打开它的人会看到您的代码，以及它通过了几步。',
   homework: '动手实现 Raft：学生编写代码，提交链接',
 };

@@ -14,7 +14,7 @@ import { chooseAuthorship, getShownText, openFileText, restoreAll } from './edit
 
 const MAX_FILE_BYTES = LIMITS.lines * LIMITS.lineLength;
 
-/** Returns a file's text, or the code in it if it is a scenario, as Hand in saves one. */
+/** Returns a file's text, or the code in it if it is a scenario, as Share saves one. */
 function findProgramText(text: string): string | undefined {
   if (!text.trimStart().startsWith('{')) return text;
 

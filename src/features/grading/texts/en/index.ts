@@ -6,6 +6,7 @@ export const messages = {
     about: 'Your browser tests each submission. Nothing is uploaded or stored.',
     drop: 'Drop the export of your learning platform here, or the students’ own files.',
     accepted: 'That can be a text or CSV list of names and links, programs, scenario files, a folder or a ZIP.',
+    addsRows: 'Their rows are added to the table.',
     chooseFiles: 'Choose files',
     chooseFolder: 'Choose a folder',
     reading: 'Reading the submissions…',
@@ -15,9 +16,11 @@ export const messages = {
     summary: (solved: number, count: number) => `${solved} of ${count} submissions pass`,
     remark: (text: string) => `Only a remark: ${text}`,
     download: 'Save as CSV',
+    clear: 'Clear table',
     columns: {
       name: 'Name',
       file: 'File',
+      id: 'ID',
       numbered: (number: number) => `Column ${number}`,
       task: 'Task',
       score: 'Score',
@@ -44,7 +47,18 @@ export const messages = {
       tooLarge: (file: string) => `${file} is larger than ${GRADING_LIMITS.fileBytes / 1e6} MB, and was not read.`,
       officeDocument: (file: string) => `${file} is a workbook or a document. Save the links as CSV or as plain text.`,
       unknownKind: (file: string) => `${file} has no Raftlight link, program or scenario.`,
+      emptyFolder: (file: string) => `The folder ${file} is empty.`,
     },
+    layouts: {
+      list: 'Read as a list: each line is one submission.',
+      files: 'Read as plain files: each file, or each line of a list, is one submission.',
+      export: (platform: string) => `Read as a ${platform} export: each student’s files are one submission.`,
+    },
+    ambiguousNames:
+      'Some file names look like a learning platform’s, but do not prove whose files they are. One student may have several rows.',
+    doubtfulList: (file: string) =>
+      `${file} has links on several lines, so each line has a row. They may all be one student’s.`,
+    skippedAttachments: (files: string) => `Skipped beside a student’s work, with nothing to grade: ${files}`,
     skippedLines: (file: string, count: number, lines: string) =>
       fillTemplate('{file}: skipped as a header or comment: {count:line|lines} {lines}', { file, count, lines }),
     skippedFiles: (count: number, files: string) =>

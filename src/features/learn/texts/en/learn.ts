@@ -35,7 +35,7 @@ export const teach = {
   writeScript: 'Write a script',
   chooseHomework: 'Choose…',
   homework: 'Homework',
-  aboutHomework: 'Set the course, the lab or your own exercise, and grade what comes back.',
+  aboutHomework: 'Set the course, the lab or your own exercise. The lab can be graded here.',
   parts: { course: 'Part one:', 'course-2': 'Part two:' },
   courses: { course: 'Course scenes as homework', 'course-2': 'Scenes of part two as homework' },
 };

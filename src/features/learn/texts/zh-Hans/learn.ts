@@ -34,7 +34,7 @@ export const teach: typeof englishTeach = {
   writeScript: '编写脚本',
   chooseHomework: '选择…',
   homework: '作业',
-  aboutHomework: '布置课程、编程实验或您自己的练习，并批改交回的作业。',
+  aboutHomework: '布置课程、编程实验或您自己的练习。编程实验可以在这里批改。',
   parts: { course: '第一部分：', 'course-2': '第二部分：' },
   courses: { course: '课程中的场景，可用作作业', 'course-2': '把第二部分的场景布置为作业' },
 };
