@@ -33,12 +33,22 @@ interface Goal {
 export function checkRecovery(checked: CheckedRun): void {
   const { spec, run } = checked;
   for (const action of listRepairs(spec, run)) checked.act(action);
+  if (canBeSwampedByResends(spec, run)) return;
 
   for (const goal of listGoals(spec, run)) {
     if (pursue(checked, goal)) continue;
     checked.report(goal.check, `expected that ${goal.description}; ${describeServers(run)}`);
     return;
   }
+}
+
+/**
+ * Each heartbeat resends the unanswered entries. If that work can outlast the interval, the leader's queue of outgoing
+ * requests grows without end, and no progress can be demanded.
+ */
+function canBeSwampedByResends({ work, raft, heartbeatUs }: ClusterSpec, run: ClusterRun): boolean {
+  const followers = listServerIds(run).length - 1;
+  return (work?.entryUs ?? 0) * raft.maxEntriesPerAppend * followers >= heartbeatUs;
 }
 
 function listRepairs(spec: ClusterSpec, run: ClusterRun): ClusterAction[] {
