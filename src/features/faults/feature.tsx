@@ -12,6 +12,7 @@ import { currentBranch, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { FaultOutcome } from './model/random-faults.ts';
+import { findReachedOutcome, hasChangedRules } from './outcome.ts';
 import { getFaultsLabels } from './texts/labels.ts';
 
 declare module '#page/store/types.ts' {
@@ -24,6 +25,11 @@ declare module '#page/store/types.ts' {
 const randomFaults = lazyModule(() => import('./let-faults-happen.ts'));
 const RetryOffer = lazyComponent(
   () => import('./retry-offer.tsx'),
+  'rest',
+  () => null,
+);
+const HarmlessRunOffer = lazyComponent(
+  () => import('./harmless-run-offer.tsx'),
   'rest',
   () => null,
 );
@@ -76,5 +82,7 @@ function mayHaveLostReply(state: AppState): boolean {
 
 function CardSlot() {
   useRandomFaultsCode();
-  return useAppState(mayHaveLostReply) && <RetryOffer />;
+  const wasHarmless = useAppState((state) => findReachedOutcome(state) !== null && hasChangedRules(state.scenario));
+  const mayRetry = useAppState(mayHaveLostReply);
+  return wasHarmless ? <HarmlessRunOffer /> : mayRetry && <RetryOffer />;
 }

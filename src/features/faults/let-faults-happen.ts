@@ -6,9 +6,9 @@ import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
-import { getVisibleBrokenRules } from '#scenario/types.ts';
 import { findAdjacentRowStep } from '#story/navigation.ts';
 import { planRandomFaults } from './model/random-faults.ts';
+import { findReachedOutcome, hasChangedRules } from './outcome.ts';
 import { getFaultsTexts } from './texts/index.ts';
 
 /** Plays a stretch of random faults as a what-if, which is one undo step. */
@@ -56,8 +56,8 @@ export function stepToOutcome(): boolean {
 
 /** Says what the cluster has survived. Null except at the end of the stretch. */
 export function describeOutcome(state: AppState): { readonly main: string; readonly below: string } | null {
-  const { faultOutcome: outcome } = currentBranch(state);
-  if (outcome === undefined || state.playing || state.cursor.step !== outcome.end.step) return null;
+  const outcome = findReachedOutcome(state);
+  if (outcome === null) return null;
 
   const { randomFaults: labels, betweenSentences } = getFaultsTexts(state.language);
   const { crashes, partitions, commands, confirmed, hasRecovered } = outcome;
@@ -65,8 +65,8 @@ export function describeOutcome(state: AppState): { readonly main: string; reado
 
   const sentences = commands === 0 ? [] : [labels.confirmed(confirmed, commands)];
   if (hasRecovered) sentences.push(labels.logsAgree);
-  // One run proves nothing about a bug.
-  sentences.push(getVisibleBrokenRules(state.scenario).length > 0 ? labels.bugNotShown : labels.safe);
+  // One run proves nothing about a bug, which `HarmlessRunOffer` says instead.
+  if (!hasChangedRules(state.scenario)) sentences.push(labels.safe);
 
   return {
     main: hasRecovered ? labels.survived(faults) : labels.notRecovered(faults),

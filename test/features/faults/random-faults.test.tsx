@@ -1,3 +1,4 @@
+import { act, fireEvent, render, screen } from '@testing-library/react';
 import { assert, beforeEach, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
@@ -7,6 +8,7 @@ import { messages } from '#features/faults/texts/en/index.ts';
 import { navigateByArrowKey, rowStepping } from '#page/commands/arrow-keys.ts';
 import { listCommands } from '#page/commands/commands.ts';
 import { buildHeadline } from '#page/headline/headline-content.ts';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { createCommandContext, type UiCommand } from '#page/store/command.ts';
 import { appStore } from '#page/store/store.ts';
@@ -163,4 +165,19 @@ it('leaves the speeds of disks and clocks as the user has set them', () => {
 
   const { actions } = runToCompletion(planRandomFaults(run, { step: 2, atUs: 0 }, 0));
   expect(actions.filter(({ action }) => action.do === 'setDisk' || action.do === 'setClock')).toEqual([]);
+});
+
+it('says that a broken rule has done no harm this time, and offers the search', async () => {
+  await startFaults('#/run?servers=3&break=longerLogWins&at=300ms');
+  playToEnd();
+  expect(timeline().violations).toEqual([]);
+  expect(readHeadline().below).not.toContain(labels.safe);
+
+  render(<FeatureSlot at="card" />);
+  await act(() => tab.settle());
+  await act(() => tab.settle());
+  expect(screen.getByRole('status')).toHaveTextContent(labels.bugNotShown);
+
+  fireEvent.click(screen.getByRole('button'));
+  expect(app()).toMatchObject({ route: { part: 'search' }, searchRequest: { aim: { kind: 'anyRule' } } });
 });

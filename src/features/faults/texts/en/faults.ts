@@ -25,5 +25,6 @@ export const randomFaults = {
     `It confirmed ${confirmed} of ${sent} ${sent === 1 ? 'command' : 'commands'}.`,
   logsAgree: 'The logs agree again, and no confirmed command is lost.',
   safe: 'No safety rule was violated.',
-  bugNotShown: 'The broken rule violated no safety rule this time.',
+  bugNotShown: 'The changed rule violated no safety rule this time. It may in another run.',
+  changedRule: 'the changed rule',
 };

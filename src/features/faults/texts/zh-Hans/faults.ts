@@ -21,5 +21,6 @@ export const randomFaults: typeof english.randomFaults = {
   confirmed: (confirmed, sent) => `${sent} 条命令中有 ${confirmed} 条得到确认。`,
   logsAgree: '各份日志重新一致，已确认的命令都没有丢失。',
   safe: '没有违反任何安全规则。',
-  bugNotShown: '这一次，被破坏的规则没有导致违反安全规则。',
+  bugNotShown: '这一次，改动的规则没有导致违反安全规则，但在另一次运行中可能会。',
+  changedRule: '改动的规则',
 };

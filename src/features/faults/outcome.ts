@@ -1,0 +1,14 @@
+import { currentBranch } from '#page/store/store.ts';
+import type { AppState } from '#page/store/types.ts';
+import { getVisibleBrokenRules, type Scenario } from '#scenario/types.ts';
+import type { FaultOutcome } from './model/random-faults.ts';
+
+/** Returns the outcome of a stretch of random faults while the run is paused at its end, and otherwise null. */
+export function findReachedOutcome(state: AppState): FaultOutcome | null {
+  const { faultOutcome: outcome } = currentBranch(state);
+  return outcome !== undefined && !state.playing && state.cursor.step === outcome.end.step ? outcome : null;
+}
+
+export function hasChangedRules(scenario: Scenario): boolean {
+  return getVisibleBrokenRules(scenario).length > 0 || scenario.rules !== undefined;
+}
