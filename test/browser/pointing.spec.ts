@@ -151,3 +151,29 @@ test('E opens the debugger at Find, where a command leads to its history', async
   const committed = fillTemplate(en.commandHistory.fates.committed, { command: 'a=1', count: 1, indexes: '1' });
   await expect(page.getByRole('dialog')).toContainText(committed);
 });
+
+test('a card acts on the connection of the arrow that it describes, also where that crosses another', async ({
+  page,
+}) => {
+  await openPage(page, '#/scene/when-it-is-done?stop=2&m=stage');
+  await waitUntilIdle(page);
+  const arrow = locateKind(page, 'messagePath', ',"from":1,"to":3').nth(1);
+  const points = await arrow.evaluate((path: SVGPathElement) =>
+    Array.from({ length: 10 }, (_, index) => {
+      const onPath = path.getPointAtLength((0.5 + 0.04 * index) * path.getTotalLength());
+      const { x, y } = new DOMPoint(onPath.x, onPath.y).matrixTransform(path.getScreenCTM() ?? undefined);
+      return { x, y };
+    }),
+  );
+
+  const cards: string[] = [];
+  for (const { x, y } of points) {
+    await page.mouse.click(x, y);
+    cards.push(await page.locator('.card').innerText());
+    await page.keyboard.press('Escape');
+  }
+
+  const aboutArrow = cards.filter((text) => text.includes('from S1 to S3'));
+  expect(aboutArrow.filter((text) => text.includes('S1–S3'))).not.toEqual([]);
+  expect(aboutArrow.filter((text) => text.includes('S2–S4'))).toEqual([]);
+});
