@@ -15,6 +15,7 @@ import type { HostNamer, TextContext } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
+import { getLayout } from '../layout/use-layout.ts';
 import { FIRST_MOMENT_US } from '../scene/first-run.ts';
 import { computeHomeworkScore, type HomeworkScore } from '../scene/homework-score.ts';
 import { isEventRequested, isNarrated, isStepping, narrator } from '../scene/narration.ts';
@@ -311,7 +312,9 @@ function describeFreePlay(state: AppStore, context: PageTextContext, moment: Tim
       : timeline.spec.actions.length - timeline.actionsUntil(step).length;
   const recorded = ahead > 0 ? texts.narration.ahead(ahead) : '';
   const join = (...parts: string[]): string => parts.filter(Boolean).join(texts.betweenSentences);
-  if (step === 0 || isEventRequested(state)) {
+  // The debugger is about the event at the cursor, also if a link has opened it there.
+  const isDebugged = !state.playing && getLayout(state).isDebugging;
+  if (step === 0 || isEventRequested(state) || isDebugged) {
     const below = join(isRemarkable && step > 0 ? sentence : '', recorded);
     return { kind: 'event', above, main: describeStep(moment, texts, name), below };
   }
