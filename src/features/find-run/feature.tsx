@@ -1,6 +1,7 @@
 import { lazyModule } from '#base/lazy-module.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '#page/store/command.ts';
 import { getExampleRun } from '#page/store/current-run.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
@@ -69,7 +70,10 @@ export const findRunFeature: Feature = {
 };
 
 function createSearchPageCommand({ store }: CommandContext): UiCommand {
-  const open = (): void => openRoute('experiment', 'search');
+  const open = (): void => {
+    openTool('analysis');
+    openRoute('experiment', 'search');
+  };
   const { page, aboutPage } = getSearchLabels(store.language);
   return createCommand('searchPage', page, open, { mainMenu: ['tools', 2], description: aboutPage });
 }

@@ -13,8 +13,9 @@ import {
   updateUserPlaylist,
 } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
-import { exitPresentationMode, seekToStop } from '#page/scene/presenting.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
 import { withUnmodifiedScene } from '#page/scene/quiz.ts';
+import { inheritsOpenRun, openTool } from '#page/scene/tools.ts';
 import { findForkStep } from '#page/scene/what-if-changes.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
@@ -24,11 +25,10 @@ import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
-import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
 import { getScenarioTitle } from '#page/store/texts.ts';
 import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
-import { endFirstVisit } from '#page/store/view/page-actions.ts';
-import { closeRoute, openRoute } from '#page/store/view/route.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
@@ -62,10 +62,8 @@ const MAX_TITLE_LENGTH = 200;
 /** The store's `editId` after the latest change of the scene. Null makes the next change an undo step of its own. */
 const lastSceneEdit = pageState<{ id: number | null }>(() => ({ id: null }));
 
-export function openSceneEditor(): void {
-  if (isPresentationMode(appStore.getState())) exitPresentationMode();
-  closeRoute();
-  endFirstVisit();
+export function openSceneEditor(tool: 'sceneEditor' | 'stopEditor' = 'sceneEditor'): void {
+  openTool(tool);
   updateSceneEditor({ problems: [] });
 }
 
@@ -148,7 +146,8 @@ function editTimedScene(unsaved: Scenario | null, onRestored: () => void): void 
 export function startOwnRun(): void {
   const state = appStore.getState();
   const { kind, base } = getCurrentRun(state);
-  const keepsRun = base !== 'recording' && (kind === 'whatIf' || isStandaloneRun(state));
+  const isOwnRun = base !== 'recording' && (kind === 'whatIf' || isStandaloneRun(state));
+  const keepsRun = isOwnRun && inheritsOpenRun('sceneEditor');
   if (keepsRun) changeOrigin({ kind: 'custom' });
   else state.openScenario(omit(defaultScenario, 'title', 'about'), { kind: 'custom' });
 
@@ -176,7 +175,7 @@ export function getCursorPosition(): TriggerJson {
 /** Pauses and opens the stop at the cursor, adding it if there is none. With `asks`, the stop gets a question. */
 export function addStopAtCursor(asks: boolean): void {
   appStore.getState().pause();
-  openSceneEditor();
+  openSceneEditor('stopEditor');
   const state = appStore.getState();
   const stops = getStops(state.scenario);
   const here = getStopAtCursor(state);

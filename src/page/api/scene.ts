@@ -6,4 +6,5 @@ export { takeWindowSyncLead } from '../scene/audience.ts';
 export { openSceneByRef } from '../scene/playlist.ts';
 export { hasJustAutoPaused, startPresenting } from '../scene/presenting.ts';
 export { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '../scene/quiz.ts';
+export { openTool } from '../scene/tools.ts';
 export { findLatestViolation } from '../store/hooks.ts';

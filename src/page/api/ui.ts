@@ -9,6 +9,7 @@ export { type TimeZoomController, watchTimeZoom } from '../hooks/time-window.ts'
 export { useElementSize } from '../hooks/use-size.ts';
 export { ariaRoleProps } from '../input/pointing.ts';
 export { lazyComponent } from '../loading/lazy-component.ts';
+export { InheritedRunNote } from '../shell/inherited-run-note.tsx';
 export { RouteCard } from '../shell/route-card.tsx';
 export { copyLinkToClipboard, RoutePageHeader } from '../shell/route-page.tsx';
 export { RouteLink } from '../shell/top-bar.tsx';

@@ -1,4 +1,4 @@
-import { useId, useMemo, useRef, useState } from 'react';
+import { type RefObject, useEffect, useEffectEvent, useId, useMemo, useRef, useState } from 'react';
 import { MAX_NOTE_LENGTH, MAX_NOTES } from '#scenario/links/link-screen.ts';
 import { Button } from '../controls/button.tsx';
 import { useAppState } from '../store/hooks.ts';
@@ -6,6 +6,7 @@ import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import type { RunNote } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
+import { setNoteDraft } from '../store/view/view-actions.ts';
 import { NoteList } from './note-list.tsx';
 import { createNoteAtCursor, findEditableNote } from './note-moments.ts';
 
@@ -14,12 +15,19 @@ function toPlainText(typed: string): string {
   return typed.replace(/[^\P{Cc}\n\t]/gu, ' ').slice(0, MAX_NOTE_LENGTH);
 }
 
+interface Props {
+  readonly takesFocus: boolean;
+  /** Whether the user has copied the link. Without that, closing the dialog turns the typed note back into a draft. */
+  readonly isSent: RefObject<boolean>;
+}
+
 /** The part of the share dialog that lists the link's notes, and adds one about the current moment. */
-export function NoteEditor({ takesFocus }: { readonly takesFocus: boolean }) {
+export function NoteEditor({ takesFocus, isSent }: Props) {
   const labels = useTexts().dialogs.share.notes;
   const id = useId();
   const notes = useAppState((state) => state.notes);
-  const [draft, setDraft] = useState(findEditableNote);
+  const [sentNote] = useState(findEditableNote);
+  const [draft, setDraft] = useState(sentNote);
   const [text, setText] = useState(draft?.text ?? '');
   const others = useMemo(() => notes.filter((note) => note !== draft), [notes, draft]);
   /** The store's `editId` after the latest keystroke. All the typing is one undo step. */
@@ -35,6 +43,26 @@ export function NoteEditor({ takesFocus }: { readonly takesFocus: boolean }) {
     editNotes(note === null ? others : [...others, note], editId === typingEditId.current);
     typingEditId.current = appStore.getState().editId;
   };
+
+  const resumeDraft = useEffectEvent((): void => {
+    const { noteDraft } = appStore.getState();
+    if (noteDraft !== null && others.length < MAX_NOTES) write(noteDraft);
+  });
+
+  const keepUnsentDraft = useEffectEvent((): void => {
+    if (typingEditId.current === null) return;
+    setNoteDraft(isSent.current || draft === null ? null : text);
+
+    // Emptying the field removes the note, which needs no sending.
+    const { notes: current, editNotes, editId } = appStore.getState();
+    if (isSent.current || draft === null || !current.includes(draft)) return;
+    editNotes(sentNote === null ? others : [...others, sentNote], editId === typingEditId.current);
+  });
+
+  useEffect(() => {
+    resumeDraft();
+    return () => keepUnsentDraft();
+  }, []);
 
   const remove = (note: RunNote): void => {
     appStore.getState().editNotes(notes.toSpliced(notes.indexOf(note), 1), false);

@@ -62,8 +62,7 @@ function MomentLink({ note, branchId, onGo }: MomentLinkProps) {
   const isThere = useAppState(
     (state) => !state.playing && state.branchId === branchId && compareCursors(state.cursor, note.cursor) === 0,
   );
-  if (branchId === null)
-    return <span>{note.mayPredateCorrection ? labels.elsewhereOrCorrected : labels.elsewhere}</span>;
+  if (branchId === null) return <span>{labels.elsewhere}</span>;
 
   const go = (): void => {
     onGo?.();

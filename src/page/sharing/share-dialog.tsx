@@ -3,7 +3,7 @@ import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
 import { useRoute } from '../store/view/route.ts';
 import './share-dialog.css';
-import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
+import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { withoutLinkPart } from '#scenario/links/link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { Button } from '../controls/button.tsx';
@@ -39,11 +39,12 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
   const { title, copied, tooLong } = isPage ? labels.page : labels;
   const takesNotes = useAppState((state) => hasScenario && !isShownToOthers(state));
   const hasNotes = useHasSharedNotes();
+  const isSent = useRef(false);
 
   return (
     <ModalDialog title={title}>
       {!isPage && <FeatureSlot at="aboveShareLink" />}
-      {takesNotes && <NoteEditor takesFocus={request.isReply === true} />}
+      {takesNotes && <NoteEditor takesFocus={request.isReply === true} isSent={isSent} />}
       <CopyField
         label={labels.link}
         pendingText={pending && (async () => getBestAddress((await pending).url))}
@@ -51,6 +52,9 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
         isReady={shareUrl !== null}
         button={labels.copy}
         copied={copied}
+        onCopy={() => {
+          isSent.current = true;
+        }}
         onProblem={reportProblem}
       >
         {shareUrl?.tooLong === true && <p className="window-note">{hasNotes ? labels.notes.tooLong : tooLong}</p>}
@@ -191,10 +195,12 @@ export function CopyField(props: {
   readonly button: ReactNode;
   /** The notice shown after copying. */
   readonly copied: string;
+  /** Called when the user copies the text, with the button or by hand. */
+  readonly onCopy?: () => void;
   readonly onProblem: ProblemHandler;
   readonly children?: ReactNode;
 }) {
-  const { text, pendingText, rows, isReady, copied, onProblem } = props;
+  const { text, pendingText, rows, isReady, copied, onCopy, onProblem } = props;
   const { notCopied } = useTexts().dialogs.share;
   const id = useId();
   const field = {
@@ -202,10 +208,12 @@ export function CopyField(props: {
     'aria-label': props.label,
     readOnly: true,
     value: text,
+    onCopy,
     onFocus: (event: FocusEvent<HTMLInputElement | HTMLTextAreaElement>) => event.target.select(),
   };
 
   const copy = async (): Promise<void> => {
+    onCopy?.();
     try {
       await navigator.clipboard.writeText(pendingText === undefined ? text : await pendingText());
       closeDialog();

@@ -269,8 +269,7 @@ function openLinkNotes(link: PageLink, opened: OpenLinkResult): OpenLinkResult {
   if (notes === undefined || !isRunOpen(opened)) return opened;
   if (notes === 'damaged') return opened.kind === 'differs' ? opened : { kind: 'badNotes' };
 
-  const isOlder = getMismatchCause(link) === 'correction';
-  showLinkedNotes(isOlder ? notes.map((note) => ({ ...note, mayPredateCorrection: true })) : notes);
+  showLinkedNotes(notes);
   return opened;
 }
 

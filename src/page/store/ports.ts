@@ -18,7 +18,8 @@ export const lineBreakpointsPort = createPort<LineBreakpoints>('line breakpoints
 
 /** What the script editor opens with: the current run, only its logs, an example, or a stored text. */
 export type EditorRequest =
-  | { readonly kind: 'run' | 'logs' }
+  | { readonly kind: 'run' }
+  | { readonly kind: 'logs' }
   | { readonly kind: 'example'; readonly name: 'logs' | 'exercise' }
   | { readonly kind: 'text'; readonly text: string };
 

@@ -1,12 +1,12 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { clamp } from '#base/clamp.ts';
-import { US_PER_SECOND } from '#base/time.ts';
+import { US_PER_SECOND, usToMs } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
 import { buildSpec } from '#scenario/build-spec.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { protocolTextsPort } from '#scenario/protocols.ts';
-import type { Scenario } from '#scenario/types.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
 import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
@@ -24,7 +24,7 @@ import {
   withVariantBranch,
 } from './branches/branching.ts';
 import { findCodeRefusal } from './code-refusals.ts';
-import { getCurrentRun, getRunRules, getSnapshotBranch, isRunUnderDiscussion } from './current-run.ts';
+import { getCurrentRun, getRunRules, getSnapshotBranch, isRunUnderDiscussion, isSceneDraft } from './current-run.ts';
 import { createPageStore, watchStore } from './page-store.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
 import { precomputeStepData } from './playback/step-data.ts';
@@ -64,6 +64,7 @@ onPageStart(() => onPageEnd(appStore.playhead.start()));
 // Clear view state once it is stale, such as a notice after the route has changed.
 watchStore(appStore, (state, before) => {
   if (state.source !== before.source) resetSceneView(state, before);
+  if (before.firstVisit && !state.firstVisit && isSameRun(state, before)) keepPlainPicture();
   if (state.whyNot !== null && state.selection !== before.selection) appStore.setState({ whyNot: null });
   if (state.route !== before.route && state.notice !== null && state.notice === before.notice)
     appStore.setState({ notice: null });
@@ -71,15 +72,25 @@ watchStore(appStore, (state, before) => {
   if (state.isChoosing && state.playing) appStore.setState({ isChoosing: false, hover: null });
 });
 
+/** A what-if with other code or settings, or with new stops, has a source of its own, but belongs to the same run. */
+function isSameRun(state: AppState, before: AppState): boolean {
+  const getRootSource = (each: AppState): ScenarioOrigin => (each.branches[0]?.setup ?? each).source;
+  return state.branches === before.branches || getRootSource(state) === getRootSource(before);
+}
+
+/** The first screen ignores a debugger that was left open, which must not appear when the user goes on in that run. */
+function keepPlainPicture(): void {
+  const { panes, savedPanes } = appStore.getState();
+  if (panes === null && savedPanes.isDebuggerOpen) appStore.setState({ panes: PLAIN_PICTURE });
+}
+
 function resetSceneView(state: AppState, before: AppState): void {
   // A link without the debugger stays without it in the scenes that follow, until the user chooses panes.
   const staysPlain = state.panes === PLAIN_PICTURE && state.source.kind !== 'first';
   appStore.setState({ ...PER_SCENE_DEFAULTS, panes: staysPlain ? PLAIN_PICTURE : null });
 
-  // A what-if with other code or settings, or with new stops, has a source of its own, but belongs to the same run.
-  const getRootSource = (each: AppState): ScenarioOrigin => (each.branches[0]?.setup ?? each).source;
-  const isSameRun = state.branches === before.branches || getRootSource(state) === getRootSource(before);
-  if (isSameRun) appStore.setState({ followedServers: state.followedServers });
+  if (isSameRun(state, before))
+    appStore.setState({ followedServers: state.followedServers, noteDraft: state.noteDraft });
   else if (state.linkedQueries.length > 0) appStore.setState({ ...selectQueries(state, 'own'), linkedQueries: [] });
 }
 
@@ -511,7 +522,15 @@ function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<Ap
     mayJoin: (action === 'join' && !isRunUnderDiscussion(state)) || action === 'move',
     stops: listStopsKept(state, now.cursor.step),
   };
-  commit(applyActionsAtCursor(now, actions, shellTexts().branchName, options));
+  const cursor = isSceneDraft(state) ? moveBehindTimedStop(state, now.cursor) : now.cursor;
+  commit(applyActionsAtCursor({ ...now, cursor }, actions, shellTexts().branchName, options));
+}
+
+/** A stop at a time shows the crashes and cuts of that time. What the author does after recording it must come later. */
+function moveBehindTimedStop(state: AppState, { step, atUs }: RunCursor): RunCursor {
+  const hasStop = getStops(state.scenario).some(({ at }) => at === usToMs(atUs));
+  const isBetweenSteps = atUs > currentTimeline(state).index.atUs(step);
+  return { step, atUs: hasStop && isBetweenSteps ? atUs + 1 : atUs };
 }
 
 function editActions() {

@@ -197,8 +197,6 @@ export interface GuessesByStop {
 /** A note that has come with the link, or that the user has written in *Share*. */
 export interface RunNote extends LinkNote {
   readonly isOwn?: true;
-  /** The note came with a link that an older engine may have made. */
-  readonly mayPredateCorrection?: true;
 }
 
 /** The state that undo restores. References suffice, because navigating never modifies a timeline. */

@@ -21,6 +21,7 @@ export const branches = {
   without: (action: string) => `without: ${action}`,
   with: (action: string) => `with: ${action}`,
 
+  inherited: (changes: string) => `This uses the current cluster (${changes}).`,
   variant: {
     opened: (old: string) => `This is a what-if with the same actions. The old run is kept as “${old}”.`,
     name: (changes: readonly string[]) => changes.slice(0, 2).join(', ') + (changes.length > 2 ? ', …' : ''),

@@ -23,6 +23,7 @@ export const branches: Texts['branches'] = {
   without: (action) => `去掉：${action}`,
   with: (action) => `加上：${action}`,
 
+  inherited: (changes) => `这里使用当前集群（${changes}）。`,
   variant: {
     opened: (old) => `这是一个操作相同的假设。原来的运行保留为“${old}”。`,
     name: (changes) => changes.slice(0, 2).join('，') + (changes.length > 2 ? '，…' : ''),

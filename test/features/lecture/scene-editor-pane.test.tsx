@@ -240,6 +240,17 @@ it('makes a scene of the current run, keeps its pins, and links to the stop that
   expect(getStopAtCursor(app())).toEqual(scenario.beats?.[0]);
 });
 
+it('shows a stop as it was recorded, although the author has then split the network at the same time', () => {
+  addStopAtCursor(false);
+  const recorded = app().cursor;
+  applyActions({ do: 'partition', groups: [[1], [2, 3, 4, 5]] });
+  seekToMs(0);
+  goToNextStop();
+
+  expect(app().cursor).toEqual(recorded);
+  expect(getWorldAtCursor(app()).links.some(({ cut }) => cut)).toBe(false);
+});
+
 it('goes to a stop that is added to a script, and numbers it after the lines before it', async () => {
   const { scenario } = getDraft('S1 wins\nS1 appends k=1\nS1 crashes');
   await loadScriptStops(scenario);

@@ -85,16 +85,13 @@ it.each([
   expect(await openAndReadNotice(hash)).toBeUndefined();
 });
 
-it.each([
-  ['an older link', withEngine(links.note, 2), en.dialogs.share.notes.elsewhereOrCorrected],
-  ['today’s link', links.note, en.dialogs.share.notes.elsewhere],
-])('marks a note of %s whose moment no run has, also after a reload', async (_, hash, mark) => {
+it('marks a note whose moment a correction has changed, also after a reload', async () => {
   const tab = new Tab();
   onTestFinished(() => tab.close());
-  await tab.load(hash);
+  await tab.load(withEngine(links.note, 2));
   await tab.reload();
 
   render(<NoteStrip />);
   await act(() => tab.settle());
-  expect(screen.getByText(mark)).toBeInTheDocument();
+  expect(screen.getByText(en.dialogs.share.notes.elsewhere)).toBeInTheDocument();
 });

@@ -50,9 +50,10 @@ async function send(text: string): Promise<string> {
   for (const value of [text.slice(0, 2), text]) fireEvent.change(field, { target: { value } });
   await settle();
 
-  const link = screen.getByLabelText<HTMLInputElement>(en.dialogs.share.link).value;
+  const link = screen.getByLabelText<HTMLInputElement>(en.dialogs.share.link);
+  fireEvent.copy(link);
   cleanup();
-  return new URL(link).hash;
+  return new URL(link.value).hash;
 }
 
 async function receive(link: string): Promise<void> {
@@ -133,6 +134,23 @@ it.each([
 
   await receive(link);
   expect(listTexts()).toEqual(['Why?']);
+});
+
+it('keeps a reply whose link was not copied as a draft, which travels in no link', async () => {
+  await tab.load(RUN);
+  await receive(await send('Question'));
+  await openShareDialog();
+  fireEvent.change(screen.getByPlaceholderText(labels.example), { target: { value: 'Half a rep' } });
+  cleanup();
+
+  expect(listTexts()).toEqual(['Question']);
+
+  performActions({ do: 'crash', server: 2 });
+  await openShareDialog();
+  expect(screen.getByPlaceholderText(labels.example)).toHaveValue('Half a rep');
+  cleanup();
+  await receive(await send('The whole reply'));
+  expect(listTexts()).toEqual(['Question', 'The whole reply']);
 });
 
 it('makes typing and removing one undo step each, and keeps the notes with their run', async () => {

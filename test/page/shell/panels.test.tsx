@@ -114,7 +114,7 @@ it.each([
 ])('opens the debugger for the stored choice %j, at %s', async (kept, tab) => {
   localStorage.setItem('raftlight.panels', JSON.stringify(kept));
   appStore.setState(readStoredView());
-  openDefaultRun();
+  await openSceneAt('first-election');
   render(<LivePicture screen="laptop" />);
   await waitFor(() => expect(shown()).toEqual([tab, cluster, logs]));
 });

@@ -1,5 +1,6 @@
 import { type AsyncWork, mapProgress, type Work } from '#base/work.ts';
-import { type AppState, appStore, closeRoute, currentTimeline, openPane, showStoryAbout } from '#page/api/state.ts';
+import { openTool } from '#page/api/scene.ts';
+import { type AppState, appStore, currentTimeline, openPane, showStoryAbout } from '#page/api/state.ts';
 import { delay } from '#scheduler/run-work.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -115,12 +116,11 @@ export async function openTraceAtLine(
   // Yield, so that rendering the page does not add to the last slice's task.
   await delay();
   tracesByRecording.set(spec.recorded, { ...run, files, clusters, cluster });
-  appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);
+  openTool('result', { scenario, source: { kind: 'trace', openedMs: Date.now() }, timeline });
   const step = findStepOfTraceLine(run.played, nth);
   appStore.getState().seekStep(step);
   if (nth === cluster.place.nth) openPane('story');
   else showStoryAbout(step);
-  closeRoute();
 }
 
 /** If the user cancels, resolves to the timeline as far as it has been replayed. */

@@ -1,5 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { appStore, closeRoute, useFeatureTexts } from '#page/api/state.ts';
+import { openTool } from '#page/api/scene.ts';
+import { appStore, useFeatureTexts } from '#page/api/state.ts';
 import { Button, CheckboxField } from '#page/api/ui.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -312,9 +313,7 @@ function OtherFindings(props: {
 function openAsScenario(incident: LogAnalysisResult, atUs: number, time: string, { logsWindow }: DiagnoseTexts): void {
   const read = parseScenario(createScenarioFromLogsAt(incident, atUs, logsWindow.playTitle(time)));
   if (!read.ok) throw new Error(JSON.stringify(read.error));
-  const store = appStore.getState();
-  store.openScenario(read.value, { kind: 'custom' });
+  openTool('result', { scenario: read.value, source: { kind: 'custom' } });
   const left = Math.max(0, getClusterMembersAt(incident.report, atUs).length - MAX_SCENARIO_SERVERS);
-  store.setNotice({ kind: 'info', text: logsWindow.playNote(left) });
-  closeRoute();
+  appStore.getState().setNotice({ kind: 'info', text: logsWindow.playNote(left) });
 }

@@ -1,7 +1,14 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useResultLink } from '#page/api/sharing.ts';
 import { appStore, useAppState, useFeatureTexts } from '#page/api/state.ts';
-import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '#page/api/ui.ts';
+import {
+  Button,
+  InheritedRunNote,
+  RoutePageHeader,
+  SelectField,
+  TextField,
+  ValidationErrorList,
+} from '#page/api/ui.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { isSmallProtocol, type Scenario, serverCount } from '#scenario/types.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -78,6 +85,7 @@ export default function ExperimentPage() {
         {getSelectedFigureName(written) === null && (
           <QuestionForm written={written} own={own} onChange={setWritten} onChoice={begin} />
         )}
+        {getSelectedFigureName(written) === null && written.cluster === 'own' && <InheritedRunNote />}
         <ValidationErrorList problems={problems} />
         {now !== null && <ExperimentResults playing={now} written={submitted} own={own} />}
       </div>

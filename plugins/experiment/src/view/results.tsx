@@ -1,7 +1,8 @@
 import { type MouseEvent, useMemo, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
+import { openTool } from '#page/api/scene.ts';
 import { downloadFile, getCsvSeparator } from '#page/api/sharing.ts';
-import { appStore, closeRoute, useFeatureTexts } from '#page/api/state.ts';
+import { appStore, useFeatureTexts } from '#page/api/state.ts';
 import { Button, copyLinkToClipboard, SelectField, useElementSize } from '#page/api/ui.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { figureToSvg } from '#picture/svg/svg.ts';
@@ -207,8 +208,7 @@ function openSlowestRun(
   const combination = combinations[slowest.place];
   if (combination === undefined) return;
   const { scenario, atUs } = getExperimentRunScenario(combination, experiment.measure, slowest.run);
-  closeRoute();
-  appStore.getState().openScenario(scenario, { kind: 'link' });
+  openTool('result', { scenario, source: { kind: 'link' } });
   appStore.getState().seekTime(atUs);
 }
 

@@ -17,16 +17,15 @@ import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts
 import { compileProgram } from '#languages/code/model/program.ts';
 import { switchWorkspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { exitPresentationMode } from '#page/scene/presenting.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { waitForSeekToFinish } from '#page/sharing/share.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
 import { hasUnsavedWork } from '#page/store/saved-work.ts';
-import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { CodeExercise } from '#page/store/types.ts';
-import { applyLinkView, endFirstVisit, leavePlaylist } from '#page/store/view/page-actions.ts';
-import { closeRoute } from '#page/store/view/route.ts';
+import { applyLinkView } from '#page/store/view/page-actions.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
@@ -77,10 +76,7 @@ export async function openStep(step: number, isReceived: boolean, received?: Rec
   if (navigation.isSuperseded()) return;
 
   cancelPendingRun();
-  if (isPresentationMode(appStore.getState())) exitPresentationMode();
-  leavePlaylist();
-  endFirstVisit();
-  closeRoute();
+  openTool('lab');
 
   let row = 1;
   if (isFlawless(judgement)) {

@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '#page/commands/settings-form.ts';
 import { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '#page/controls/form.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import { emptyClusterScenario } from '#scenario/defaults.ts';
@@ -119,9 +119,9 @@ export function openFoundRun(task: SearchTask, found: FoundScenario, name: strin
   const { aim, breaking } = task;
   const { changeScenario, openBranch, seekStep, language } = appStore.getState();
   const run = createFoundTimeline(task, found);
+  openTool('result');
   if (isMinimizationObjective(aim)) {
     openBranch(run, getForkStep(task), name);
-    endFirstVisit();
     return seekStep(found.step);
   }
 
@@ -134,7 +134,6 @@ export function openFoundRun(task: SearchTask, found: FoundScenario, name: strin
   } else {
     changeScenario(() => withStops({ ...scenario, title: texts.brokenRules[breaking] }, stops));
   }
-  endFirstVisit();
 
   const timeline = currentTimeline(appStore.getState());
   timeline.extendTo({ steps: found.step });

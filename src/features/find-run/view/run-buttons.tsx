@@ -2,10 +2,8 @@ import type { Ref } from 'react';
 import { openScriptInEditor } from '#languages/script/page/open-compiled.ts';
 import { Button } from '#page/controls/button.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { appStore } from '#page/store/store.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { useTexts } from '#page/store/texts.ts';
-import { endFirstVisit } from '#page/store/view/page-actions.ts';
-import { closeRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
 
 interface Props {
@@ -20,15 +18,7 @@ export function RunButtons({ scenario, playRef }: Props) {
   const lastStep = scenario.script?.lines.at(-1)?.lastStep;
 
   // A script that comes by a link is read stop by stop, without its editor.
-  const play = (): void => {
-    endFirstVisit();
-    closeRoute();
-    appStore.getState().openScenario(scenario, { kind: 'link' });
-  };
-  const edit = (step: number): void => {
-    endFirstVisit();
-    openScriptInEditor(scenario, step);
-  };
+  const play = (): void => openTool('result', { scenario, source: { kind: 'link' } });
 
   return (
     <div className="place-row">
@@ -36,7 +26,7 @@ export function RunButtons({ scenario, playRef }: Props) {
         {counterexample.play}
       </Button>
       {lastStep !== undefined && (
-        <Button variant="secondary" onClick={() => edit(lastStep)}>
+        <Button variant="secondary" onClick={() => openScriptInEditor(scenario, lastStep)}>
           {counterexample.openScript}
         </Button>
       )}

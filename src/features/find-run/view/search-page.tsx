@@ -7,6 +7,7 @@ import { openQueryList } from '#page/layout/panes.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useResultLink } from '#page/sharing/route-link.ts';
 import { UnknownPageNotice } from '#page/sharing/unknown-page-notice.tsx';
+import { InheritedRunNote } from '#page/shell/inherited-run-note.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -181,6 +182,7 @@ function SearchPanel({ aim, breaking }: SearchPageRequest) {
     <>
       <h2>{breaking === undefined ? messages.titles[aim.kind] : messages.titles.broken}</h2>
       {what !== null && <p>{what}</p>}
+      {breaking === undefined && <InheritedRunNote />}
       {why === null ? (
         <p className="window-note" hidden={Boolean(session?.script)}>
           {isMinimizationObjective(aim) ? messages.aboutNeeded[aim.kind](task.step) : `${messages.about} ${from}`}
@@ -282,10 +284,7 @@ function FoundResult({ session, found }: { readonly session: SearchSession; read
   const name = getFoundRunBranchName(task.aim, found.broken, texts);
   const title = task.breaking === null ? name : texts.brokenRules[task.breaking];
 
-  const open = (): void => {
-    closeRoute();
-    openFoundRun(task, found, name);
-  };
+  const open = (): void => openFoundRun(task, found, name);
 
   return (
     <div className="search-found">

@@ -2,12 +2,11 @@ import { CHAPTERS, LIBRARY, type ListedScene } from 'virtual:library';
 import { useStore } from 'zustand';
 import { persistedAnswers } from '#page/scene/answers.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { createPageStore } from '#page/store/page-store.ts';
 import { withLoadError } from '#page/store/resource-loading.ts';
-import { appStore } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
-import { closeRoute } from '#page/store/view/route.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
@@ -71,9 +70,8 @@ export async function openSceneAtQuestion(scene: ListedScene): Promise<void> {
   if (!found.ok || navigation.isSuperseded()) return;
   visit().asked.add(`${scene.id} ${stopIndex}`);
   const source = { kind: 'scene', id: scene.id, variant: null, isPractised: true } as const;
-  appStore.getState().openScenario(found.value, source);
+  openTool('exercise', { scenario: found.value, source });
   seekToStop(stopIndex);
-  closeRoute();
 }
 
 export async function openNextQuizQuestion(): Promise<void> {
@@ -90,10 +88,12 @@ export async function openNextQuizQuestion(): Promise<void> {
   const continuesSequence = lastRandom?.inTurn === true && kind === null && lastRandom.order.level === level;
   const source = continuesSequence ? nextRandomQuestionSource(lastRandom) : createRandomQuestionSource(kind, level);
   const navigation = beginNavigation();
-  if (!navigation.open(await withLoadError('scene', loadRandomQuestionScenario(source.order)), source)) return;
+  const scenario = await withLoadError('scene', loadRandomQuestionScenario(source.order));
+  if (navigation.isSuperseded()) return;
+
+  openTool('exercise', { scenario, source });
   visit().lastRandom = source;
   seekToStop(0);
-  closeRoute();
 }
 
 const SEED_COUNT = 2 ** 32;

@@ -1,12 +1,13 @@
 import { usToMs } from '#base/time.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { buildScenarioLinkHash, getSharedNotes, seekToLinkPosition, waitForSeekToFinish } from '#page/sharing/share.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
-import { closeRoute, openRoute } from '#page/store/view/route.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { formatActionsShorthand } from '#scenario/links/action-shorthand.ts';
 import type { LinkFeatureRequest, LinkParamWarning } from '#scenario/links/handwritten-link.ts';
@@ -118,8 +119,7 @@ watchStore(appStore, (state, before) => {
 export function openTask(task: PractiseTask, start: Scenario = createTaskStartScenario(task)): void {
   const { tasks } = getPractiseTexts(appStore.getState().language);
   const title = isCourseActive(appStore.getState()) ? tasks.yours : tasks.number(task.number, PRACTISE_TASKS.length);
-  appStore.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
-  closeRoute();
+  openTool('exercise', { scenario: { ...start, title }, source: { kind: 'task', name: task.name } });
   if (start.actions !== undefined) appStore.getState().play();
 }
 

@@ -7,6 +7,7 @@ import { Button } from '#page/controls/button.tsx';
 import { SelectField } from '#page/controls/fields.tsx';
 import { showRuleInCode, toggleDebugger } from '#page/layout/panes.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { persistedValue } from '#page/store/persisted.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
@@ -138,7 +139,7 @@ export function openNextLabExercise(after?: LabBrokenRule): void {
   const rotated = [...LAB_BROKEN_RULES.slice(from), ...LAB_BROKEN_RULES.slice(0, from)];
   const rule = rotated.find((candidate) => !labRulesFoundByUser.get().includes(candidate)) ?? at(rotated, 0);
   const scenario = { ...createLabScenario(getPractiseTexts('en').lab.title, rule), secret: true };
-  appStore.getState().openScenario(scenario, { kind: 'lab', end: null });
+  openTool('exercise', { scenario, source: { kind: 'lab', end: null } });
 }
 
 /** Plays the run that violates an invariant. Playback stops at the violation by itself. */

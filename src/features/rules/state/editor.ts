@@ -8,6 +8,7 @@ import { toggleDebugger } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { takeWindowSyncLead } from '#page/scene/audience.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
 import { findSettingsRefusal } from '#page/store/code-refusals.ts';
 import { watchStore } from '#page/store/page-store.ts';
@@ -17,7 +18,7 @@ import { appStore, isPresentationMode } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { updateOverlay } from '#page/store/view/presentation-overlay.ts';
-import { closeRoute, openRoute } from '#page/store/view/route.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { BackgroundJobHandle } from '#scheduler/background-job.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
@@ -70,7 +71,6 @@ export function openExercise(
   const source = solvedRules.get()[name] ?? NAIVE_RULES[name];
   openPlainCluster(name, source);
   openEditor(name, source, true);
-  closeRoute();
 }
 
 /** Shows the editor of the exercise that the current cluster belongs to, if it belongs to one. */
@@ -129,11 +129,8 @@ export function withTitle(scenario: Scenario): Scenario {
 
 /** An exercise has a cluster that uses the rule, so that the page's link is one to the user's answer. */
 function openPlainCluster(name: CustomRuleName, source: string): void {
-  appStore.getState().openScenario(withTitle({ raftlight: 1, servers: 3, rules: { [name]: source } }), {
-    kind: 'rule',
-    exercise: name,
-    asksForRule: true,
-  });
+  const scenario = withTitle({ raftlight: 1, servers: 3, rules: { [name]: source } });
+  openTool('exercise', { scenario, source: { kind: 'rule', exercise: name, asksForRule: true } });
 }
 
 /** Searches for a run in which the editor's rule fails. The rule must be valid. */

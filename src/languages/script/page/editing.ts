@@ -1,5 +1,6 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getSourceSceneRef } from '#page/scene/playlist.ts';
+import { getInheritedScenario, inheritsOpenRun, openTool, type Tool } from '#page/scene/tools.ts';
 import { withCurrentBranch } from '#page/store/branches/branching.ts';
 import { getCurrentRun, listLineage } from '#page/store/current-run.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
@@ -7,7 +8,6 @@ import { saveScript } from '#page/store/saved-work.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
 import { appStore, createInitialSnapshot, currentTimeline } from '#page/store/store.ts';
 import type { AppState, ScenarioOrigin, UndoSnapshot } from '#page/store/types.ts';
-import { closeRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
@@ -48,12 +48,19 @@ export function offerWayBack(text: string, action: { readonly label: string; rea
 }
 
 export function openEditorWithLogs(): void {
-  closeRoute();
-  openText(writeStartingLogs(getWorldAtCursor(appStore.getState())) ?? getExample('logs'));
+  const logs = inheritsOpenRun('scriptEditor') ? writeStartingLogs(getWorldAtCursor(appStore.getState())) : null;
+  openText(logs ?? getExample('logs'), 'otherScript');
 }
 
-export function openText(text: string, source: ScenarioOrigin = { kind: 'custom' }): void {
-  appStore.getState().openScenario(getDraft(text).scenario, source);
+export type ScriptTool = Extract<Tool, 'scriptEditor' | 'otherScript'>;
+
+export function openText(
+  text: string,
+  tool: ScriptTool = 'scriptEditor',
+  source: ScenarioOrigin = { kind: 'custom' },
+): void {
+  const { language } = appStore.getState();
+  openTool(tool, { scenario: getDraft(text, language, getInheritedScenario(tool)).scenario, source });
   showScriptDraft(text);
   goToLine(text.split('\n').length);
 }

@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '#base/result.ts';
 import { isFirstRunUnchanged } from '#page/scene/first-run.ts';
+import { getInheritedScenario, inheritsOpenRun, openTool } from '#page/scene/tools.ts';
 import type { EditorRequest } from '#page/store/ports.ts';
 import { withProgressBar } from '#page/store/resource-loading.ts';
 import { savedScripts } from '#page/store/saved-work.ts';
@@ -11,9 +12,8 @@ import { runWork } from '#scheduler/run-work.ts';
 import { describeRunDifferences } from '../describe/written-run.ts';
 import { normalizeLineBreaks } from '../model/source-lines.ts';
 import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../model/transcription/write-run.ts';
-import type { ExampleName } from '../model/writing/examples.ts';
 import { getScriptTexts } from '../texts/index.ts';
-import { getExample, offerWayBack, openEditorWithLogs, openText } from './editing.ts';
+import { getExample, offerWayBack, openEditorWithLogs, openText, type ScriptTool } from './editing.ts';
 import { findClosedDraft, saveReplacedRun } from './leaving.ts';
 import { prepareDraft } from './script-drafts.ts';
 
@@ -28,13 +28,14 @@ interface InitialEditorText {
 
 export async function prepareEditor(request: EditorRequest): Promise<() => void> {
   if (request.kind === 'logs') return openEditorWithLogs;
-  if (request.kind === 'text') {
-    await prepareDraft(request.text);
-    return () => openEditor(ok({ text: request.text, origin: 'elsewhere' }));
+  if (request.kind === 'run') {
+    const opening = await prepareOpening();
+    return () => openEditor(opening, 'scriptEditor');
   }
 
-  const opening = await prepareOpening(request.kind === 'example' ? request.name : undefined);
-  return () => openEditor(opening, request.kind === 'run');
+  const text = request.kind === 'text' ? request.text : getExample(request.name);
+  await prepareDraft(text, undefined, getInheritedScenario('otherScript'));
+  return () => openEditor(ok({ text, origin: 'elsewhere' }), 'otherScript');
 }
 
 /** The first visit plays by itself, so its run is not the user's until they act. */
@@ -46,9 +47,9 @@ function isUntouched(state: AppState): boolean {
 
 /**
  * Returns the run's own script, or else the run up to the cursor as a script. If there is nothing to write, returns the
- * user's latest script or an example. An `example` that is asked for comes before all of these.
+ * user's latest script or an example.
  */
-export async function prepareOpening(example?: ExampleName): Promise<Result<InitialEditorText, Unwritable>> {
+export async function prepareOpening(): Promise<Result<InitialEditorText, Unwritable>> {
   const state = appStore.getState();
   const { scenario, cursor } = state;
   const timeline = currentTimeline(state);
@@ -56,33 +57,36 @@ export async function prepareOpening(example?: ExampleName): Promise<Result<Init
   const latest = normalizeLineBreaks(savedScripts.get()[0] ?? getExample('takeover'));
   let opening: InitialEditorText = { text: latest, origin: 'elsewhere' };
   const ownText = findClosedDraft(state) ?? scenario.script?.text;
-  if (example !== undefined) opening = { text: getExample(example), origin: 'elsewhere' };
-  else if (ownText !== undefined) opening = { text: ownText, origin: 'script' };
-  else if (isWritableKind(timeline) && !isUntouched(state)) {
+  const usesRun = inheritsOpenRun('scriptEditor');
+  if (usesRun && ownText !== undefined) opening = { text: ownText, origin: 'script' };
+  else if (usesRun && isWritableKind(timeline) && !isUntouched(state)) {
     const written = await withProgressBar(runWork(writeRun(scenario, timeline, cursor.step)));
     if (!written.ok) return fail(written.error);
     opening = { text: `${written.value.text}\n`, origin: 'run', written: written.value };
   }
 
-  await prepareDraft(opening.text);
+  await prepareDraft(opening.text, undefined, getInheritedScenario('scriptEditor'));
   return ok(opening);
 }
 
-/** A run that cannot be written stays as it is. With `keepsRun`, it returns if the script is left untouched. */
-function openEditor(opening: Result<InitialEditorText, Unwritable>, keepsRun = false): void {
+/** A run that cannot be written stays as it is. One that *Script* replaces returns if the script is left untouched. */
+function openEditor(opening: Result<InitialEditorText, Unwritable>, tool: ScriptTool): void {
   const { language, setNotice, undo, undoStack } = appStore.getState();
   const texts = getScriptTexts(language);
   const { scriptEditor, scriptTexts, actionBar, betweenSentences } = texts;
-  closeRoute();
   if (!opening.ok) {
+    closeRoute();
     const action = { label: actionBar.fromLogs, run: openEditorWithLogs };
     return setNotice({ kind: 'info', text: scriptTexts.unwritable[opening.error], action });
   }
 
   const { text, origin, written } = opening.value;
-  if (origin === 'script') return showScriptDraft(text);
+  if (origin === 'script') {
+    openTool(tool);
+    return showScriptDraft(text);
+  }
 
-  openText(text, keepsRun ? { kind: 'custom', replaced: saveReplacedRun(text) } : undefined);
+  openText(text, tool, tool === 'scriptEditor' ? { kind: 'custom', replaced: saveReplacedRun(text) } : undefined);
   // The script takes the run's place, so the user's earlier work would seem lost.
   const wayBack = { label: scriptEditor.backToRun, run: undo };
   const differences = written === undefined ? [] : describeRunDifferences(written, texts);

@@ -103,6 +103,10 @@ export function editCommandDraft(commandDraft: string): void {
   appStore.setState({ commandDraft });
 }
 
+export function setNoteDraft(noteDraft: string | null): void {
+  appStore.setState({ noteDraft });
+}
+
 export function clearCommandDraft(): void {
   appStore.setState({ commandDraft: null });
 }

@@ -90,6 +90,8 @@ export interface ViewState {
   readonly requestedRule: RuleName | null;
   /** What the user has typed into the action bar's command field. The field and its menu both send it. */
   readonly commandDraft: string | null;
+  /** A note that the user has typed in *Share*, and has left without copying the link. */
+  readonly noteDraft: string | null;
   /** The input field that a command has asked for, until it has taken the focus. */
   readonly requestedField: QueryKind | 'eventSearch' | null;
 }
@@ -147,6 +149,7 @@ const VIEW_FIELDS = {
   firstDifferenceUs: { home: 'nowhere', initial: null },
   requestedRule: { home: 'nowhere', initial: null },
   commandDraft: { home: 'nowhere', initial: null },
+  noteDraft: { home: 'nowhere', initial: null, isPerScene: true },
   requestedField: { home: 'nowhere', initial: null },
 } as const satisfies { readonly [F in keyof ViewState]: Field<ViewState[F]> };
 

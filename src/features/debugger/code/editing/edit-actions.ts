@@ -8,14 +8,12 @@ import { getListing } from '#languages/code/model/listing.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { exitPresentationMode } from '#page/scene/presenting.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
-import { getCodeExercise, getExampleRun } from '#page/store/current-run.ts';
+import { getExampleRun } from '#page/store/current-run.ts';
 import { restoreSession } from '#page/store/session.ts';
 import { appStore, createInitialSnapshot, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
-import { endFirstVisit } from '#page/store/view/page-actions.ts';
-import { closeRoute } from '#page/store/view/route.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import {
@@ -164,9 +162,7 @@ export function openCodeEditor(lineId: string): void {
 
 /** Shows the code from anywhere. A run that cannot be edited gives way to basic Raft. */
 function showEditableCode(): void {
-  if (isPresentationMode(appStore.getState())) exitPresentationMode();
-  endFirstVisit();
-  closeRoute();
+  openTool('codeEditor');
   if (allowsEditing(appStore.getState()) && listGaps(getSpec()).length === 0) openPane('code');
   else openBasicRaft();
 }
@@ -182,8 +178,6 @@ export function tryOwnBug(rule: RuleName = 'voteRule'): void {
 /** Opens a program from anywhere, valid or not, and runs it. If `text` is an earlier version, that becomes its text. */
 export function openProgram(text: string, programId = identifyProgram(text)): void {
   showEditableCode();
-  // The runs of an exercise belong to its program.
-  if (getCodeExercise(appStore.getState()) !== undefined) openBasicRaft();
 
   const program = { programId, row: 1, running: getProgramText(getSpec()), isOpen: true };
   if (findProgram(programId)?.text !== text) saveEdit(program, text);
