@@ -10,6 +10,7 @@ import {
   countVotersAmong,
   isQuorum,
   majorityOf,
+  membersOf,
   type ServerId,
   votersOf,
 } from '#raft/configuration.ts';
@@ -96,7 +97,8 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
     return isQuorum(configuration, [id, ...willing]) ? 'followed' : 'replaced';
   };
   const leaders = leading.map((leader) => {
-    const answers = listResponders(leader.id);
+    const members = membersOf(view.configurationOf(leader));
+    const answers = listResponders(leader.id).filter((id) => members.includes(id));
     return { server: leader.id, term: leader.currentTerm, answers, state: classifyLeader(leader, answers) };
   });
 
@@ -307,7 +309,8 @@ function findBlockingLeader(view: ClusterView, able: readonly ServerId[]): Stall
   for (const leader of view.serverIds.filter((id) => view.isRunning(id))) {
     const server = view.server(leader);
     if (server?.role !== 'leader') continue;
-    const hears = able.filter((id) => id !== leader && view.isOpen(leader, id));
+    const members = membersOf(view.configurationOf(server));
+    const hears = able.filter((id) => id !== leader && members.includes(id) && view.isOpen(leader, id));
     const answers = hears.filter((id) => view.isOpen(id, leader));
     if (hears.length > 0 && getUnavailableReason(view, leader) === 'hanging') return { key: 'leaderHangs', leader };
     if (hears.length > 0 && !isQuorum(view.configurationOf(server), [leader, ...answers])) {

@@ -189,7 +189,7 @@ const conditions = {
   hasSession: '{client} needs a session before it can send its request.',
   underWay: '{client}’s request is on its way to {server}.',
   again: '{client}’s request got no reply, so it will try {server} after its timeout.',
-  never: '{client}’s request got no reply, and {client} does not retry.',
+  never: 'Neither the request to {server} nor a reply is on its way, and {client} does not retry.',
   replyLost:
     '{client}’s command is at index {index}. {server} committed it[[ at {atUs}]] and replied, but the reply was lost.',
   knowsLeader: '{server} knows that {leader} is the leader.',

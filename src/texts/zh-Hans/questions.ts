@@ -181,7 +181,7 @@ const conditions = {
   hasSession: '{client} 要先等到会话，再发请求。',
   underWay: '{client} 的请求正在去往 {server} 的途中。',
   again: '{client} 的请求没有得到应答，等待时间一过，它接着向 {server} 请求。',
-  never: '{client} 的请求没有得到应答，{client} 不会再次请求。',
+  never: '发往 {server} 的请求和应答都不在途中，而 {client} 不会重试。',
   replyLost: '{client} 的命令位于索引 {index}，{server} 已[[在 {atUs} ]]提交它并作了应答，但应答丢失了。',
   knowsLeader: '{server} 知道领导者是 {leader}。',
   leaderUnknown: '{server} 不知道 {leader} 是领导者。',

@@ -61,6 +61,6 @@ it('does not blame partitions before the first one', () => {
 it('does not blame a setting that helps only in a replay from the start', () => {
   const answer = tellAnswer({ seed: 523_001, steps: 645 }, { kind: 'answer', client: 101, request: 9 });
 
-  expect(answer).toContain('set sessionLimit to 0 (in a replay from the start)');
-  expect(answer).not.toContain('The scenario sets sessionLimit');
+  expect(answer).toContain('have crashed');
+  expect(answer).not.toContain('sessionLimit');
 });

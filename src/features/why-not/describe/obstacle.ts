@@ -87,7 +87,8 @@ function chooseRule({ claim }: WhyNotCondition, finding: WhyNotFinding, { texts 
       )
         return rules.appliesAgain;
       if (question.kind !== 'answer' && command === undefined) return null;
-      return claim.state === 'paused' ? rules.askedFrozen : rules.askedCrashed;
+      if (claim.state === 'paused') return rules.askedFrozen;
+      return finding.conditions.some(isLastAttempt) ? rules.askedCrashedOnce : rules.askedCrashed;
     case 'upToDate':
       return claim.candidateLastIndex === 0 ? rules.emptyLog : rules.upToDate;
     case 'voteFree':
@@ -99,4 +100,8 @@ function chooseRule({ claim }: WhyNotCondition, finding: WhyNotFinding, { texts 
     default:
       return null;
   }
+}
+
+function isLastAttempt({ claim }: WhyNotCondition): boolean {
+  return claim.key === 'asked' && claim.state === 'never';
 }

@@ -19,6 +19,8 @@ interface DescribedRepair {
 interface Remedy extends DescribedRepair {
   /** Whether the entry that the user asked about was committed in this remedy's trial run. */
   readonly commitsEntry: boolean;
+  /** Whether it changes the past, and so has helped only in a replay. */
+  readonly isReplay: boolean;
   /** A clause that says what became of that entry instead. */
   readonly warning: string | null;
 }
@@ -79,7 +81,12 @@ function describeRemedies({ question, outlook }: WhyNotFinding, context: WhyNotT
     const isHarmless =
       outcome === null || outcome === 'committed' || (outcome === 'uncommitted' && question.kind === 'store');
     const warning = isHarmless ? null : context.texts.whyAnswers.outcomes[outcome];
-    remedies.push({ ...describeSet(set, context), commitsEntry: outcome === 'committed', warning });
+    remedies.push({
+      ...describeSet(set, context),
+      commitsEntry: outcome === 'committed',
+      isReplay: set.from !== 'now',
+      warning,
+    });
   }
   return remedies;
 }

@@ -78,8 +78,9 @@ const BARE_CAUSES: readonly OutageCause['key'][] = ['factor', 'stops', 'cuts', '
 
 /** An obstacle that would pass but keeps coming back, such as one election after another, is explained by its cause. */
 function describeMechanism(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
-  const { obstacle, outlook, facts } = finding;
-  if (obstacle?.isLasting === true) return describeObstacle(obstacle, finding, context);
+  const { question, obstacle, outlook, facts } = finding;
+  if (obstacle !== null && (obstacle.isLasting || isAboutCandidate(question)))
+    return describeObstacle(obstacle, finding, context);
 
   const causes = (outlook?.causes ?? []).filter(({ key }) => !RESTATING_CAUSES.includes(key));
   const telling = causes.find(({ key }) => !BARE_CAUSES.includes(key));
@@ -97,15 +98,23 @@ function describeMechanism(finding: WhyNotFinding, context: WhyNotTextContext): 
   return cause === undefined ? null : describeCause(cause, context);
 }
 
+/** Trial runs look for any leader, so they do not explain why one particular server is not elected. */
+function isAboutCandidate({ kind }: WhyNotFinding['question']): boolean {
+  return kind === 'lead' || kind === 'stand' || kind === 'vote';
+}
+
 function describeHelp(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { question, obstacle } = finding;
   const { help } = context.texts.whyAnswers;
-  if (question.kind === 'lead' || question.kind === 'stand' || question.kind === 'vote') {
-    const advice = describeCandidateHelp(finding, context);
+  if (isAboutCandidate(question)) {
+    const waiting = obstacle?.isLasting === true ? null : describeWaiting(finding, context);
+    const advice = describeCandidateHelp(finding, context) ?? waiting;
     if (advice !== null) return advice;
   }
 
   const claim = obstacle?.kind === 'condition' ? obstacle.condition.claim : null;
+  // What helps the cluster does nothing for a server that is outside it, or too far behind to be elected.
+  if (obstacle?.kind === 'nonMember' || claim?.key === 'isSentTo' || claim?.key === 'upToDate') return null;
   if (claim?.key === 'ownTermEntry' || claim?.key === 'termCommitted')
     return fillTemplate(help.newEntry, { server: context.name(claim.server) });
   return describeClientHelp(finding, context) ?? describeTriedHelp(finding, context);
@@ -136,17 +145,13 @@ function describeTriedHelp(finding: WhyNotFinding, context: WhyNotTextContext): 
   const prospect = holds ? describeProspect(fate, context) : null;
   if (prospect !== null) return prospect;
 
-  // A change of the past is poor advice where waiting is enough.
-  const waiting = describeWaiting(finding, context);
-  if (waiting !== null && outlook.waiting !== null && outlook.experiment?.from === 'onset') return waiting;
-
-  return describeRepairs(finding, context) ?? waiting;
+  return describeRepairs(finding, context) ?? describeWaiting(finding, context);
 }
 
 function describeRepairs(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { question, outlook } = finding;
   const { help } = context.texts.whyAnswers;
-  const helping = describeExperiment(finding, context)?.helping ?? [];
+  const helping = describeExperiment(finding, context)?.helping.filter(({ isReplay }) => !isReplay) ?? [];
   const best = helping.find(({ commitsEntry }) => commitsEntry) ?? helping[0];
   if (outlook?.isKnown !== true || best === undefined) return null;
 
@@ -164,14 +169,16 @@ function describeRepairs(finding: WhyNotFinding, context: WhyNotTextContext): st
   return fillTemplate(outlook.isAboutLaterCommands ? help.repairsForLater : help.repairs, { repairs });
 }
 
-/** Trial runs look for any leader, so advice for one candidate comes from its conditions. */
 function describeCandidateHelp({ obstacle, facts }: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { help } = context.texts.whyAnswers;
-  if (obstacle?.kind === 'quorum' && obstacle.isLasting && hasAbsence(obstacle, 'newerLog')) return help.catchUp;
+  const isOutdated =
+    hasAbsence(obstacle, 'newerLog') || (obstacle?.kind === 'condition' && obstacle.condition.claim.key === 'upToDate');
+  // A removed server is sent no entries.
+  const canCatchUp = facts.leaders.length > 0 && facts.nonVoters.length === 0;
+  if (isOutdated && obstacle?.isLasting === true && canCatchUp) return help.catchUp;
   if (obstacle?.kind !== 'condition') return null;
 
   const { claim, next } = obstacle.condition;
-  if (claim.key === 'upToDate') return help.catchUp;
   const step = next.find((remedy) => remedy.kind === 'act');
   if (step === undefined || (claim.key === 'timerOut' && facts.leaders.length === 0)) return null;
   return fillTemplate(help.firstStep, { repair: toClause(getActionsLabel(step.actions, context)) });

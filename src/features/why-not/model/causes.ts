@@ -7,6 +7,7 @@ import { type ClusterAction, isClientOrder } from '#engine/cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { isQuorum, type ServerId } from '#raft/configuration.ts';
+import { FLAG_NAMES } from '#raft/switches.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Experiment } from './experiment.ts';
 import type { Factor } from './factors.ts';
@@ -89,7 +90,9 @@ export function listCauses(
 ): OutageCause[] {
   const evidence = { view: new ClusterView(now.spec, now.world), steady, service };
   const members = [...new Set(helping.flatMap((set) => (set.from === 'now' ? set.members : [])))];
-  const factors = members.map(({ factor }) => factor);
+  const undone = members.map(({ factor }) => factor);
+  // Where a repair helps, a switch that helps too only works around that fault.
+  const factors = undone.some(isRepairable) ? undone.filter((factor) => !isSwitch(factor)) : undone;
   const silenced = members.flatMap(({ factor, actions }) => (factor.kind === 'nudge' ? (actions ?? []) : []));
 
   // What the state alone rules out is the best wording for stopped servers and cuts, and a fact if nothing helps.
@@ -111,6 +114,16 @@ export function listCauses(
   ];
   const distinct = [...new Map(causes.map((cause) => [JSON.stringify(cause), cause])).values()];
   return distinct.length > 0 ? distinct : [{ key: 'unexplained' }];
+}
+
+function isRepairable({ kind }: Factor): boolean {
+  return ['crashed', 'frozen', 'cut', 'partition'].includes(kind);
+}
+
+function isSwitch(factor: Factor): boolean {
+  return (
+    factor.kind === 'serverSwitch' || (factor.kind === 'setting' && FLAG_NAMES.some((name) => name === factor.name))
+  );
 }
 
 function isAboutAvailability(factor: Factor): boolean {

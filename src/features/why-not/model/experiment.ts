@@ -28,6 +28,8 @@ export interface ExperimentSetup {
   /** Set if `steady` is not the moment of the question, but this earlier one. */
   readonly onsetUs?: number;
   readonly measure: (start: TrialStartState) => Work<TrialResult>;
+  /** A replay with other settings has other requests and entries, and so says nothing about one of this run. */
+  readonly isAboutOneEvent?: true;
   readonly undoings: readonly Intervention[];
   readonly nudges: readonly Intervention[];
   /** Tried only if nothing else helps. */
@@ -156,10 +158,11 @@ export class Experiment {
 
   /** Some factors do lasting harm to the state, so that only a run that never had them shows their effect. */
   private *rewriteHistory(): Work {
-    const { pastActions, undoings } = this.setup;
+    const { pastActions, undoings, isAboutOneEvent } = this.setup;
     const found = [...this.sets.flatMap(({ members }) => members), ...this.largeSet];
     const isRule = ({ factor }: Intervention): boolean => factor.kind === 'custom' || factor.kind === 'broken';
-    for (const member of [...pastActions, ...undoings.filter((one) => found.length === 0 || isRule(one))]) {
+    const triesSettings = found.length === 0 && isAboutOneEvent !== true;
+    for (const member of [...pastActions, ...undoings.filter((one) => triesSettings || isRule(one))]) {
       const { rewrite } = member;
       if (rewrite === undefined || found.includes(member)) continue;
       const steady = yield* this.replay(rewrite, 0);

@@ -10,6 +10,7 @@ import {
   clientResponseConditions,
   takesCommandsCondition,
 } from '#languages/driver/model/preconditions/client-answer.ts';
+import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { findCurrentOrNextLeader } from '#languages/driver/model/preconditions/leadership.ts';
 import { leaderCommitConditions, nextEntryStoredCondition } from '#languages/driver/model/preconditions/replication.ts';
 import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
@@ -84,6 +85,14 @@ function findHoldup(
   const ineligible = question.kind === 'stand' ? findObstacle(view, eligibility) : null;
   if (ineligible !== null) return { obstacle: ineligible };
 
+  // No election helps a request that waits at a frozen server.
+  const asked = question.kind === 'answer' ? view.client(question.client)?.pending.get(question.request) : undefined;
+  if (asked !== undefined && view.host(asked.server)?.paused === true) {
+    const isFrozen = ({ claim }: WhyNotCondition): boolean => claim.key === 'running' && claim.server === asked.server;
+    const frozen = findObstacle(view, conditions.filter(isFrozen));
+    if (frozen !== null) return { obstacle: frozen };
+  }
+
   const obstacle = (entry && findAuthorObstacle(view, entry)) ?? findObstacle(view, conditions);
   if (obstacle === null && question.kind === 'answer') return findClusterHoldup(view, question.client);
 
@@ -128,7 +137,9 @@ function findBlockedCommand(view: ClusterView, only: Address | null): Holdup | n
     if (oldest === undefined) continue;
 
     const obstacle = findObstacle(view, clientResponseConditions(view, client, oldest.request));
-    if (obstacle?.isLasting === true) return { obstacle, command: { client, operation: oldest.operation } };
+    // One lost request is no obstacle for the cluster.
+    const isLost = obstacle?.kind === 'condition' && obstacle.condition.claim.key === 'asked';
+    if (obstacle?.isLasting === true && !isLost) return { obstacle, command: { client, operation: oldest.operation } };
   }
   return null;
 }

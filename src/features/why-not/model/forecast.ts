@@ -111,11 +111,11 @@ export class WhyNotForecast {
     this.work = this.compute();
   }
 
-  /** Trials of an outage measure new commands, and say nothing about the command or entry that is waiting. */
+  /** Trials of an outage measure new commands, and say nothing about the command, entry or candidate in question. */
   get isAboutLaterCommands(): boolean {
     const { question, outage, experiment } = this;
     const measuresService = outage !== null || ('index' in question && experiment?.from === 'onset');
-    return isEntryOrClientQuestion(question) && measuresService;
+    return question.kind !== 'anyLeader' && measuresService;
   }
 
   private *compute(): Work {
@@ -202,7 +202,8 @@ export class WhyNotForecast {
     if (isAboutEntry && this.horizonUs !== null) {
       // The event has to come much sooner than by itself, unless it would be a failure.
       const forUs = Math.min(WATCHED_UNITS * unitUs, succeeds ? waitUs / 2 : Infinity);
-      const experiment = yield* this.runExperiment({ ...setup, measure: createGoalMeasure(question, forUs) }, 1);
+      const measure = createGoalMeasure(question, forUs);
+      const experiment = yield* this.runExperiment({ ...setup, measure, isAboutOneEvent: true }, 1);
       if (experiment.hasFound) {
         this.causes = listCauses(now, steady, service, experiment).filter(({ key }) => key !== 'unexplained');
         return;

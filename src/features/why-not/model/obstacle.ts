@@ -91,7 +91,8 @@ function toObstacle(view: ClusterView, condition: WhyNotCondition): Obstacle | n
     case 'waiting':
       return null;
     case 'leads': {
-      if (claim.deposed === null) return findElectionObstacle(view);
+      if (claim.deposed === null)
+        return claim.needsEntry === true ? findObstacle(view, parts) : findElectionObstacle(view);
       if (claim.deposed === claim.server) return itself(false);
       return findObstacle(view, parts.slice(0, 1));
     }
@@ -103,6 +104,8 @@ function toObstacle(view: ClusterView, condition: WhyNotCondition): Obstacle | n
       return findObstacle(view, parts) ?? itself(false);
     case 'replyKept':
       return itself(true);
+    case 'asked':
+      return itself(claim.state === 'never');
     case 'stored':
       if (waitsForOwnDisk(view, claim.server, parts))
         return { kind: 'leaderDisk', server: claim.server, isLasting: true };

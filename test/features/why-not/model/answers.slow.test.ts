@@ -397,6 +397,33 @@ const OUTAGES: readonly Outage[] = [
     { actions: [cut('C1', 'S1', 500), ...ask('set a 1', 'S1', 600, 900), { at: 1950, do: 'healAll' }] },
     '--at 2s',
   ],
+  [
+    'a request to a crashed leader, which no election brings back',
+    { actions: [...on('crash', 500, 'S1', 'S2'), ...ask('set a 1', 'S1', 600)] },
+    '--at 900ms --about C1',
+  ],
+  [
+    'a request to a frozen leader that has been replaced',
+    { actions: [...on('pause', 500, 'S1'), cut('S2', 'S3', 500), ...ask('set a 1', 'S1', 600)] },
+    '--at 1200ms --about C1',
+  ],
+  [
+    'an entry whose only holder gets no votes',
+    {
+      servers: [[], [], [1]].map((log, index) => ({ id: `S${index + 1}`, state: { currentTerm: 1, log } })),
+      actions: [...on('crash', 0, 'S2'), cut('S3', 'S1', 0, false)],
+    },
+    '--at 1s --about 1',
+  ],
+  [
+    'a leader whose heartbeats do not go to a removed server',
+    {
+      servers: 5,
+      raft: { ...single, preVote: true },
+      actions: [{ at: 400, do: 'removeServer', server: 'S1', remove: 'S5' }, cut('S1', 'S3'), cut('S1', 'S4')],
+    },
+    '--at 2s',
+  ],
   ['a crash of the only voter', { configuration: ['S1'], raft: single, actions: on('crash', 800, 'S1') }, '--at 2s'],
   ['a cluster that works without a cause', { network: { lossPercent: 1 }, actions: [load()] }, '--at 450ms'],
 ];

@@ -97,6 +97,7 @@ const rules = {
   stoppedHolders: 'The entry is only on {names}, which {count:is|are} not running.',
   appliesAgain: '{server} has crashed, so even if it applied the entry before, it has to do so again after a restart.',
   askedCrashed: 'The request has to go through {server}, but {server} has crashed.',
+  askedCrashedOnce: 'The request went to {server}, which has crashed, and the client does not retry.',
   askedFrozen: 'The request has to go through {server}, but {server} is frozen.',
   leaderDisk: '{server} cannot commit an entry without writing it to disk, but its disk has stalled.',
   silentLeaderDisk:

@@ -91,6 +91,7 @@ const rules = {
   stoppedHolders: '这个条目只存在于没有运行的 {names} 上。',
   appliesAgain: '{server} 已崩溃，所以即使它应用过这个条目，重启后也要重新应用。',
   askedCrashed: '请求必须经过 {server}，但 {server} 已崩溃。',
+  askedCrashedOnce: '请求发给了已崩溃的 {server}，而客户端不会重试。',
   askedFrozen: '请求必须经过 {server}，但 {server} 已暂停。',
   leaderDisk: '{server} 必须先把条目写入自己的磁盘才能提交，但它的磁盘卡住了。',
   silentLeaderDisk: '{server} 必须先把条目写入卡住的磁盘才能提交，而自 {time} 起它的心跳再也没有到达。',

@@ -66,9 +66,14 @@ export function clientResponseConditions(
   const attempt = getRequestAttempt(view, client, pending);
   // Without another attempt, what a leader would do with the command is beside the point.
   if (attempt.state === 'never' && applied !== null) return [waiting, ...lost, askedCondition(client, attempt)];
-  const next = commandConditions(view, client, pending, clientRequest);
-  const end = next.findIndex(({ claim }) => claim.key === 'asked' && claim.state === 'never');
-  return [waiting, ...lost, ...(end < 0 ? next : next.slice(0, end + 1))];
+
+  const { server } = attempt;
+  const blocked = filterUnmetConditions([
+    serverRunningCondition(view, server),
+    linkOpenCondition(view, client, server),
+  ]);
+  if (attempt.state === 'never') return [waiting, ...blocked, askedCondition(client, attempt)];
+  return [waiting, ...lost, ...commandConditions(view, client, pending, clientRequest)];
 }
 
 function lostReplyCondition(view: ClusterView, { step: _, ...applied }: AppliedRequest): WhyNotCondition {

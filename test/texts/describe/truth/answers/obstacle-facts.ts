@@ -153,7 +153,7 @@ export const OBSTACLE_FACTS: readonly MessageFact<Moment>[] = [
     (at, { server: id, leader, index }) =>
       at.leader(leader) !== undefined && (getServer(at, id)?.commitIndex ?? 0) < index,
   ),
-  fact([rules.askedCrashed, rules.askedFrozen], (at, { server: id }) => !at.works(id)),
+  fact([rules.askedCrashed, rules.askedCrashedOnce, rules.askedFrozen], (at, { server: id }) => !at.works(id)),
   fact(
     [rules.leaderDisk, rules.silentLeaderDisk],
     (at, { server: id }) => at.host(id)?.diskSpeed === 'hangs' && !at.spec.raft.parallelLeaderWrite,
