@@ -70,7 +70,7 @@ function describeResult(
 }
 
 /** Leaves out a set while it is not yet known what it does to the entry in question. */
-function describeRemedies({ question, outlook }: WhyNotFinding, context: WhyNotTextContext): Remedy[] {
+function describeRemedies({ question, outlook, isCommitted }: WhyNotFinding, context: WhyNotTextContext): Remedy[] {
   const remedies: Remedy[] = [];
 
   for (const set of outlook?.experiment?.helping ?? []) {
@@ -80,7 +80,8 @@ function describeRemedies({ question, outlook }: WhyNotFinding, context: WhyNotT
     // A server can store an entry that is never committed.
     const isHarmless =
       outcome === null || outcome === 'committed' || (outcome === 'uncommitted' && question.kind === 'store');
-    const warning = isHarmless ? null : context.texts.whyAnswers.outcomes[outcome];
+    const { outcomes } = context.texts.whyAnswers;
+    const warning = isHarmless ? null : outcomes[isCommitted && outcome === 'uncommitted' ? 'unnoticed' : outcome];
     remedies.push({
       ...describeSet(set, context),
       commitsEntry: outcome === 'committed',

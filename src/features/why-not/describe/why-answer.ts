@@ -114,7 +114,9 @@ function describeHelp(finding: WhyNotFinding, context: WhyNotTextContext): strin
 
   const claim = obstacle?.kind === 'condition' ? obstacle.condition.claim : null;
   // What helps the cluster does nothing for a server that is outside it, or too far behind to be elected.
-  if (obstacle?.kind === 'nonMember' || claim?.key === 'isSentTo' || claim?.key === 'upToDate') return null;
+  if (obstacle?.kind === 'nonMember' || claim?.key === 'isSentTo') return null;
+  if (isAboutCandidate(question) && (claim?.key === 'upToDate' || hasAbsence(obstacle, 'newerLog')))
+    return describeWaiting(finding, context);
   if (claim?.key === 'ownTermEntry' || claim?.key === 'termCommitted')
     return fillTemplate(help.newEntry, { server: context.name(claim.server) });
   return describeClientHelp(finding, context) ?? describeTriedHelp(finding, context);
@@ -171,11 +173,6 @@ function describeRepairs(finding: WhyNotFinding, context: WhyNotTextContext): st
 
 function describeCandidateHelp({ obstacle, facts }: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { help } = context.texts.whyAnswers;
-  const isOutdated =
-    hasAbsence(obstacle, 'newerLog') || (obstacle?.kind === 'condition' && obstacle.condition.claim.key === 'upToDate');
-  // A removed server is sent no entries.
-  const canCatchUp = facts.leaders.length > 0 && facts.nonVoters.length === 0;
-  if (isOutdated && obstacle?.isLasting === true && canCatchUp) return help.catchUp;
   if (obstacle?.kind !== 'condition') return null;
 
   const { claim, next } = obstacle.condition;

@@ -94,7 +94,9 @@ function toObstacle(view: ClusterView, condition: WhyNotCondition): Obstacle | n
       if (claim.deposed === null)
         return claim.needsEntry === true ? findObstacle(view, parts) : findElectionObstacle(view);
       if (claim.deposed === claim.server) return itself(false);
-      return findObstacle(view, parts.slice(0, 1));
+      // That the leader has to step down matters less than what keeps a successor from being elected.
+      const election = findObstacle(view, parts);
+      return election?.isLasting === true ? election : findObstacle(view, parts.slice(0, 1));
     }
     case 'timerOut':
       if (claim.dueAtUs === null || claim.isLast === true) return itself(true);

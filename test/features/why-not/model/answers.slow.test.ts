@@ -424,6 +424,14 @@ const OUTAGES: readonly Outage[] = [
     },
     '--at 2s',
   ],
+  [
+    'an entry under a frozen leader whose successor lacks votes',
+    {
+      servers: three.map((id) => ({ id, state: { currentTerm: 1, log: [1] } })),
+      actions: [...on('pause', 300, 'S1'), cut('S2', 'S3', 300), ...on('pause', 900, 'S3')],
+    },
+    '--at 1500ms --about 1',
+  ],
   ['a crash of the only voter', { configuration: ['S1'], raft: single, actions: on('crash', 800, 'S1') }, '--at 2s'],
   ['a cluster that works without a cause', { network: { lossPercent: 1 }, actions: [load()] }, '--at 450ms'],
 ];

@@ -5,7 +5,6 @@ import { placeholder } from '../../../text-patterns.ts';
 /** The only messages that may go unchecked, because they state no fact about a run. */
 export const FACTLESS_MESSAGES: readonly string[] = [
   // A rule of Raft
-  en.whyAnswers.help.catchUp,
   // How to read the picture
   en.narration.situation.timers,
   // How far a search has gone

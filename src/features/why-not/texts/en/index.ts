@@ -115,13 +115,13 @@ const whyAnswers = {
     firstStep: 'The first step is to {repair}.',
     newEntry: '{server} needs a new entry: a client write, or the no-op that a leader can append when it is elected.',
     newerLeader: 'The client has to contact the newer leader, {server}.',
-    catchUp: 'To win those votes, its log first has to catch up with a leader’s.',
   },
   /** What became of the entry in question after a remedy. */
   outcomes: {
     replaced: 'another entry replaces this one',
     leaderLacks: 'a server without this entry ends up as leader',
     uncommitted: 'this entry stays uncommitted',
+    unnoticed: 'still no server learns that it is committed',
   },
   withOutcome: '{repair} ({outcome})',
   past: {

@@ -108,12 +108,12 @@ const whyAnswers = {
     firstStep: '第一步是{repair}。',
     newEntry: '{server} 需要一个新条目：客户端的一次写入，或者领导者当选时可以追加的 no-op。',
     newerLeader: '客户端必须转向更新的领导者 {server}。',
-    catchUp: '要得到这些选票，它的日志必须先追上某个领导者的日志。',
   },
   outcomes: {
     replaced: '该条目被另一个条目取代',
     leaderLacks: '最终的领导者没有该条目',
     uncommitted: '该条目仍未提交',
+    unnoticed: '仍然没有服务器得知它已提交',
   },
   withOutcome: '{repair}（{outcome}）',
   past: {
