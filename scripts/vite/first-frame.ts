@@ -31,29 +31,29 @@ const SCREENS: readonly Screen[] = [
   {
     media: '(min-width: 700px) and (max-width: 1199.9px) and (min-height: 440px)',
     viewport: [1024, 768],
-    cluster: [478, 480],
-    table: [474, 480],
+    cluster: [472, 457],
+    table: [474, 475],
     timeline: [613, 44],
   },
   {
     media: '(min-width: 1200px) and (max-width: 1599.9px) and (min-height: 440px) and (max-height: 699.9px)',
     viewport: [1366, 650],
-    cluster: [646, 355],
-    table: [648, 355],
+    cluster: [612, 345],
+    table: [648, 353],
     timeline: [941, 44],
   },
   {
     media: '(min-width: 1200px) and (max-width: 1599.9px) and (min-height: 700px)',
     viewport: [1366, 768],
-    cluster: [646, 461],
-    table: [648, 461],
+    cluster: [612, 438],
+    table: [648, 456],
     timeline: [941, 44],
   },
   {
     media: '(min-width: 1600px) and (min-height: 440px)',
     viewport: [1920, 1080],
-    cluster: [917, 748],
-    table: [931, 748],
+    cluster: [877, 704],
+    table: [931, 736],
     timeline: [1484, 44],
   },
   {
@@ -130,9 +130,7 @@ function measure(element: Element, screen: Screen): Size {
 
 /** Removes what would make the copy pass for the running page, and lets its drawings scale with their containers. */
 function toStaticHtml(page: HTMLElement, screen: Screen): string {
-  // The buttons in a drawing are positioned in pixels, and would not scale with it.
-  for (const hidden of page.querySelectorAll('[popover], .visually-hidden, [data-coming], title, .region button'))
-    hidden.remove();
+  for (const hidden of page.querySelectorAll('[popover], .visually-hidden, [data-coming], title')) hidden.remove();
   for (const element of page.querySelectorAll('*')) {
     for (const name of element.getAttributeNames())
       if (

@@ -30,12 +30,6 @@ export function listNotRaftReasons(
   return reasons;
 }
 
-/** Returns whether committed entries are sure to stay. Single-server changes without the 2015 fix can lose them. */
-export function isCommitGuaranteed(timeline: Timeline, notRaftReasons: readonly string[]): boolean {
-  const { membership, commitBeforeChange } = timeline.spec.raft;
-  return notRaftReasons.length === 0 && (membership !== 'single' || commitBeforeChange);
-}
-
 /** Formats the reasons why a run is not Raft as one line. Empty if the run is correct Raft. */
 export function formatNotRaftWarning(run: { readonly notRaft: readonly string[]; readonly texts: Texts }): string {
   const { notRaft, texts } = run;

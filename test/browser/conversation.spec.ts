@@ -85,6 +85,7 @@ test('a long notice does not cover the headline of a phone', async ({ page }) =>
 test('a what-if on a 4:3 projector keeps the tallies of a split vote', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await openPage(page, '#/scene/split-vote?at=170ms&mode=stage');
+  await page.getByRole('button', { name: en.actionBar.unfold }).click();
   await page.getByRole('button', { name: en.actionBar.restart('S5') }).click();
   await expect(page.locator('.what-if')).toBeVisible();
   await expect(page.locator('.log-table').getByText('2 of 5', { exact: true })).toHaveCount(2);

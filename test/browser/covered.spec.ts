@@ -133,7 +133,11 @@ async function findProblemsAt(
       await page.evaluate(waitUntilSized);
     }
     looked++;
-    problems.push(...(await findClusterDrawingProblems(page, world)).map((problem) => `${said}: ${problem}`));
+    problems.push(
+      ...(await findClusterDrawingProblems(page, world, /, stop \d/.test(said))).map(
+        (problem) => `${said}: ${problem}`,
+      ),
+    );
   }
   expect(looked, 'moments with a cluster on show').toBeGreaterThan(0);
   return problems;

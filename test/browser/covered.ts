@@ -44,13 +44,13 @@ interface DrawnCluster {
 }
 
 /** Lists the problems in the current drawing of a world: missing, covered or clipped elements. */
-export async function findClusterDrawingProblems(page: Page, world: World): Promise<string[]> {
+export async function findClusterDrawingProblems(page: Page, world: World, isStop = false): Promise<string[]> {
   const drawn = await page.evaluate(measureCluster);
   if (drawn === null) return ['no cluster is on show'];
   const hidden = await page.evaluate(findHiddenElements);
   return [
     ...new Set([
-      ...findMissing(drawn, world),
+      ...findMissing(drawn, world, isStop),
       ...findOverlaps(drawn),
       ...findCoveredByMessages(drawn),
       ...findClipped(drawn),
@@ -124,27 +124,27 @@ function findCutTableTexts(): string[] {
     }
   }
 
-  const texts = [...document.querySelectorAll('.log-table text, .columns-button')]
+  const texts = [...document.querySelectorAll('.log-table text')]
     .filter((text) => text.closest('.leaving-entry') === null)
-    .map((text) => ({ said: text.textContent, box: text.getBoundingClientRect(), isButton: text.matches('button') }));
+    .map((text) => ({ said: text.textContent, box: text.getBoundingClientRect() }));
   for (const [index, { said, box }] of texts.entries()) {
     for (const other of texts.slice(index + 1)) {
       const width = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
       const apart = Math.abs(box.top + box.bottom - other.box.top - other.box.bottom) / 2;
-      if (width > (other.isButton ? 8 : 1) && apart < 9) problems.push(`"${said}" lies on "${other.said}"`);
+      if (width > 1 && apart < 9) problems.push(`"${said}" lies on "${other.said}"`);
     }
   }
   return problems;
 }
 
-/** Checks that overlaps were not avoided by omitting messages or vote tallies. */
-function findMissing({ messages, tallies }: DrawnCluster, world: World): string[] {
+/** Checks that overlaps were not avoided by omitting vote tallies or, outside a scene's stops, messages. */
+function findMissing({ messages, tallies }: DrawnCluster, world: World, isStop: boolean): string[] {
   const sent = messagesInFlight(world).length;
   const candidates = world.hosts.filter(
     ({ up, state }) => up && state.kind === 'server' && state.raft.role.endsWith('candidate'),
   );
   return [
-    ...(messages === sent ? [] : [`${messages} of ${sent} messages are drawn`]),
+    ...(messages === sent || isStop ? [] : [`${messages} of ${sent} messages are drawn`]),
     ...candidates
       .filter(({ address }) => !tallies.includes(String(address)))
       .map(({ address }) => `S${address} has no votes`),

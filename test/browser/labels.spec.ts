@@ -10,10 +10,8 @@ function countLines(element: Locator): Promise<number> {
   });
 }
 
-test('Columns has an outline, and a safety rule’s name has a line of its own', async ({ page }) => {
+test('a safety rule’s name has a line of its own', async ({ page }) => {
   await page.goto('#/run?at=400ms');
-  await expect(page.locator('.columns-button > span')).toHaveCSS('border-top-style', 'solid');
-
   await page.locator('button.safety').click();
   await expect(page.locator('.safety-list li b').first()).toHaveCSS('display', 'block');
 });

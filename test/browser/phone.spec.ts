@@ -91,3 +91,13 @@ test('the legend explains a counterexample, and not the run that it covers', asy
   await expect(legend).toContainText(en.markKinds.election.name);
   await expect(legend).not.toContainText(en.markKinds.termBand.name);
 });
+
+test('What if… shares the row of Continue, and the legend switches the columns', async ({ page }) => {
+  await openPage(page, '#/scene/half-copied?stop=3');
+  const unfold = await page.getByRole('button', { name: en.actionBar.unfold }).boundingBox();
+  expect((await page.locator('.headline-next').boundingBox())?.y).toBeCloseTo(unfold?.y ?? 0, 0);
+
+  await page.getByRole('button', { name: en.marks.legend, exact: true }).tap();
+  await page.getByRole('checkbox', { name: en.table.columns.votedFor }).check();
+  await expect(page.locator('.column-votedFor')).toHaveCount(5);
+});

@@ -133,7 +133,8 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
           .filter((entry) => !entries.includes(entry))
           .map((entry) => `entry ${entry} is solid, but not committed`),
         ...(hasRing && isCut && marks === 0 ? ['a connection is cut, and the picture does not show it'] : []),
-        ...(hasRing && drawn !== messages ? [`${messages} messages are under way`] : []),
+        // A stop leaves out the messages that it is not about.
+        ...(drawn > messages ? [`only ${messages} messages are under way`] : []),
         ...(count('.log-table') > 0 && count('.snapshot-card') !== cards
           ? [`${cards} logs begin with a snapshot`]
           : []),
@@ -225,6 +226,7 @@ test('a long what-if headline does not shift the picture on a 4:3 projector', as
   await page.setViewportSize({ width: 1024, height: 768 });
   await openScenePage(page, '#/scene/one-at-a-time?m=stage');
   const head = page.locator('.live-head');
+  await page.getByRole('button', { name: en.actionBar.unfold }).click();
   await page.getByRole('button', { name: /^Send/ }).click();
   const before = await head.boundingBox();
 

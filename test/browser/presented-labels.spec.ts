@@ -18,6 +18,7 @@ for (const language of ['en', 'zh']) {
     }) => {
       await page.setViewportSize(viewport);
       await page.goto(`./#/scene/old-term-trap?stop=7&mode=stage&language=${language}`);
+      await page.locator('.action-unfold').click();
       const label = page.locator('.action-servers span').first();
       await expect(label).toContainText('S1');
       await waitUntilIdle(page);

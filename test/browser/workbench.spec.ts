@@ -67,7 +67,7 @@ test.describe('on a low laptop', () => {
         next,
         next,
         page.getByRole('button', { name: en.shell.breakpoints }),
-        page.locator('.row-label').first(),
+        page.locator('.row-name').first(),
         page.getByRole('tab', { name: en.shell.details }),
       ]) {
         await control.click();

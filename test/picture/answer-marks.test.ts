@@ -13,7 +13,7 @@ it.each([
   ['logs', 'half-copied', 1, 'with S1 restarted'],
   ['logs', 'same-log', 3, 'S3: ran entries 1–3 in order'],
   ['logs', 'log-consistency', 1, 'same term at 5, so same entries 1–5'],
-  ['logs', 'figure-4-6', 2, '1 of 1 S1’s config'],
+  ['logs', 'figure-4-6', 2, '1 of 1 besides S1'],
   ['cluster', 'figure-3-8', 4, 'S3 refused RequestVote'],
   ['cluster', 'outage-broken-switch', 2, 'leader S3 stepped down'],
   ['cluster', 'asked-twice', 3, 'skipped the repeat: x=3'],
@@ -27,9 +27,10 @@ it('an answer about one of five clients shows the status of only that one', asyn
 });
 
 it('at an answer, only the entries that it does not use recede', async () => {
-  const terms = flatten(await drawAnswer('logs', 'same-log', 3)).filter(({ className }) => className === 'entry-fill');
-  const rows = ['tint-1', 'wash-1', 'tint-1'];
-  expect(terms).toMatchObject(rows.flatMap((fill) => [{ fill }, { fill }, { fill }]));
+  const marks = flatten(await drawAnswer('logs', 'same-log', 3));
+  const commands = marks.filter(({ className }) => className === 'entry-command');
+  const rows = ['text', 'text-2', 'text'];
+  expect(commands).toMatchObject(rows.flatMap((ink) => [{ ink }, { ink }, { ink }]));
 });
 
 it('the votes that a candidate would get have the colour of its own term', async () => {

@@ -3,6 +3,7 @@ import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import type { FigureInput } from '#picture/figure-input.ts';
 import { flattenLogsDrawing } from '#picture/logs/logs.ts';
 import { createRingLayer } from '#picture/moment-layers.ts';
+import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
 import { flatten, getMoment, readTexts } from './figure-inputs.ts';
@@ -112,4 +113,37 @@ it('highlights the tally and the column that a stop asks for, except at an open 
     expect(listTableMarks(stopAt(WIN), className)).toEqual([]);
     expect(listTableMarks({ ...input, hidden: HIDDEN_BY_QUESTION }, className)).toEqual([]);
   }
+});
+
+describe('cuts', () => {
+  const cutAt = (text: string): FigureInput =>
+    getMoment(
+      { ...RUN, actions: [{ at: 50, do: 'cut', from: 'S1', to: 'S3' }], beats: [{ ...WIN, text: { en: text } }] },
+      1,
+    );
+
+  it('have the accent only where the text tells of them', () => {
+    expect(listRingMarks(cutAt('S1 wins.'), 'subject-cut')).toHaveLength(0);
+    expect(listRingMarks(cutAt('S1 wins, but cannot reach S3.'), 'subject-cut')).toHaveLength(1);
+  });
+
+  it('leave no reply with the accent under “cannot commit”', () => {
+    const actions = [
+      {
+        at: 300,
+        do: 'partition',
+        groups: [
+          ['S1', 'S2'],
+          ['S3', 'S4', 'S5'],
+        ],
+      },
+      { at: 305, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },
+    ] as const;
+    const views = Array.from({ length: 40 }, (_, ms) =>
+      deriveMomentView(createFigureInputAt({ ...defaultScenario, actions }, 330 + 2 * ms)),
+    );
+    const stalled = views.filter(({ subject }) => subject?.fact?.kind === 'tooFewCopies');
+    expect(stalled.length).toBeGreaterThan(0);
+    expect(stalled.flatMap(({ messages }) => messages)).toEqual([]);
+  });
 });

@@ -131,7 +131,7 @@ it('frames the sessions of the server that has just opened one, in a large font'
   const marks = flatten(drawTable(input, { columns: { sessions: true } }).drawing.marks);
   const used = marks.filter(({ meaning }) => typeof meaning === 'object' && meaning.also === 'usedSessions');
   expect(used.map(({ meaning }) => meaning)).toMatchObject([{ server: 1 }]);
-  expect(flatten(used).filter(({ kind }) => kind === 'text')).toMatchObject([{ text: 'C1', size: 16 }]);
+  expect(flatten(used).filter(({ kind }) => kind === 'text')).toMatchObject([{ text: 'C1', size: 14 }]);
 });
 
 it('gives an election a quarter of Space and time or more, for as long as it is recent', () => {

@@ -54,7 +54,7 @@ describe('a tally', () => {
 
   it('has a column for each half of a joint configuration', async () => {
     const { tallies, texts } = readTable(await atStop('joint-consensus', 3));
-    expect(tallies).toEqual(['entry 2 / stored by / 3 of 3 old / 1 of 3 new / enough / 1 too few']);
+    expect(tallies).toEqual(['entry 2 / stored by / 3 of 3 old / 1 of 3 new / enough / needs 2']);
     expect(texts).toContain('old+new');
   });
 

@@ -42,10 +42,9 @@ export function listOpenElections(moment: TallyMoment): Election[] {
 }
 
 export function toEndedElection(moment: TallyMoment, result: ElectionResult): Election {
-  const { step, term, candidate, granted, isWon } = result;
+  const { term, candidate, granted, isWon } = result;
   const poll = { of: 'votes', term, granted, refused: getPoll(candidate)?.refused ?? [] } as const;
-  const election = toElection(moment, candidate, poll, isWon ? 'succeeded' : 'failed');
-  return isWon && step > 0 ? { ...election, deciding: granted.at(-1) } : election;
+  return toElection(moment, candidate, poll, isWon ? 'succeeded' : 'failed');
 }
 
 /** Lists the elections that have been won in a term. There is more than one only in a violation. */

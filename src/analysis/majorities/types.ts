@@ -24,8 +24,6 @@ export interface ShownTally extends Tally {
   readonly crashed?: readonly ServerId[];
   /** Whether these are the copies that were counted for a commit, and other disks have the entry now. */
   readonly isPast?: boolean;
-  /** The server whose answer has completed the count. */
-  readonly deciding?: ServerId | undefined;
   /** For copies. The entry is missing if only snapshots have it. */
   readonly subject?: { readonly index: number; readonly entry: Entry | undefined; readonly name: EntryName };
 }

@@ -63,7 +63,7 @@ export default function ClusterAnnotations({
   const processes = world.hosts.filter(({ state }) => state.kind === 'process');
   return (
     <>
-      {!isDragging && <NetworkNode network={network} isDimmed={(focus?.entries.length ?? 0) > 0} />}
+      {!isDragging && <NetworkNode network={network} />}
       <g pointerEvents="none">
         <SvgMarks marks={lines} />
         {annotations.gauges.map((gauge) => (
@@ -93,16 +93,10 @@ export default function ClusterAnnotations({
   );
 }
 
-interface NetworkProps {
-  readonly network: NetworkFigure;
-  /** Single cut links fade at a stop that is about entries. */
-  readonly isDimmed: boolean;
-}
-
 /** A cut between groups represents many links, so clicking it opens the cluster's menu. */
-const NetworkNode = memo(function NetworkNode({ network, isDimmed }: NetworkProps) {
+const NetworkNode = memo(function NetworkNode({ network }: { readonly network: NetworkFigure }) {
   return (
-    <g className={isDimmed ? 'network dimmed' : 'network'}>
+    <g className="network">
       <SvgMarks marks={network.partition} />
       {[...network.connections]
         .sort((a, b) => a.marks.length - b.marks.length)

@@ -62,6 +62,7 @@ export const HostNode = memo(function HostNode({ host, context, draw, parts, foc
             r={((isServerHost(host) ? OUTER_RADIUS : SERVER_RADIUS) + 4) * ring.scale}
           />
         )}
+        {timer && <SvgMarks marks={timer.track} />}
         {timer && <GaugeNode gauge={timer} parts={parts} />}
         <SvgMarks marks={marks} />
       </g>

@@ -10,8 +10,8 @@ import { useHostNamer } from '../store/texts.ts';
 import type { Selection } from '../store/view/view-types.ts';
 
 /**
- * A text in which servers and entries look as they do in the picture. They are plain spans, so screen readers and the
- * clipboard get ordinary words.
+ * A text in which servers are bold, and entries look as in the picture. They are plain spans, so screen readers and
+ * the clipboard get ordinary words.
  */
 export function Sentence({ children }: { readonly children: string }) {
   const { world } = useDisplayedStep('picture');
@@ -29,8 +29,7 @@ export function Sentence({ children }: { readonly children: string }) {
         key={position}
         className={`mention mention-${part.kind}`}
         translate="no"
-        data-look={part.look}
-        style={getTermCssVariables(part.term)}
+        {...(part.kind === 'entry' && { 'data-look': part.look, style: getTermCssVariables(part.term) })}
         ref={clearHoverOnRemoval}
         onPointerMove={() => setHover(toSelection(part))}
         onPointerLeave={() => setHover(null)}

@@ -12,6 +12,7 @@ import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import { openMarkCard, restoreFocusTo } from '../store/view/open-menu.ts';
 import { setLegendOpen } from '../store/view/view-actions.ts';
+import { ColumnChoices } from './column-choices.tsx';
 
 /** How often the list may change while the picture does, in ms. */
 const REFRESH_MS = 400;
@@ -72,7 +73,7 @@ function KindButton({ kind }: { readonly kind: MarkKind }) {
   );
 }
 
-/** Lists the kinds of mark that are on the screen. It stands below the page, and covers nothing. */
+/** Offers the table's columns, and lists the kinds of mark that are on the screen. It stands below the page, and covers nothing. */
 export default function Legend() {
   const { marks, legend } = useTexts();
   const kinds = useShownKinds();
@@ -92,14 +93,17 @@ export default function Legend() {
 
   return (
     <section ref={section} className="legend" aria-label={marks.legend} tabIndex={-1} onKeyDown={closeOnEscape}>
-      <p>{legend.hint}</p>
-      <ul>
-        {kinds.map((kind) => (
-          <li key={kind}>
-            <KindButton kind={kind} />
-          </li>
-        ))}
-      </ul>
+      <div className="legend-content">
+        <ColumnChoices />
+        <p>{legend.hint}</p>
+        <ul>
+          {kinds.map((kind) => (
+            <li key={kind}>
+              <KindButton kind={kind} />
+            </li>
+          ))}
+        </ul>
+      </div>
       <Button variant="icon" aria-label={legend.close} onClick={close}>
         <Icon name="close" size={16} />
       </Button>

@@ -2,6 +2,7 @@ import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
 import type { Size } from '#picture/layout/point.ts';
 import { DURATIONS, type Easer, shouldEase, useEaser } from '../hooks/motion.ts';
+import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import type { ScenarioOrigin } from '../store/types.ts';
 import { easeCells } from './cell-motion.ts';
@@ -16,16 +17,17 @@ interface TableMoment extends PlacedTable {
 interface RenderedTable extends TableMoment {
   readonly source: ScenarioOrigin;
   readonly scriptDraft: string | null;
+  readonly discLines: number | null;
   readonly seats: readonly Element[];
 }
 
-/** Whether the second table follows from the first: the same run in the same box, with entries in common. */
+/** Whether the second table follows from the first: the same run, box and ring, with entries in common. */
 function isContinuous(before: RenderedTable, after: RenderedTable): boolean {
   const old = before.picture.grid;
   const { grid } = after.picture;
   const isSameBox = before.box.width === after.box.width && before.box.height === after.box.height;
   const isNear = Math.abs(grid.first - old.first) <= Math.max(0, old.last - old.first);
-  return before.source === after.source && isSameBox && isNear;
+  return before.source === after.source && before.discLines === after.discLines && isSameBox && isNear;
 }
 
 /** A seat gets a new element whenever its state changes. */
@@ -44,6 +46,7 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
   const ref = useRef<HTMLDivElement>(null);
   const rendered = useRef<RenderedTable>(null);
   const lastScrollMs = useRef(-Infinity);
+  const discLines = useAppState((state) => state.discLines);
   const moves = useEaser();
   const changes = useEaser();
 
@@ -53,7 +56,7 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
 
     const before = rendered.current;
     const { source, scriptDraft } = appStore.getState();
-    const after = { ...moment, source, scriptDraft, seats: [...frame.querySelectorAll('.seat')] };
+    const after = { ...moment, source, scriptDraft, discLines, seats: [...frame.querySelectorAll('.seat')] };
     rendered.current = after;
     if (before === null) return;
 

@@ -25,6 +25,7 @@ function selectContent(state: AppState) {
     rows: countTableRows(getWorldAtCursor(state)),
     'data-question': question?.stage,
     'data-what-if': (kind === 'whatIf' && (base === 'scene' || base === 'recording')) || undefined,
+    'data-has-way-back': kind === 'whatIf' || undefined,
     'data-first-visit': state.firstVisit || undefined,
     'data-diagram': getSceneDiagram(state),
     'data-small-protocol': isSmallProtocol(state.scenario) || undefined,

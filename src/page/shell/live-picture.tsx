@@ -10,16 +10,18 @@ import { HeadlineActions, WhatIfActions } from '../headline/headline-actions.tsx
 import { InvariantStatus } from '../headline/safety-rules.tsx';
 import { useSceneControls } from '../headline/use-scene-controls.ts';
 import type { Layout } from '../layout/layout.ts';
-import { useLayout } from '../layout/use-layout.ts';
+import { getLayout, useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane, FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
+import { UnfoldActionsButton } from '../menus/action-bar.tsx';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
 import { hasStops } from '../store/current-run.ts';
 import { useFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
+import type { AppState } from '../store/types.ts';
 import { unfoldTable } from '../store/view/view-actions.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
 import { Footer } from './footer.tsx';
@@ -75,13 +77,14 @@ function Run({ layout }: { readonly layout: Layout }) {
   // On a phone in landscape, all text is beside the picture and cannot move it.
   const hasSpacers = controls !== null && !isFramed && survey !== null && stage !== null && screen !== 'sideways';
 
+  const sharesRowWithContinue = useAppState(isUnfoldBesideContinue);
   const words = isWhatIf ? 'whatIf' : (questionIndex ?? 'stop');
   const panes = [main.active, beside[0]?.active, verdicts !== null].join();
 
   return (
     <div ref={root} {...useFrameAttributes(layout, isFramed)} {...useSwipe()}>
       {isFramed ? <FramedRun layout={layout} /> : <StackedRun layout={layout} />}
-      <Footer layout={layout} />
+      {!sharesRowWithContinue && <Footer layout={layout} />}
       <ErrorBoundary>
         <HeadlineAnnouncer />
         {hasSpacers && <controls.HeadlineSpacer survey={survey} questionIndex={questionIndex} />}
@@ -250,14 +253,22 @@ function AnswerArea({ hasActions }: { readonly hasActions: boolean }) {
   );
 }
 
+/** A phone spares the action bar's row while the bar is folded. Answers take the bar's place anyway. */
+function isUnfoldBesideContinue(state: AppState): boolean {
+  const { screen, foldsActions, hasHeadline, isEnlarged, stage } = getLayout(state);
+  return screen === 'phone' && foldsActions && hasHeadline && !isEnlarged && stage?.answers === null && hasStops(state);
+}
+
 function SmallScreenActions() {
   const { screen, stage } = useLayout();
+  const hasUnfoldButton = useAppState(isUnfoldBesideContinue);
   const { kind } = useHeadlineContent();
   // At a stop, the headline already reports any violation, and on a phone the stop's buttons need the full row.
   const isViolationTold = screen === 'phone' && stage !== null && (kind === 'broken' || kind === 'stop');
 
   return (
     <div className="live-more" data-violation-told={isViolationTold || undefined}>
+      {hasUnfoldButton && <UnfoldActionsButton />}
       <InvariantStatus />
       <HeadlineActions />
     </div>

@@ -265,7 +265,13 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
     const filled = { ...band, x: toBandX(led?.fromUs), width: toBandX(led?.untilUs) - toBandX(led?.fromUs) };
 
     const pattern = getTermPatternFill(term);
-    const label = placeTermLabel([cluster.term(term), String(term)], x, x + band.width, thumbX);
+    // A label stands on the filled part if it fits there, and never across an edge of that part.
+    const labels = [cluster.term(term), String(term)];
+    const filledEnd = filled.x + filled.width;
+    const label =
+      placeTermLabel(labels, filled.x, filledEnd, thumbX) ??
+      placeTermLabel(labels, x, filled.x, thumbX) ??
+      placeTermLabel(labels, filledEnd, x + band.width, thumbX);
     return (
       <g key={`${term} ${atUs}`} style={getTermCssVariables(term)} {...meaningProps({ kind: 'termBand', term })}>
         <rect className="scrub-leaderless" {...band} y={band.y + 0.5} />

@@ -58,7 +58,10 @@ export function buildClusterFigure(
   const shownHosts = world.hosts.filter(({ address }) => idleClients?.includes(address) !== true);
   const hosts = shownHosts.map((host) => {
     const { timer, marks } = (host.state.kind === 'process' ? buildProcessFigure : buildHostFigure)(host, context);
-    return groupAt(getHostPosition(layout, host.address), [...(timer ? [drawGauge(timer)] : []), ...marks]);
+    return groupAt(getHostPosition(layout, host.address), [
+      ...(timer ? [...timer.track, drawGauge(timer)] : []),
+      ...marks,
+    ]);
   });
 
   const marks = [

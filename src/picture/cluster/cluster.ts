@@ -170,6 +170,7 @@ function layOutAnnotations(
       drawHostPointers(host, context, host.address === highlights.selected),
     ),
     ...withMeaning({ kind: 'subject' }, overlayLines),
+    ...network.signs,
   ];
 
   if (labelsTimers && detail.hasCaptions && !isAboutMessages && !isStopWithLeader(layer, servers))

@@ -6,7 +6,7 @@ import { getMessageLane } from '../messages/message-lane.ts';
 import { drawArrowhead } from '../messages/message-marks.ts';
 import { formatTravelledPath } from '../messages/message-path.ts';
 import { getHostPosition, getPathBetweenHosts } from './cluster-layout.ts';
-import { PARTITION_LINE_STYLE } from './connections.ts';
+import { CUT_LINE_STYLE, PARTITION_LINE_STYLE } from './connections.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import { buildPartitionLines } from './partition-shapes.ts';
 import { clientBox, OUTER_RADIUS } from './ring.ts';
@@ -14,6 +14,7 @@ import { clientBox, OUTER_RADIUS } from './ring.ts';
 /** Puts the accent on something that the cluster shows anyway: a host, a cut, or a message in flight. */
 
 const CLIENT_MARGIN = 5;
+const CUT_ACCENT = { stroke: 'accent', thickness: 2.5, className: 'subject-cut' } as const;
 const SUBJECT = { kind: 'subject' } as const;
 
 export function drawHostHighlight(host: Address, { layout }: ClusterDrawContext): FigureMark {
@@ -24,7 +25,7 @@ export function drawHostHighlight(host: Address, { layout }: ClusterDrawContext)
 }
 
 export function drawPartitionHighlight({ layout }: ClusterDrawContext): FigureMark[] {
-  const style = { ...PARTITION_LINE_STYLE, stroke: 'accent', thickness: 2.5, className: 'subject-cut' } as const;
+  const style = { ...PARTITION_LINE_STYLE, ...CUT_ACCENT };
   return buildPartitionLines(layout).map(({ points }) => ({ kind: 'line', points, ...style }));
 }
 
@@ -35,11 +36,13 @@ export function drawCutHighlights(
 ): FigureMark[] {
   const { layout } = context;
   const ownLines = links.filter((link) => layout.groups.some((group) => link.every((end) => group.includes(end))));
-  const style = { stroke: 'accent', thickness: 3.5, dash: [1.5, 6], isRound: true, className: 'subject-cut' } as const;
+  // A backing hides the link's own dashes, which may run the other way.
+  const styles = [{ stroke: 'paper' }, { ...CUT_LINE_STYLE, ...CUT_ACCENT }] as const;
 
-  const marks: FigureMark[] = ownLines.map(([from, to]) =>
-    strokedPathMark(formatTravelledPath(getPathBetweenHosts(layout, from, to), 1), { ...style, meaning: SUBJECT }),
-  );
+  const marks = ownLines.flatMap(([from, to]): FigureMark[] => {
+    const path = formatTravelledPath(getPathBetweenHosts(layout, from, to), 1);
+    return styles.map((style) => strokedPathMark(path, { ...style, meaning: SUBJECT }));
+  });
   if (ownLines.length < links.length) marks.push(...drawPartitionHighlight(context));
   return marks;
 }

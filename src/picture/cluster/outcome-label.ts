@@ -9,7 +9,7 @@ import { OUTER_RADIUS, SERVER_RADIUS } from './ring.ts';
 
 const CLASS_NAME = 'subject-outcome';
 /** Where no place touches the server, the label's centre may be this far from its rim. */
-const FALLBACK_DISTANCES = [30, 45, 60, 75, 90];
+const FALLBACK_DISTANCES = [30, 45, 60, 75, 90, 110];
 const FALLBACK_ANGLES = Array.from({ length: 24 }, (_, index) => (index * Math.PI) / 12);
 
 /** Writes beside a server what it has decided. Returns the line that joins them. */

@@ -3,17 +3,19 @@ import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
+import { isCut } from '#story/network.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import { findSubjectRange } from '../logs/evidence.ts';
 import { formatStateMachine } from '../logs/log-facts.ts';
+import { listSentences } from '../logs/named-entries.ts';
 import type { AnnotationLayout } from '../marks/annotations.ts';
 import type { FigureMark } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import { getMessageName } from '../messages/message-appearance.ts';
 import { addMessageTrail } from '../messages/message-trail.ts';
 import { drawLostMessage } from './connections.ts';
-import { drawHostHighlight, drawInFlightHighlight, drawPartitionHighlight } from './highlights.ts';
+import { drawCutHighlights, drawHostHighlight, drawInFlightHighlight, drawPartitionHighlight } from './highlights.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import { addOutcomeLabel } from './outcome-label.ts';
 import { addReasonMarks } from './ring-reason.ts';
@@ -34,6 +36,7 @@ export function addSubjectMarks(
   // The backdrop keeps the heads of the processes' pointers in sight.
   annotations.backdrop.push(...view.servers.map((server) => drawHostHighlight(server, context)));
   const highlights = view.inFlight.flatMap((envelope) => drawInFlightHighlight(envelope, context));
+  if (reason?.kind !== 'cut') highlights.push(...highlightNamedCuts(view, context));
   if (subject === null)
     return reason === null ? highlights : [...highlights, ...addReasonMarks(annotations, reason, false, context)];
 
@@ -64,6 +67,20 @@ export function addSubjectMarks(
     ...reasonMarks,
     ...addArrows(annotations, view, events, message, context),
   ];
+}
+
+/** The words by which a scene tells of a cut, in English and Chinese. */
+const CUT_WORDS = /\bcut\b|partition|cannot reach|切断|分区|联系不上/i;
+
+/** A cut is strong at a stop whose text tells of it. */
+function highlightNamedCuts(view: MomentView, context: ClusterDrawContext): FigureMark[] {
+  if (view.topic.kind !== 'stop' || !CUT_WORDS.test(listSentences(view, context).join())) return [];
+
+  const world = view.timeline.worldAt(view.step);
+  const { servers } = context.layout;
+  const links = servers.flatMap((from) => servers.filter((to) => from < to).map((to) => [from, to] as const));
+  const cutLinks = links.filter(([from, to]) => isCut(world, from, to) || isCut(world, to, from));
+  return drawCutHighlights(cutLinks, context);
 }
 
 /** After a restart or a skipped command, the point is what the state machine holds. */

@@ -33,7 +33,7 @@ export function addSideCounts(
     const count = texts.table.counts.all(counted.length, voters.length);
     const forms = buildTextAnnotationVariants(texts.trail.side(count, counted.length >= majority(configuration)), {
       ink: 'text',
-    }).slice(0, 3);
+    }).slice(1, 3);
     const positions = group.map((id) => getHostPosition(layout, id));
     const getMean = (axis: 'x' | 'y'): number => positions.reduce((sum, point) => sum + point[axis], 0) / group.length;
     const middle = { x: getMean('x'), y: getMean('y') };

@@ -119,6 +119,6 @@ function drawTable({ input, majorities }: Moment): FigureMark[] {
 /** Of all text, only that in the cells is large enough to read. */
 function omitFinePrint(marks: readonly FigureMark[]): FigureMark[] {
   return omitMarks(marks, ({ kind, className = '' }) =>
-    kind === 'text' ? !className.startsWith('entry-') : /ring-note|callout|focused-index/.test(className),
+    kind === 'text' ? !className.startsWith('entry-') : /ring-note|callout|focused-index|name-badge/.test(className),
   );
 }

@@ -61,7 +61,6 @@ export function createLogFrames(figure: FigureJson, frames: readonly ReachedFram
       sceneWorlds: worlds,
       isWhole: true,
       isBare: true,
-      omitsKey: true,
       isNeutral: cells === 'neutral',
       columns: { ...omitColumns(['term', 'votedFor', 'state', 'commitIndex']), ...requestColumns(columns) },
       prefersRoles: true,

@@ -8,9 +8,14 @@ import type { Server } from '#raft/server.ts';
 import type { HostNamer } from '#texts/types.ts';
 
 /** A word of a sentence that names something in the picture. */
-export type Mention = { readonly text: string; readonly term: number } & (
-  | { readonly kind: 'server'; readonly id: Address; readonly look: 'leader' | 'candidate' | 'follower' | 'down' }
-  | { readonly kind: 'entry'; readonly index: number; readonly look: 'committed' | 'uncommitted' | 'neutral' }
+export type Mention = { readonly text: string } & (
+  | { readonly kind: 'server'; readonly id: Address }
+  | {
+      readonly kind: 'entry';
+      readonly index: number;
+      readonly term: number;
+      readonly look: 'committed' | 'uncommitted' | 'neutral';
+    }
 );
 
 /** Sentences are about recent entries, so only the end of each log is searched. */
@@ -20,27 +25,20 @@ const ORDINARY_WORDS = ['I', 'add'];
 
 /** Returns the servers and entries of a world by the words that name them. A word that names two entries is left out. */
 export function listMentions({ hosts }: World, name: HostNamer, hidden: HiddenValues): ReadonlyMap<string, Mention> {
-  const servers = hosts.filter(isServerHost).map(({ state, up }) => ({ server: state.raft, up }));
+  const servers = hosts.filter(isServerHost).map(({ state }) => state.raft);
   const mentions = new Map<string, Mention>();
   const ambiguous = new Set(ORDINARY_WORDS);
 
-  for (const entry of servers.flatMap(({ server }) =>
-    hidden.log.includes(server.id) ? [] : listRecentEntries(server),
-  )) {
+  for (const entry of servers.flatMap((server) => (hidden.log.includes(server.id) ? [] : listRecentEntries(server)))) {
     const known = mentions.get(entry.text);
     if (known?.kind === 'entry' && (known.index !== entry.index || known.term !== entry.term))
       ambiguous.add(entry.text);
     // An entry is solid as soon as one server knows that it is committed.
-    if (known?.look !== 'committed')
+    if (known?.kind !== 'entry' || known.look !== 'committed')
       mentions.set(entry.text, hidden.commitment ? { ...entry, look: 'neutral' } : entry);
   }
 
-  for (const { server, up } of servers) {
-    const { id, role, currentTerm: term } = server;
-    if (hidden.term.includes(id)) continue;
-    const look = !up ? 'down' : role === 'pre-candidate' ? 'candidate' : role;
-    mentions.set(name(id), { kind: 'server', text: name(id), id, term, look });
-  }
+  for (const { id } of servers) mentions.set(name(id), { kind: 'server', text: name(id), id });
 
   for (const word of ambiguous) mentions.delete(word);
   return mentions;

@@ -1,5 +1,5 @@
-import { AWAITED_SERVER_STYLE, drawCutSign, PARTITION_LINE_STYLE } from '../cluster/connections.ts';
-import { drawServerDisc, getTimerArcStyle, type ServerDiscStyle } from '../cluster/hosts.ts';
+import { AWAITED_SERVER_STYLE, CUT_LINE_STYLE, drawCutSign, PARTITION_LINE_STYLE } from '../cluster/connections.ts';
+import { drawServerDisc, drawTimerTrack, getTimerArcStyle, type ServerDiscStyle } from '../cluster/hosts.ts';
 import { drawSeat, type SeatState } from '../cluster/seat.ts';
 import { drawTimerArrow, drawTimerTick } from '../cluster/timer-marks.ts';
 import { horizontalLine, verticalLine } from '../figure-input.ts';
@@ -8,7 +8,7 @@ import { boxAround, expandBox, ORIGIN } from '../layout/point.ts';
 import { drawCellSign } from '../logs/cell-sign.ts';
 import { drawEntryCell, type EntryCell, type EntryLook } from '../logs/entry-cell.ts';
 import { drawLock } from '../logs/log-counts.ts';
-import { drawCommitBarSymbol, drawEmptyLogCell, drawFoldedEntries, drawSnapshotSymbol } from '../logs/log-row.ts';
+import { drawCommitBarSymbol, drawFoldedEntries, drawSnapshotSymbol } from '../logs/log-row.ts';
 import { DISK_ICON_PATH, drawConfigurationBadge, VIOLATION_OCTAGON } from '../marks/annotations.ts';
 import {
   circleMark,
@@ -44,6 +44,7 @@ export const SAMPLE_SIZE = { width: 48, height: 32 };
 const TERM = 2;
 const DISC_SCALE = 0.32;
 const TIMER_RADIUS = 13;
+const TIMER_SCALE = 0.7;
 const LANE_REACH = 13;
 const CELL = boxAround(ORIGIN, { width: 21, height: 11 });
 const LEFT = { x: -20, y: 0 };
@@ -94,10 +95,15 @@ function bar(kind: BarKind): FigureMark[] {
   return [{ kind: 'rect', ...expandBox(CELL, 0, -3), radius: 3, ...getBarStyle(kind, TERM) }];
 }
 
-const TIMER = strokedPathMark(
-  `M0 ${-TIMER_RADIUS}A${TIMER_RADIUS} ${TIMER_RADIUS} 0 1 1 ${-TIMER_RADIUS} 0`,
-  getTimerArcStyle(1),
-);
+const TIMER = groupAt(ORIGIN, [
+  drawTimerTrack(TERM, TIMER_RADIUS, TIMER_SCALE),
+  {
+    kind: 'path',
+    d: `M0 ${-TIMER_RADIUS}A${TIMER_RADIUS} ${TIMER_RADIUS} 0 1 1 ${-TIMER_RADIUS} 0`,
+    ...getTimerArcStyle(TERM, TIMER_SCALE),
+  },
+]);
+const CUT_ENDS = [horizontalLine(-23, -12, 0, CUT_LINE_STYLE), horizontalLine(23, 12, 0, CUT_LINE_STYLE)];
 const PAUSE = strokedPathMark('M-2.5 -4v8m5 -8v8');
 const TALLY = (['counted', 'counted', 'open'] as const).map((state, index) =>
   groupAt({ x: 0, y: 10 * (index - 1) }, drawSeat(state, TERM, 4)),
@@ -117,15 +123,15 @@ export const SAMPLES_BY_SECTION = {
     timer: [TIMER],
     frozenTimer: [TIMER, PAUSE],
     votes: box({ stroke: 'line' }, '2/5'),
-    configuration: drawConfigurationBadge(['123'], 'committed').marks,
+    configuration: drawConfigurationBadge(['1,2,3'], 'committed').marks,
     transfer: [strokedPathMark('M-5 -7h10l-10 14h10z', { thickness: 1.5 })],
     pendingWrite: [strokedPathMark(DISK_ICON_PATH, { thickness: 1.5 })],
     client: box({ stroke: 'text', thickness: 1.3 }, 'C1'),
     clientStatus: box({ stroke: 'line' }, '…'),
     awaited: line({ ...AWAITED_SERVER_STYLE, isRound: true }),
     partition: line(PARTITION_LINE_STYLE),
-    cut: [drawCutSign(true)],
-    oneWayCut: [drawCutSign(false)],
+    cut: [...CUT_ENDS, ...drawCutSign(true)],
+    oneWayCut: [...CUT_ENDS, ...drawCutSign(false)],
   },
   messages: {
     appendEntries: message({ kind: 'append', label: 'x=7' }),
@@ -155,7 +161,6 @@ export const SAMPLES_BY_SECTION = {
     unwrittenEntry: cell('uncommitted', { isUnwritten: true }),
     removedEntry: cell('removed'),
     configurationEntry: cell('committed', { command: '+S4', isConfiguration: true }),
-    emptyCell: [groupAt(CELL, drawEmptyLogCell(CELL))],
     foldedEntries: drawFoldedEntries(CELL, '1–9'),
     snapshot: drawSnapshotSymbol(CELL, '4'),
     commitBar: [drawCommitBarSymbol(26)],
@@ -192,8 +197,7 @@ export const SAMPLES_BY_SECTION = {
     repeatedSeat: seat('repeated'),
     unfoundedSeat: seat('unfounded'),
     hiddenSeat: seat('hidden'),
-    decidingSeat: [...seat('counted'), circleMark(11, { stroke: 'text', thickness: 1.5 })],
-    tie: [horizontalLine(-7, 7, 0, { thickness: 2.2 }), ...seat('counted', -15), ...seat('refused', 15)],
+    tie: [horizontalLine(-7, 7, 0, { thickness: 1.4 }), ...seat('counted', -15), ...seat('refused', 15)],
     majority: box({ fill: 'lit', stroke: 'accent', thickness: 1.5 }),
   },
   subject: {

@@ -2,7 +2,7 @@ import { clamp } from '#base/clamp.ts';
 import { distanceToBox, minBy, type Point } from '../layout/point.ts';
 import { circleMark, type GroupMark, groupAt, strokedPathMark } from '../marks/mark.ts';
 import { listCellTextBoxes, type RowWithCells } from './log-cell.ts';
-import { getLogCellBox, type LogGrid } from './log-grid.ts';
+import { getLogCellBox, getRowBelow, type LogGrid } from './log-grid.ts';
 
 const SIGN_PATHS = {
   rejected: 'M-3 -3l6 6m0 -6l-6 6',
@@ -41,7 +41,7 @@ export function placeCellSigns(
   indexes: readonly number[],
   radius = SIGN_RADIUS,
 ): SignPlacement[] {
-  const nearby = rows.slice(Math.max(0, row - 1), row + 2).flatMap(({ cells }) => cells);
+  const nearby = [-1, 0, 1].flatMap((offset) => rows[getRowBelow(grid, row, offset)]?.cells ?? []);
   const texts = nearby.flatMap(listCellTextBoxes);
   const boxes = indexes.map((index) => getLogCellBox(grid, row, index));
   const rowGap = grid.rowHeight - grid.cellHeight;

@@ -1,4 +1,4 @@
-import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, type LogGrid, NARROW_TABLE_WIDTH } from './log-grid.ts';
+import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, type LogGrid } from './log-grid.ts';
 
 /** The contents that compete for the lines below the logs. */
 interface FooterNeeds {
@@ -15,7 +15,7 @@ export interface FooterLayout {
   readonly firstLine: 'tallies' | 'footnote' | 'counts';
   readonly firstLineY: number;
   readonly hasSecondCountLine: boolean;
-  /** The lines that remain for a caption or the key. */
+  /** The lines that remain for a caption. */
   readonly freeLines: readonly number[];
 }
 
@@ -34,13 +34,9 @@ export function layOutFooter(grid: LogGrid, { tallies, hasFootnote, countLines }
   const hasSecondCountLine = countLines > 1 && captionLines > (tallies === 'caption' ? 1 : 0);
   const layout = { firstLine, firstLineY, hasSecondCountLine } as const;
   if (tallies === 'caption' || !hasCountLine) return { ...layout, freeLines: [] };
-  if (tallies === null && firstLine === 'counts' && countLines === 0) {
-    // In a narrow table, a caption in the first line would run into the button for the columns.
-    const isShared = grid.width < NARROW_TABLE_WIDTH && captionLines > 0;
-    return { ...layout, freeLines: isShared ? captionYs : [firstLineY + 3, ...captionYs] };
-  }
+  if (tallies === null && firstLine === 'counts' && countLines === 0)
+    return { ...layout, freeLines: [firstLineY + 3, ...captionYs] };
 
-  // With enough lines, the counts always keep a second one, so that the key stays in place.
-  const isSecondTaken = tallies !== null || hasSecondCountLine || captionLines > 2;
+  const isSecondTaken = tallies !== null || hasSecondCountLine;
   return { ...layout, freeLines: captionYs.slice(Number(isSecondTaken)) };
 }

@@ -81,7 +81,7 @@ export function createHistoryLayer(
 
       const fits = (line: string): boolean => estimateTextWidth(line, FontSize.caption) + CAPTION_INSET <= grid.width;
       const caption = notes.flatMap((note) => note.caption ?? []).findLast(fits);
-      return { marks, drawFoot, caption, signedServers: notes.flatMap((note) => note.signedServers ?? []) };
+      return { marks, drawFoot, caption };
     },
   };
 }

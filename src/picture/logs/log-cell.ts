@@ -6,14 +6,10 @@ import type { Meaning } from '../marks/meaning.ts';
 import { drawEntryCell, type EntryCell, getLabelBox, layOutEntry } from './entry-cell.ts';
 import type { LogRowData } from './log-facts.ts';
 import { MONO_LETTER_WIDTH } from './log-grid.ts';
-import { drawEmptyLogCell } from './log-row.ts';
 
 export const MIN_COMMAND_LETTERS = 3;
 const REPLACED_CELL_HEIGHT = 20;
-/** The height of an old entry below a new one, and the least that it must leave to the new one. */
-const LOWER_HEIGHT = 13;
-const MIN_UPPER_HEIGHT = 22;
-/** An old entry behind or below a new one sticks out of the cell by this much. */
+/** An old entry behind a new one sticks out of the cell by this much. */
 const OVERHANG = { x: 2, y: 3 };
 const SHARED_CELL_GAP = 2;
 const SHARED_CELL_PADDING = 4;
@@ -45,20 +41,19 @@ export function listCellTextBoxes(cell: LogCell): Box[] {
 type ReplacingCell = EntryCell & Pick<LogCell, 'server' | 'index' | 'replacedTerm' | 'replacedCommand'>;
 
 function getCellMeaning({ server, index, term, command, look, isUnwritten, isConfiguration }: ReplacingCell): Meaning {
-  if (term === 0) return { kind: 'emptyCell', server, index };
-
   const also = isConfiguration === true ? 'configurationEntry' : undefined;
   return { kind: isUnwritten === true ? 'unwrittenEntry' : `${look}Entry`, also, server, index, term, detail: command };
 }
 
 /**
- * Draws a cell. A replaced entry stands to the left of the new one or below it, if the new one stays whole. Otherwise
+ * Draws a cell. A replaced entry stands to the left of the new one, if the new one stays whole. Otherwise
  * it lies behind the new one, and only its outline shows.
  */
 export function drawLogCell(cell: ReplacingCell): FigureMark[] {
   const { server, index, width, replacedTerm, replacedCommand = '' } = cell;
+  if (cell.term === 0) return [];
+
   const meaning = getCellMeaning(cell);
-  if (cell.term === 0) return withMeaning(meaning, drawEmptyLogCell(cell));
   if (replacedTerm === undefined) return withMeaning(meaning, drawEntryCell(cell));
 
   const sharing = listSharings(cell, replacedTerm).find(({ current }) => staysWhole(current, cell));
@@ -75,15 +70,11 @@ export function drawLogCell(cell: ReplacingCell): FigureMark[] {
 /** `old` is the part of the cell that the replaced entry gets, if any. */
 function drawReplacedEntry(cell: EntryCell, old: EntryCell | undefined): FigureMark {
   const marks = drawEntryCell(old ?? { ...cell, look: 'removed' });
-  const outline = marks.filter(({ kind }) => kind === 'rect');
-  if (old === undefined) return groupAt(OVERHANG, outline);
-
-  const y = cell.height - old.height;
-  if (old.width < cell.width) return groupAt({ x: 0, y }, marks);
-
-  // In the low strip below the new entry, the outline's dots would run into the letters.
-  const struckText = marks.filter((mark) => !outline.includes(mark));
-  return groupAt({ x: 0, y: y + OVERHANG.y }, struckText);
+  if (old !== undefined) return groupAt({ x: 0, y: cell.height - old.height }, marks);
+  return groupAt(
+    OVERHANG,
+    marks.filter(({ kind }) => kind === 'rect'),
+  );
 }
 
 /** Whether an entry in a part of its cell keeps all of its text, its tab's side, and some padding. */
@@ -92,8 +83,7 @@ function staysWhole(part: EntryCell, whole: EntryCell): boolean {
     const { tab, labels } = layOutEntry(cell);
     return [tab.width === cell.width, ...labels.map(({ text }) => text)].join();
   };
-  const padding = part.width < whole.width ? SHARED_CELL_PADDING : 0;
-  return describeLayout({ ...part, width: part.width - 2 * padding }) === describeLayout(whole);
+  return describeLayout({ ...part, width: part.width - 2 * SHARED_CELL_PADDING }) === describeLayout(whole);
 }
 
 interface Sharing {
@@ -113,12 +103,8 @@ function listSharings(cell: ReplacingCell, term: number): Sharing[] {
     old: { ...removed, width: oldWidth, height: Math.min(height, REPLACED_CELL_HEIGHT), isCommandOnly },
     current: { ...cell, width: width - oldWidth - SHARED_CELL_GAP },
   });
-  const below: Sharing = {
-    old: { ...removed, width, height: LOWER_HEIGHT },
-    current: { ...cell, height: height + OVERHANG.y - LOWER_HEIGHT },
-  };
 
-  const sharings = below.current.height >= MIN_UPPER_HEIGHT ? [below] : [];
+  const sharings: Sharing[] = [];
   if (command !== '') sharings.push(beside(commandWidth, true));
   sharings.push(beside(termWidth, false));
   return sharings.filter(({ current }) => current.width >= termWidth);

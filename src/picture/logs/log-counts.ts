@@ -19,7 +19,7 @@ export interface StoredCount {
   readonly hasRival: boolean;
   /** True if a majority stores the entry, but it is of an older term and not committed (Figure 8 of the paper). */
   readonly isOlderTerm: boolean;
-  /** Says whose configuration counts, if it leaves out a server that has the entry. */
+  /** Says who is counted, if that leaves out a server that has the entry. */
   readonly scope: string | null;
 }
 
@@ -61,9 +61,10 @@ export function countStoredEntries(
     const holders = listDiskHolders(world, index, term, isLocked).filter((holder) => !rivals.includes(holder));
 
     const tally = tallyCopies(view, source, index, holders);
-    const omitsHolder = ({ halves }: Tally): boolean =>
-      holders.some((holder) => halves.every(({ voters }) => !voters.includes(holder)));
-    const scope = omitsHolder(tally) ? texts.table.configurationOf(name(source.id)) : null;
+    const listOmitted = ({ halves }: Tally): number[] =>
+      holders.filter((holder) => halves.every(({ voters }) => !voters.includes(holder)));
+    const [omitted, ...others] = listOmitted(tally).map((holder) => texts.table.besides(name(holder)));
+    const scope = others.length > 0 ? texts.table.votersOnly : (omitted ?? null);
     const count = {
       index,
       term,
@@ -79,7 +80,11 @@ export function countStoredEntries(
     const counter = findCommitTally(timeline, world, index)?.counter ?? source;
     if (counter === source) return count;
     const earlier = tallyCopies(view, counter, index, holders);
-    return { ...count, tally: earlier, scope: omitsHolder(earlier) ? texts.table.configurationAtCommit : null };
+    return {
+      ...count,
+      tally: earlier,
+      scope: listOmitted(earlier).length > 0 ? texts.table.configurationAtCommit : null,
+    };
   });
 }
 

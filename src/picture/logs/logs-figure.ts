@@ -1,6 +1,5 @@
 import type { FigureInput } from '../figure-input.ts';
 import type { Figure } from '../marks/mark.ts';
-import { isCommitGuaranteed } from '../not-raft.ts';
 import { formatFigureTitle } from '../svg/title.ts';
 import { NO_TALLIES } from './grid-requirements.ts';
 import { listLogRows } from './log-facts.ts';
@@ -11,7 +10,7 @@ import { measureExtraTallyWidth } from './tally-area.ts';
 const EXPORTED_COLUMN_WIDTH = 66;
 const MARGIN = 14;
 /** Approximate width of the columns beside the logs. */
-const SIDE_COLUMNS_WIDTH = 310;
+const SIDE_COLUMNS_WIDTH = 325;
 
 /** Builds a standalone figure of the server table. Keeps role and term, since no cluster is shown beside it. */
 export function buildLogsFigure(subject: FigureInput & TableLayers): Figure {
@@ -30,8 +29,11 @@ export function buildLogsFigure(subject: FigureInput & TableLayers): Figure {
   };
   const columns = { role: true, term: true, votedFor: false, ...requestColumns(table.columns) };
   const isNeutral = table.cells === 'neutral';
-  const isCommitFinal = isCommitGuaranteed(subject.timeline, subject.notRaft);
-  const picture = drawLogs({ ...subject, world, twins, isWhole: true, columns, isNeutral, isCommitFinal }, size);
+  // A still figure is laid out like a scene of one moment, without columns for later entries.
+  const isStill = twins.length === 0 && listLogRows(world).some(({ member }) => member.raft.log.lastIndex > 0);
+  const still = { fullestWorld: world, tallies: subject.tallies && { ...subject.tallies, reserved: tallies.shown } };
+  const options = { ...subject, ...(isStill && still), world, twins, isWhole: true, columns, isNeutral };
+  const picture = drawLogs(options, size);
   return {
     title: formatFigureTitle(texts.logs.grid, subject),
     width: size.width + 2 * MARGIN,

@@ -51,7 +51,10 @@ export function findNamedEntries(view: MomentView, context: TextContext): NamedE
   return { ranges, terms };
 }
 
-function listSentences({ timeline, step, topic, subject, hidden }: MomentView, { name, texts }: TextContext): string[] {
+export function listSentences(
+  { timeline, step, topic, subject, hidden }: MomentView,
+  { name, texts }: TextContext,
+): string[] {
   const sentences: string[] = [];
 
   if ('stop' in topic) {

@@ -6,12 +6,15 @@ import { type FigureMark, groupAt } from '../marks/mark.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
 import { drawCellFrame, isInRanges } from './cell-frames.ts';
 import { drawStoredCounts, needsSecondLine } from './count-line.ts';
+import type { EntryLook } from './entry-cell.ts';
 import { type FooterLayout, layOutFooter } from './footer-layout.ts';
+import { drawLock } from './log-counts.ts';
 import { COUNT_LINE_HEIGHT, type LogGrid } from './log-grid.ts';
-import { drawKey } from './table-key.ts';
 import { CAPTION_INSET, isIndexShown, type TableNote } from './table-note.ts';
 import { alignWith } from './table-part.ts';
 import type { LogsDrawing, TableContext, TableLayers } from './table-types.ts';
+
+const LOCK_TEXT_X = 20;
 
 export function hasTwoTallies({ tallies }: TableLayers): boolean {
   return (tallies?.shown ?? 0) > 1;
@@ -19,7 +22,7 @@ export function hasTwoTallies({ tallies }: TableLayers): boolean {
 
 /**
  * Draws the counts and one explanation below the logs. In order of priority, that is the history's caption, the
- * comparison's caption, or the key. In a scene, a replaced entry comes before the last two.
+ * comparison's caption, or the meaning of a lock. In a scene or at rest, a replaced entry comes before the last two.
  */
 export function drawFooter(
   table: TableContext,
@@ -41,39 +44,51 @@ export function drawFooter(
   }
 
   const unusedLines = notes.length > 0 ? [] : footer.freeLines;
-  const replacement = drawReplacement(table, drawnRows, unusedLines);
-  const freeLines = unusedLines.slice(replacement === null ? 0 : 1);
+  // The first line below the logs is left to the comparison's relation.
+  const replacementY = unusedLines.find((y) => y >= grid.bottom + COUNT_LINE_HEIGHT);
+  const replacement = replacementY === undefined ? null : drawReplacement(table, drawnRows, replacementY);
+  const freeLines = unusedLines.filter((y) => replacement === null || y !== replacementY);
   const comparison = drawComparison(table, drawnRows, { ...footer, freeLines });
   const countOptions = {
     focusIndex: pickPriorityIndex(table),
     occupied: comparison?.boxInFirstLine ?? null,
-    // Two tallies already show this index's count. Repeating it could contradict a tally of an earlier moment, and
-    // would take too much space under a joint configuration.
-    talliedIndex: hasTwoTallies(table) ? tallyDrawing?.index : undefined,
+    // A tally already shows this index's count. Repeating it could contradict a tally of an earlier moment.
+    talliedIndex: tallyDrawing?.index,
     hasSecondLine: footer.hasSecondCountLine,
   };
   return {
     counts: firstLine === 'counts' ? drawStoredCounts(grid, counts, countOptions, texts) : [],
     notes: replacement === null ? notes : [replacement],
     showsReplacedEntry: replacement !== null,
-    explanation: comparison === null ? drawKey(table, drawnRows, freeLines) : [comparison.mark],
+    explanation: comparison === null ? explainLock(table, drawnRows, freeLines) : [comparison.mark],
   };
 }
 
-/** The first line below the logs is left to the comparison's relation. */
-function drawReplacement(
-  { grid, history, fullestWorld }: TableContext,
+/** A lock below an entry whose copies are all dashed would seem to contradict them. */
+function explainLock(
+  { grid, counts, isAtRest, texts }: TableContext,
   drawnRows: LogsDrawing['rows'],
   [y]: FooterLayout['freeLines'],
-): FigureMark | null {
-  if (fullestWorld === undefined || y === undefined || y < grid.bottom + COUNT_LINE_HEIGHT) return null;
-  return (
-    history?.drawReplacement(
-      drawnRows.flatMap(({ cells }) => cells),
-      grid,
-      y,
-    ) ?? null
-  );
+): FigureMark[] {
+  const text = texts.table.lockNotKnown;
+  const fits = estimateTextWidth(text, FontSize.caption) + LOCK_TEXT_X <= grid.width;
+  if (isAtRest !== true || y === undefined || !fits) return [];
+
+  const cells = drawnRows.flatMap((row) => row.cells);
+  const hasLook = (index: number, look: EntryLook): boolean =>
+    cells.some((cell) => cell.index === index && cell.look === look);
+  if (!counts.some(({ index, isLocked }) => isLocked && hasLook(index, 'uncommitted') && !hasLook(index, 'committed')))
+    return [];
+
+  const marks = [drawLock(LOCK_TEXT_X / 2, y, 'text-2'), captionAt(LOCK_TEXT_X, y, text)];
+  return [groupAt(ORIGIN, marks, { className: 'table-key', meaning: 'decoration' })];
+}
+
+function drawReplacement(table: TableContext, drawnRows: LogsDrawing['rows'], y: number): FigureMark | null {
+  if (table.fullestWorld === undefined && table.isAtRest !== true) return null;
+
+  const cells = drawnRows.flatMap((row) => row.cells);
+  return table.history?.drawReplacement(cells, table.grid, y) ?? null;
 }
 
 /** Draws a caption in the first free line, if there is one. */
@@ -122,7 +137,7 @@ function drawComparison(
       ? texts.logs.versus(name(theirs.address), name(own.address), label)
       : texts.logs.compares(name(own.address), label);
   // The frames already say which servers are compared.
-  const shownCaption = estimateTextWidth(caption, FontSize.caption) + CAPTION_INSET <= table.width ? caption : label;
+  const shownCaption = estimateTextWidth(caption, FontSize.caption) + CAPTION_INSET <= grid.width ? caption : label;
   const lines = freeLines.filter((y) => boxInFirstLine === null || y > grid.bottom + COUNT_LINE_HEIGHT);
   const marks = [
     alignWith('entries', [...frames, ...(relation?.marks ?? [])]),

@@ -9,8 +9,6 @@ export interface TableNote {
   readonly marks: readonly FigureMark[];
   /** A line for below the table, which is left out if it does not fit. */
   readonly caption?: string | undefined;
-  /** The servers whose rows have a chain of signs, which leaves narrow cells no space for the entries that were replaced. */
-  readonly signedServers?: readonly number[];
   /** Draws a line that is aligned with the indexes, with its middle at `y`. */
   readonly drawFoot?: ((y: number) => FigureMark[]) | undefined;
 }

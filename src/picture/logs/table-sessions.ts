@@ -8,12 +8,12 @@ import { formatCommandResult } from '#texts/describe/events/message.ts';
 import type { SessionHistory, SkippedEntry } from '#timeline/history/session-history.ts';
 import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
-import type { Box, Size } from '../layout/point.ts';
+import { type Box, boxAround, boxesOverlap, ORIGIN, type Size } from '../layout/point.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
-import { type FigureMark, withMeaning } from '../marks/mark.ts';
+import { type FigureMark, groupAt, labelAt, withMeaning } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import { drawCellSign, placeCellSigns } from './cell-sign.ts';
-import type { RowWithCells } from './log-cell.ts';
+import { listCellTextBoxes, type RowWithCells } from './log-cell.ts';
 import type { LogRowData } from './log-facts.ts';
 import { getLogCellBox, getRowMiddleY, type LogGrid, NARROW_TABLE_WIDTH } from './log-grid.ts';
 import { describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
@@ -31,7 +31,7 @@ const COLUMN_WIDTHS = { narrow: 80, wide: 122, withLastUse: 180 };
 const INSET = 6;
 const LINE_HEIGHT = 14;
 const LINE_GAP = 2;
-const LARGE_FONT_SIZES = [FontSize.note, FontSize.body];
+const LARGE_FONT_SIZES = [FontSize.body, FontSize.label];
 /** Keeps the column clear of the commit bars, and of the signs on the last entries. */
 const MARGIN = 7;
 const MAX_ANSWER_LETTERS = 8;
@@ -112,7 +112,7 @@ function measure(label: string, size: number = FontSize.caption): number {
 }
 
 function drawSessionLabel(x: number, y: number, label: string, size: number, isExpired: boolean): FigureMark[] {
-  if (!isExpired) return [captionAt(x, y, label, { ink: 'text', size, isStrong: size > FontSize.caption })];
+  if (!isExpired) return [captionAt(x, y, label, { ink: 'text', size })];
   const strike = horizontalLine(x - 1, x + measure(label, size), y, { stroke: 'accent', className: 'session-expired' });
   return [strike, captionAt(x, y, label, { ink: 'accent-text', size })];
 }
@@ -167,10 +167,8 @@ export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], vi
 
     const corner = { x: column.x + MARGIN - 1, y: middle - frameSize.height / 2 };
     const isSubject = address === sessionUser;
-    const style = isSubject
-      ? ({ fill: 'lit', stroke: 'accent', thickness: 2 } as const)
-      : ({ fill: 'region' } as const);
-    const frame: FigureMark = { kind: 'rect', ...corner, ...frameSize, radius: 4, ...style };
+    const style = { fill: 'lit', stroke: 'accent', thickness: 2 } as const;
+    const frame: FigureMark = { kind: 'rect', ...corner, ...frameSize, radius: 4, ...(isSubject && style) };
     const words = drawSessionItems(items, { x: corner.x + INSET - 1, y: corner.y, ...textSize }, size);
 
     const spoken = items.map(({ forms: [form = ''], isExpired }) => (isExpired ? texts.memory.expired(form) : form));
@@ -202,6 +200,29 @@ export function drawEviction(grid: LogGrid, rows: readonly LogRowData[], view: S
   return { marks: [outlineCells(grid, row, index)], caption, drawFoot };
 }
 
+/** Writes a word on the lower edge of a cell. A cell without the room for that gets a round sign. */
+function drawSkipSign(
+  grid: LogGrid,
+  rows: readonly RowWithCells[],
+  row: number,
+  index: number,
+  word: string,
+): FigureMark {
+  const cell = getLogCellBox(grid, row, index);
+  const middle = { x: cell.x + cell.width / 2, y: cell.y + cell.height - 1 };
+  const tag = boxAround(middle, { width: measure(word) / 2 + 4, height: LINE_HEIGHT / 2 });
+  const texts = rows.flatMap(({ cells }) => cells).flatMap(listCellTextBoxes);
+
+  if (tag.width > cell.width || texts.some((text) => boxesOverlap(text, tag))) {
+    const { scale, ...corner } = at(placeCellSigns(grid, rows, row, [index]), 0);
+    return { ...drawCellSign('skipped', corner), scale };
+  }
+
+  const frame: FigureMark = { kind: 'rect', ...tag, radius: tag.height / 2, fill: 'accent-text' };
+  const label = labelAt(middle, word, FontSize.caption, { ink: 'paper', isStrong: false });
+  return groupAt(ORIGIN, [frame, label], { className: 'sign-skipped' });
+}
+
 /** Signs each entry that its server has skipped. Until a later entry is applied, it is tied to its original. */
 export function drawSkippedEntries(grid: LogGrid, rows: readonly RowWithCells[], view: SessionView): TableNote {
   const { history, name, texts } = view;
@@ -217,10 +238,9 @@ export function drawSkippedEntries(grid: LogGrid, rows: readonly RowWithCells[],
     const row = rows.findIndex(({ address }) => address === skipped.address);
     if (!isIndexShown(grid, skipped.index) || rows[row]?.member.raft.log.entryAt(skipped.index) === undefined) continue;
 
-    const { scale, ...middle } = at(placeCellSigns(grid, rows, row, [skipped.index]), 0);
-    const sign = drawCellSign('skipped', middle);
+    const sign = drawSkipSign(grid, rows, row, skipped.index, texts.table.skipped);
     const meaning: Meaning = { kind: 'skipped', server: skipped.address, index: skipped.index };
-    marks.push(describeMarks([{ ...sign, scale, meaning }], 'skipped-entry', describe(skipped)));
+    marks.push(describeMarks([{ ...sign, meaning }], 'skipped-entry', describe(skipped)));
     if (skipped.index === lastApplied) latest ??= skipped;
   }
 

@@ -56,7 +56,7 @@ export function drawSearch(
 
   // A single rejection leaves the line below the logs to its reason.
   const caption = rejected.length > 1 ? label : undefined;
-  return { marks: [describeMarks(marks, 'trail-search', label)], caption, signedServers: [search.follower] };
+  return { marks: [describeMarks(marks, 'trail-search', label)], caption };
 }
 
 function drawStepBack(from: Point | undefined, to: Point): FigureMark[] {

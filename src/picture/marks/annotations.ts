@@ -109,13 +109,13 @@ export class AnnotationLayout {
   }
 
   /**
-   * Adds a server's role. It never stands in one line with another server's, since the two would read as a phrase, and
+   * Adds a server's role. It never stands beside or right below another server's, since the two would read as a phrase, and
    * avoids the picture's last line, where a bold word reads as a heading of the table below.
    */
   addRoleWord(owner: Address, forms: readonly Annotation[], meaning: MarkRole): void {
     const { width, height } = this.layout.ring;
     const lastLine = { x: 0, y: height - FONT_SIZE, width, height: FONT_SIZE };
-    const otherWords = this.roleWords.map((box) => expandBox(box, ROLE_WORD_GAP, 0));
+    const otherWords = this.roleWords.map((box) => expandBox(box, ROLE_WORD_GAP, FONT_SIZE));
     const attempts = [
       { cuts: this.taken.cuts, avoided: [lastLine, ...otherWords] },
       { cuts: this.taken.cuts, avoided: otherWords },
@@ -447,7 +447,7 @@ export function addFrozenAnnotation(
 }
 
 /**
- * Shows a server's configuration: `123`, joint `123|345`, or with learners `123+4`. Dashed until known to be committed.
+ * Shows a server's configuration: `1,2,3`, joint `1,2,3|3,4,5`, or with learners `1,2,3+4`. Dashed until known to be committed.
  * During a joint change, the preferred variant has the entry's name above the members.
  */
 export function buildConfigurationBadgeVariants(
@@ -456,7 +456,9 @@ export function buildConfigurationBadgeVariants(
   isCompact: boolean,
 ): Annotation[] {
   const { name, hidden } = context;
-  const members = formatConfigurationLabel(configuration, name).replace('C ', '');
+  const label = formatConfigurationLabel(configuration, name).replace('C ', '');
+  // Without commas, the servers' digits would read as one number.
+  const members = /^[\d|+]+$/.test(label) ? label.replace(/\d(?=\d)/g, '$&,') : label;
   const commitment = configurationIndex <= commitIndex ? 'committed' : 'uncommitted';
   const look = hidden.commitment ? 'neutral' : commitment;
 

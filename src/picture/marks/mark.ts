@@ -24,7 +24,9 @@ export type ColourToken =
   | `edge-${number}`
   /** A pale version of the term's colour, on which ordinary text is legible. */
   | `tint-${number}`
-  /** Paler still, for what recedes. */
+  /** The tint of a receding tab or a timer's track. In the dark theme it is almost grey, because dark orange is brown. */
+  | `pale-${number}`
+  /** Paler still, for the body of a committed entry and for what recedes. */
   | `wash-${number}`;
 
 export type FillPattern = Exclude<TermPatternName, 'none'> | 'hatch';

@@ -9,6 +9,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import {
   type ClusterLayout,
   findConnectedGroups,
+  getAreasOccupiedByHosts,
   getHostLabelAreas,
   getLinkBetween,
   isAreaFree,
@@ -16,7 +17,17 @@ import {
 } from '../cluster/cluster-layout.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
 import { buildPartitionLines } from '../cluster/partition-shapes.ts';
-import { angleTo, type Box, boxAround, boxesOverlap, distance, expandBox, minBy, type Point } from '../layout/point.ts';
+import {
+  angleTo,
+  type Box,
+  boxAround,
+  boxesOverlap,
+  distance,
+  distanceToBox,
+  expandBox,
+  minBy,
+  type Point,
+} from '../layout/point.ts';
 import {
   DEFAULT_MESSAGE_APPEARANCE,
   getPayloadAppearance,
@@ -38,6 +49,9 @@ const MAX_DETAILED_MESSAGES = 20;
 /** Nine candidates send 72 requests. Well beyond that, each lane has one stack that stands still. */
 const MAX_FLYING_MESSAGES = 96;
 const MAX_EQUAL_NAMES = 3;
+const ARROWHEAD_REACH = 10;
+/** On a shorter lane, a reply would pile onto the accented arrow of its request and that arrow's label. */
+const MIN_LANE_FOR_REPLY = 48;
 const FLOOD_PROGRESS = 0.3;
 
 /** At both ends of a lane, there is space for a glyph like these. A small protocol writes its names on the glyphs. */
@@ -45,6 +59,8 @@ const TYPICAL_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'x=1' };
 const TYPICAL_PROTOCOL_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'PREPARE 1' };
 /** That space takes at most this share of a lane at each end. */
 const MAX_INSET_SHARE = 0.3;
+/** A message starts this far along its lane, where the lanes of a broadcast have spread out. */
+const DEPARTURE_DISTANCE = 32;
 /** Keeps a glyph and the cross in front of it on their side of a cut. */
 const DISTANCE_TO_CUT = 26;
 
@@ -120,7 +136,7 @@ export function layOutMessages(moment: MessageMoment, context: ClusterDrawContex
   const messages = listDrawnMessages(moment.world, context);
 
   const stacks = new Map<string, { envelopes: [ClusterEnvelope, ...ClusterEnvelope[]]; fraction: number }>();
-  for (const envelope of messages.filter((each) => !isOmitted(each, moment))) {
+  for (const envelope of messages.filter((each) => !isOmitted(each, moment, context.layout))) {
     const fraction = isFlood(messages) ? FLOOD_PROGRESS : getFractionOfLane(envelope, moment, context);
     const key = `${envelope.from} ${envelope.to} ${fraction}`;
     const stack = stacks.get(key);
@@ -137,7 +153,7 @@ export function layOutMessages(moment: MessageMoment, context: ClusterDrawContex
     return keepFirstLabel(withoutLines, isAtRest && messages.some((envelope) => moment.isSubject?.(envelope)));
   }
   if (!context.layout.ring.detail.labelsAllMessages)
-    return isAtRest ? keepFirstLabel(placed, true) : placed.map(labelOneOfRound);
+    return isAtRest ? dropCoveredLabels(keepFirstLabel(placed, true), moment, context) : placed.map(labelOneOfRound);
   if (!isAtRest) return placed;
 
   const named = placed.map((message) =>
@@ -145,7 +161,7 @@ export function layOutMessages(moment: MessageMoment, context: ClusterDrawContex
       ? { ...message, look: withoutLabel(message.look) }
       : message,
   );
-  return dropCoveredLabels(named);
+  return dropCoveredLabels(named, moment, context);
 }
 
 /** At rest, a small protocol's broadcast to many is named once, on its longest lane. */
@@ -166,8 +182,16 @@ export function repeatsBroadcastName(
   );
 }
 
-function isOmitted(envelope: ClusterEnvelope, { omitsAside, isAside }: MessageEmphasis): boolean {
-  return omitsAside === true && !envelope.held && isAside?.(envelope) === true;
+function isOmitted(
+  envelope: ClusterEnvelope,
+  { omitsAside, isAside, accented = [] }: MessageEmphasis,
+  layout: ClusterLayout,
+): boolean {
+  if (omitsAside !== true || envelope.held) return false;
+
+  const { from, to } = envelope;
+  const isOnWayBack = accented.some((request) => request.from === to && request.to === from);
+  return isAside?.(envelope) === true || (isOnWayBack && getMessageLane(layout, from, to).length < MIN_LANE_FOR_REPLY);
 }
 
 /** The subject comes first, then requests, replies and heartbeats. */
@@ -191,14 +215,26 @@ function labelOneOfRound(message: PlacedMessage): PlacedMessage {
   return keepsLabel ? message : { ...message, look: toPlainMark(message.look) };
 }
 
-function dropCoveredLabels(messages: readonly PlacedMessage[]): PlacedMessage[] {
+/** At rest, a message does without its label where that would cover another message, a disc or an accented arrowhead. */
+function dropCoveredLabels(
+  messages: readonly PlacedMessage[],
+  { accented = [] }: MessageEmphasis,
+  { layout, spec }: ClusterDrawContext,
+): PlacedMessage[] {
+  // A small protocol's message is nothing without its name.
+  const discs = isSmallProtocol(spec) ? [] : getAreasOccupiedByHosts(layout).circles;
+  const arrowheads = isSmallProtocol(spec) ? [] : accented.map(({ from, to }) => getMessageLane(layout, from, to).end);
+
   const above: PlacedMessage[] = [];
   for (const message of messages) {
-    const words = expandBox(getGlyphBox(message), -4);
+    const words = expandBox(getGlyphBox(message), -2);
     // A label that repeats another also gives way to the messages below it.
     const isRepeated = above.some(({ look }) => look.label === message.look.label);
     const obstacles = isRepeated ? messages.filter((other) => other !== message && other.look.label === '') : [];
-    const overlaps = [...above, ...obstacles].some((other) => boxesOverlap(words, getGlyphBox(other)));
+    const overlaps =
+      [...above, ...obstacles].some((other) => boxesOverlap(words, getGlyphBox(other))) ||
+      discs.some((disc) => distanceToBox(disc, words) < disc.radius) ||
+      arrowheads.some((point) => distanceToBox(point, words) < ARROWHEAD_REACH);
     above.push(overlaps ? { ...message, look: withoutLabel(message.look) } : message);
   }
   return above;
@@ -281,10 +317,11 @@ export function getFractionOfLane(
   const cut = envelope.doomed
     ? cacheCut(envelope, [layout], () => findCutAhead(envelope, moment.timeline, layout))
     : null;
-  if (cut === null) return inset + progress * (1 - 2 * inset);
+  const departure = Math.max(inset, Math.min(MAX_INSET_SHARE, DEPARTURE_DISTANCE / lane.length));
+  if (cut === null) return departure + progress * (1 - inset - departure);
 
   // The engine drops the message after half its latency, and by then it has reached the cut.
-  const start = Math.min(inset, cut);
+  const start = Math.min(departure, cut);
   return start + Math.min(1, 2 * progress) * (cut - start);
 }
 

@@ -27,11 +27,12 @@ export function meaningProps(meaning: MarkRole | undefined): { readonly 'data-me
 function toCssColour(ink: ColourToken): string {
   if (ink === 'paper') return 'var(--surface-page)';
   if (ink === 'region') return 'var(--surface-region)';
-  const [, kind, term] = /^(term|on-term|edge|tint|wash)-(\d+)$/.exec(ink) ?? [];
+  const [, kind, term] = /^(term|on-term|edge|tint|pale|wash)-(\d+)$/.exec(ink) ?? [];
   if (kind === undefined) return `var(--${ink})`;
   const hue = Number(term) % 8;
-  if (kind !== 'tint' && kind !== 'wash') return `var(--${kind}-${hue})`;
-  return `color-mix(in srgb, var(--term-${hue}) var(--${kind}), var(--surface-page))`;
+  if (kind !== 'tint' && kind !== 'pale' && kind !== 'wash') return `var(--${kind}-${hue})`;
+  // A theme may give a mix a ground of its own.
+  return `color-mix(in srgb, var(--term-${hue}) var(--${kind}), var(--${kind}-ground, var(--surface-page)))`;
 }
 
 const PAGE_PAINT: SvgPaintResolver = { colour: toCssColour, patternPrefix: 'mark-', codeFont: 'var(--font-mono)' };

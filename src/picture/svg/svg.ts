@@ -127,20 +127,24 @@ export const TERM_COLOURS = [
   '#6a707b',
   '#e69f00',
   '#0072b2',
-  '#f0e442',
   '#009e73',
   '#cc79a7',
   '#d55e00',
   '#56b4e9',
+  '#f0e442',
 ] as const;
 
 /** The terms whose colours are dark enough to need white text. */
 const DARK_TERMS: readonly number[] = [0, 2];
 const EDGE_COLOURS = {
-  light: ['#6a707b', '#c17e00', '#0072b2', '#978e37', '#009e73', '#c46b9d', '#c44c00', '#2e93cf'],
-  dark: ['#777f8b', '#e69f00', '#1580c2', '#f0e442', '#009e73', '#cc79a7', '#d55e00', '#56b4e9'],
+  light: ['#6a707b', '#c17e00', '#0072b2', '#009e73', '#c46b9d', '#c44c00', '#2e93cf', '#978e37'],
+  dark: ['#777f8b', '#e69f00', '#1580c2', '#009e73', '#cc79a7', '#d55e00', '#56b4e9', '#f0e442'],
 } as const;
-const HUE_SHARES = { tint: { light: 0.32, dark: 0.26 }, wash: { light: 0.14, dark: 0.13 } } as const;
+/** The share of a term's hue in each of its paler colours, and the colour that it is mixed with. */
+const MIXES = {
+  light: { tint: [0.32, '#ffffff'], pale: [0.38, '#ffffff'], wash: [0.16, '#ffffff'] },
+  dark: { tint: [0.26, '#14181d'], pale: [0.12, '#2d343e'], wash: [0.06, '#20262e'] },
+} as const;
 
 /** Returns the value of a colour token as `#rrggbb`. */
 export function resolveColour(theme: FigureTheme, ink: ColourToken): string {
@@ -152,7 +156,10 @@ export function resolveColour(theme: FigureTheme, ink: ColourToken): string {
 
   const [kind] = ink.split('-');
   if (kind === 'edge') return EDGE_COLOURS[theme][term] ?? hue;
-  return kind === 'tint' || kind === 'wash' ? mixColours(hue, colours.paper, HUE_SHARES[kind][theme]) : hue;
+  if (kind !== 'tint' && kind !== 'pale' && kind !== 'wash') return hue;
+
+  const [share, ground] = MIXES[theme][kind];
+  return mixColours(hue, ground, share);
 }
 
 function mixColours(a: string, b: string, weight: number): string {

@@ -11,6 +11,9 @@ const MAX_SEARCHED_STEPS = 400;
 
 /** Lists the delivered messages that have decided a subject: its event's own, and those that were counted with it. */
 export function listDecidingMessages(timeline: Timeline, subject: Subject, step: number): ClusterEnvelope[] {
+  // What holds such an entry back is the replies that are missing, and not the last one that came.
+  if (subject.fact?.kind === 'tooFewCopies') return [];
+
   const steps =
     subject.fact?.kind === 'stores' ? listCopySteps(timeline, subject, step) : listCountedSteps(timeline, subject);
   return steps.flatMap((each) => listDelivered(timeline, each));

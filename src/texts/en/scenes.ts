@@ -39,7 +39,7 @@ export const narration = {
     idle: (leader: string, term: number) => `${leader} is the leader of term ${term} and sends heartbeats.`,
     copies: (leader: string, what: string) => `The leader, ${leader}, copies ${what} with AppendEntries.`,
     entries: (count: number) => `${count} entries`,
-    timers: 'The grey arcs show how long each server waits for a leader.',
+    timers: 'The coloured arcs show how long each server waits for a leader.',
     nobodyKnows: (entry: string) => `No running server knows that ${entry} is committed.`,
     cannotKnow: (leader: string, entry: string) =>
       `${leader} cannot know yet that ${entry} is committed: it needs an entry from its own term.`,

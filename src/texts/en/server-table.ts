@@ -34,19 +34,16 @@ export const table = {
   /** Stands for the commitIndex of a crashed server. */
   forgotten: 'forgotten',
   /** These follow a count that leaves out some copies, because their servers are not voters. */
-  configurationOf: (server: string) => `${server}’s config`,
+  besides: (server: string) => `besides ${server}`,
+  votersOnly: 'voters only',
   configurationAtCommit: 'voters then',
   olderTerm: 'older term',
   /** The accessible name of a count. */
   stored: (index: number, term: number, count: string, isCommitted: boolean) =>
     `Entry ${index} from term ${term} is stored by ${count}${isCommitted ? ', committed' : ''}`,
-  key: {
-    tinted: 'this server knows that the entry is committed',
-    lock: 'committed: it can never be lost',
-    lockNotKnown: 'committed, even if a server does not know it',
-    /** Used when the run is not correct Raft, so that a committed entry can be lost. */
-    lockWithoutGuarantee: 'committed',
-  },
+  lockNotKnown: 'committed, even if no server knows it',
+  /** Stands on an entry whose command was not run. */
+  skipped: 'skipped',
   menu: 'Columns',
   automatic: 'Choose automatically',
   fold: 'Hide the table',

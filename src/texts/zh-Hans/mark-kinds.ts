@@ -36,7 +36,7 @@ export const markKinds = {
   timer: {
     name: '选举定时器',
     title: '{server} 的选举定时器',
-    sentence: '弧线是剩余的时间。投票者的定时器到期后，它会争取成为领导者。',
+    sentence: '轮廓上颜色鲜明的部分是剩余的时间。投票者的定时器到期后，它会争取成为领导者。',
   },
   frozenTimer: { name: '暂停的定时器', title: '{server} 的选举定时器已暂停', sentence: '定时器在恢复之前不会到期。' },
   votes: {
@@ -124,11 +124,6 @@ export const markKinds = {
     sentence: '被划掉或被新条目遮住：{server} 曾有这个条目，现在它已不在那份日志中。',
   },
   configurationEntry: { name: '配置条目', sentence: '圆角的条目变更集群的成员。' },
-  emptyCell: {
-    name: '没有条目',
-    title: '{server} 在索引 {index} 处没有条目',
-    sentence: '{server} 的日志在这个索引之前就结束了。',
-  },
   foldedEntries: { name: '折叠的条目', sentence: '没有空间显示这些条目。灰色的部分是快照。' },
   snapshot: { name: '快照', title: '到索引 {index} 为止的快照', sentence: '保存下来的状态机副本取代了这些条目。' },
   commitBar: {
@@ -213,27 +208,27 @@ export const markKinds = {
   countedSeat: {
     name: tallies.seats.counted,
     title: '{server} 已计入（{value}）',
-    sentence: '实心：{server} 计入多数派。',
+    sentence: '实心圆里的对勾：{server} 计入多数派。',
   },
   uncountedSeat: {
     name: tallies.seats.uncounted,
     title: '{server} 未计入（{value}）',
-    sentence: '浅色：{server} 已同意，但未被计入，例如因为应答迟到或丢失。',
+    sentence: '虚线圆里的对勾：{server} 已同意，但未被计入，例如因为应答迟到或丢失。',
   },
   uncountedCopy: {
     name: '已存储，但未计入',
     title: '{server} 未计入（{value}）',
-    sentence: '浅色：{server} 已有该条目，但未被计入，例如因为应答迟到或丢失。',
+    sentence: '虚线圆里的对勾：{server} 已有该条目，但未被计入，例如因为应答迟到或丢失。',
   },
   openSeat: {
     name: tallies.seats.open,
     title: '{server} 未计入（{value}）',
-    sentence: '空心：还没有计入 {server} 的应答。',
+    sentence: '小点：还没有计入 {server} 的应答。',
   },
   missingCopy: {
     name: '没有副本',
     title: '{server} 未计入（{value}）',
-    sentence: '空心：{server} 没有可以在此计入的条目副本。',
+    sentence: '小点：{server} 没有可以在此计入的条目副本。',
   },
   refusedSeat: {
     name: tallies.seats.refused,
@@ -255,7 +250,6 @@ export const markKinds = {
     title: '{server} 是投票者（{value}）',
     sentence: '问题尚未回答时，计数是隐藏的。',
   },
-  decidingSeat: { name: '决定性的一票', sentence: '外圈标出凑成多数派的那个应答。' },
   tie: {
     name: '共同的服务器',
     title: '两次计数都依赖 {server}',
@@ -418,9 +412,12 @@ export const markKinds = {
   fileParts: { name: '文件的块', sentence: '{server} 已有实心的块。下方的名字表示是谁发来的。' },
   promisesTally: { name: '承诺的计票', sentence: '{server} 得到多数派的承诺后，才能提议一个值。' },
   acceptancesTally: { name: '接受的计票', sentence: '多数派在同一次尝试中接受了一个值，这个值就被选定。' },
-  pendingPromise: { name: '已承诺，但未计入', sentence: '浅色：{server} 已作出承诺，但回复还没有到达提议者。' },
+  pendingPromise: {
+    name: '已承诺，但未计入',
+    sentence: '虚线圆里的对勾：{server} 已作出承诺，但回复还没有到达提议者。',
+  },
   outbidSeat: { name: '尝试被拒绝', sentence: '叉号：{server} 已经为编号更高的尝试作出了承诺。' },
-  silentSeat: { name: '没有回复', sentence: '空心：{server} 还没有回应这个请求。' },
+  silentSeat: { name: '没有回复', sentence: '小点：{server} 还没有回应这个请求。' },
   reportedValue: {
     name: '报告的值',
     sentence: '两次计票都包含 {server}。它必须在承诺中报告自己接受过的值，提议者采用编号最高的尝试的值。',

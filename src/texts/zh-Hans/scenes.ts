@@ -32,7 +32,7 @@ export const narration: Texts['narration'] = {
     idle: (leader, term) => `${leader} 是任期 ${term} 的领导者，正在向其他服务器发送心跳。`,
     copies: (leader, what) => `${leader} 是领导者，正在用 AppendEntries 复制 ${what}。`,
     entries: (count) => `${count} 个条目`,
-    timers: '灰色弧线显示每台服务器还会等多久。',
+    timers: '彩色弧线显示每台服务器还会等多久。',
     nobodyKnows: (entry) => `运行中的服务器都不知道 ${entry} 已提交。`,
     cannotKnow: (leader, entry) => `${leader} 还无法知道 ${entry} 已提交：它需要一个自己任期的条目。`,
     needsOwnEntry: (leader, entry) => `${leader} 只能把 ${entry} 和自己任期的条目一起提交。`,

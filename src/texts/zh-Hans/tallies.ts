@@ -32,7 +32,7 @@ export const tallies = {
   afterRestart: '假定 {names} 已重启',
   succeeded: { votes: '已当选', preVotes: '已足够', copies: '已提交', confirmations: '已确认' },
   results: {
-    shortBy: '还差 {missing}',
+    needs: '需要 {needed}',
     enough: '已足够',
     tooFew: '不够',
     failed: '未当选',

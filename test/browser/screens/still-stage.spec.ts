@@ -39,7 +39,7 @@ const STAGES = [
 
 interface Moment {
   readonly headline: string;
-  /** What may move things: the members, their order around a partition, and a stop's view or figure. */
+  /** What may move things: the members, a partition, and a stop's view or figure. */
   readonly causes: string;
   readonly hasQuestion: boolean;
   readonly places: Readonly<Record<string, readonly number[]>>;
@@ -77,6 +77,7 @@ async function observe(): Promise<Moment> {
       shown,
       document.querySelector('.region-figure') !== null,
       servers.map(({ dataset }) => dataset['server']),
+      [...document.querySelectorAll('.row-rules [stroke-dasharray]')].map((line) => line.getAttribute('d')),
     ].join(),
     hasQuestion,
     places,

@@ -198,12 +198,12 @@ test('homework in Ctrl K opens an exercise to change', async ({ page }) => {
 
 test('a link carries the chosen columns', async ({ page, context }) => {
   await openScenePage(page, '#/run?servers=3&at=400ms');
-  await page.locator('.columns-button').click();
+  await page.locator('.foot-end .legend-button').click();
   await page.getByRole('checkbox', { name: 'lastApplied' }).check();
   await expect(page).toHaveURL(/show=/);
 
   const recipient = await context.newPage();
   await recipient.goto(page.url());
-  await recipient.locator('.columns-button').click();
+  await recipient.locator('.foot-end .legend-button').click();
   await expect(recipient.getByRole('checkbox', { name: 'lastApplied' })).toBeChecked();
 });

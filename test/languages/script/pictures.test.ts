@@ -78,7 +78,7 @@ function countLocks(marks: readonly FigureMark[]): number {
 
 it.each([290, 330, 360, 420])('gives each stretch of committed entries its lock, in a table of %i px', (width) => {
   const { context, world } = play('A: 1 1 2 2 2 2\nB: 1 1 2 2 2\nC: 1 1 2 2 2 2 2\nD: 1\nE: 1 1 1 1 1 1 1 1');
-  const drawing = drawLogs({ ...context, world, isWhole: true, omitsKey: true }, { width, height: 200 });
+  const drawing = drawLogs({ ...context, world, isWhole: true }, { width, height: 200 });
   expect(drawing.counts.filter(({ isLocked }) => isLocked)).toHaveLength(5);
   // Index 1 has five copies, index 2 has four, and indexes 3 to 5 have three.
   expect(countLocks(flattenLogsDrawing(drawing))).toBe(3);

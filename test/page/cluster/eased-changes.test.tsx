@@ -72,7 +72,24 @@ it('eases an append and a commit, and takes the entry away again on the way back
   seekToFirstEvent('EntriesAppended');
   seekStep(timeline().commitments.between(0, Infinity)[0]?.step ?? 0);
   expect(listEased('.committed .entry-fill')).toHaveLength(1);
-  expect(listEased('[data-pointer]')).toHaveLength(1);
+
+  // A bar that slid would cross the entry's text.
+  const bars = [...running].filter(({ element }) => element.matches('[data-pointer]'));
+  expect(bars.map(({ keyframes }) => Object.keys(keyframes as object))).toEqual([['opacity']]);
+});
+
+it('glides the rows to their sides of a partition', () => {
+  render(<LogsView />);
+  setReducedMotion(false);
+  applyActions({
+    do: 'partition',
+    groups: [
+      [1, 4],
+      [2, 3, 5],
+    ],
+  });
+  const moved = listEased('.row-label').map((row) => row.getAttribute('data-row'));
+  expect(moved.sort()).toEqual(['2', '3', '4', '5']);
 });
 
 it('ends the easing of cells when a question opens', async () => {

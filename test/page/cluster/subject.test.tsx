@@ -136,12 +136,12 @@ it('shows the last commands of a long log, with one lock for them all', () => {
   expect(read('.stored-count .lock')).toHaveLength(1);
 });
 
-it('has no key for marks that are not there, and no second line that repeats the first', () => {
+it('explains a lock only below dashed entries, and has no second line that repeats the first', () => {
   openDefaultRun({ actions: [submit(200, 'set n 1')] });
   seekToMs(218);
   expect(read('.table-key')).toEqual([]);
   seekToMs(230);
-  expect(read('.table-key')).toEqual([en.table.key.lockNotKnown]);
+  expect(read('.table-key')).toEqual([en.table.lockNotKnown]);
   expect(read('.headline-below')).toEqual([]);
 });
 
@@ -173,12 +173,12 @@ it('shows the command that has been overwritten', () => {
   expect(read('.replaced-entry').join()).toContain('c=8');
 });
 
-it('lets what a winner sends recede, unless the stop names it', async () => {
+it('leaves out what a winner sends, unless the stop names it', async () => {
   const countProminent = (): number => read('.message > .glyph[opacity="1"]').length;
   await act(() => openSceneAt('split-vote-of-four'));
   act(() => seekToStop(5));
-  await expect.poll(() => read('.message').length).toBeGreaterThan(0);
-  expect(countProminent()).toBe(0);
+  await expect.poll(() => read('.road-arrived').length).toBeGreaterThan(0);
+  await expect.poll(() => read('.message')).toEqual([]);
 
   await act(() => openSceneAt('first-election'));
   act(() => seekToStop(2));

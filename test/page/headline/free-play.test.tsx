@@ -73,10 +73,12 @@ it('keeps the last fact through the heartbeats after it, and names an event only
   expect(read('main')).toMatch(startingWith(patternOf(en.story.headlines.overwritten, { removed: 'x=8' })));
 });
 
-it('leaves a replaced entry in the table, struck out, while the page rests at its row', () => {
+it('names a replaced entry below the table while the page rests at its row', () => {
   openDefaultRun(TWO_LEADERS, 900);
   render(<LogsView />);
-  expect([...document.querySelectorAll('.replaced-entry')].map(({ textContent }) => textContent)).toEqual(['1x=8']);
+  expect([...document.querySelectorAll('.replaced-entry')].map(({ textContent }) => textContent)).toEqual([
+    '1x=8was replaced on S1',
+  ]);
   act(() => app().play());
   expect(document.querySelector('.replaced-entry')).toBeNull();
   act(() => app().pause());

@@ -11,7 +11,7 @@ import { app, applyActions, openDefaultRun, seekToMs, world } from '../page.tsx'
 const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' }] as const;
 const looks = () =>
   [...document.querySelectorAll<HTMLElement>('.mention')].map(
-    (mention) => `${mention.textContent} ${mention.dataset['look']}`,
+    (mention) => `${mention.textContent} ${mention.dataset['look'] ?? 'server'}`,
   );
 
 it('draws servers and entries as they are at the cursor, and leaves the words as they were', () => {
@@ -19,7 +19,7 @@ it('draws servers and entries as they are at the cursor, and leaves the words as
   openDefaultRun({ actions }, 215);
   const { container } = render(<Sentence>{text}</Sentence>);
   expect(container.textContent).toBe(text);
-  expect(looks()).toEqual(['S1 leader', 'x=7 uncommitted', 'S2 follower', 'x=7 uncommitted']);
+  expect(looks()).toEqual(['S1 server', 'x=7 uncommitted', 'S2 server', 'x=7 uncommitted']);
   seekToMs(300);
   expect(looks()).toContain('x=7 committed');
 });
@@ -27,13 +27,13 @@ it('draws servers and entries as they are at the cursor, and leaves the words as
 it('finds names in Chinese, which has no spaces around them', () => {
   openDefaultRun({ actions }, 215);
   render(<Sentence>服务器S1复制x=7。</Sentence>);
-  expect(looks()).toEqual(['S1 leader', 'x=7 uncommitted']);
+  expect(looks()).toEqual(['S1 server', 'x=7 uncommitted']);
 });
 
 it('leaves the members of a configuration plain', () => {
   openDefaultRun({ actions }, 215);
   render(<Sentence>{'S1 appends the joint configuration {S1, S2} | {S1, S2, S3} for S3.'}</Sentence>);
-  expect(looks()).toEqual(['S1 leader', 'S3 follower']);
+  expect(looks()).toEqual(['S1 server', 'S3 server']);
 });
 
 it.each([

@@ -261,8 +261,11 @@ describe('an ordinary stop of a scene with questions', () => {
   });
 
   it.each(['phone', 'sideways', 'laptop'] as const)('folds the actions for a reader: %s', (screen) => {
-    expect(layOut(screen, { scene: { needs } }).foldsActions).toBe(true);
-    for (const given of [{ areActionsUnfolded: true }, DEBUGGER, PRESENTED, withoutQuestions])
+    for (const given of [{}, PRESENTED, withoutQuestions])
+      expect(layOut(screen, { scene: { needs }, ...given }).foldsActions).toBe(true);
+
+    const recording = { scene: { needs, features: { side: 'editor' } } } as const;
+    for (const given of [{ areActionsUnfolded: true }, DEBUGGER, recording])
       expect(layOut(screen, { scene: { needs }, ...given }).foldsActions).toBe(false);
   });
 });

@@ -81,7 +81,7 @@ it('draws no cells and no client for an election, and the client once it acts', 
 
 it('shows in a small ring whose members differ from the leader’s, without saying what is committed', async () => {
   await showStop('old-and-new', 3);
-  expect(listTexts('.membership-badge')).toEqual(['old+new123|145', '123', '123']);
+  expect(listTexts('.membership-badge')).toEqual(['old+new1,2,3|1,4,5', '1,2,3', '1,2,3']);
 
   // A committed badge would be tinted and have no outline, and an uncommitted one would be dashed.
   const badge = document.querySelector('.configuration');

@@ -1,7 +1,9 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
+import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { runToFirstLogDivergence } from '#page/commands/log-divergence.ts';
+import Legend from '#page/legend/legend.tsx';
 import { LogsView } from '#page/logs/logs-view.tsx';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -56,6 +58,7 @@ it('has a row per server with its numbers, and a cell per entry with its state',
 
 it('shows the columns that the viewer asks for, and the leader’s matchIndex and nextIndex', () => {
   const { container } = render(<LogsView />);
+  render(<Legend />);
   const listValues = (column: string) =>
     [...container.querySelectorAll(`.column-${column}`)].map((cell) => cell.textContent);
   expect([listValues('term'), listValues('lastApplied')]).toEqual([['3', '3', '3'], []]);
@@ -68,6 +71,31 @@ it('shows the columns that the viewer asks for, and the leader’s matchIndex an
     ['', '2', '1'],
   ]);
   expect(screen.getByText(en.table.progressOf('S1'))).toBeInTheDocument();
+});
+
+it('has columns for role and term only while no ring shows them', () => {
+  const countCells = () => document.querySelectorAll('.column-role, .column-term').length;
+  render(<LogsView />);
+  expect(countCells()).toBe(6);
+
+  const ring = render(<ClusterView />);
+  expect(countCells()).toBe(0);
+  expect(document.querySelectorAll('[data-row="1"] .leader-badge')).toHaveLength(1);
+
+  ring.unmount();
+  expect(countCells()).toBe(6);
+});
+
+it('follows the rows in the order of a partition’s sides with the arrow keys', async () => {
+  render(<LogsView />);
+  applyActions({ do: 'partition', groups: [[1, 3], [2]] });
+  act(() =>
+    within(row('S1'))
+      .getByRole('gridcell', { name: cellAt(1) })
+      .focus(),
+  );
+  await userEvent.keyboard('{ArrowDown}');
+  expect(within(row('S3')).getByRole('gridcell', { name: cellAt(1) })).toHaveFocus();
 });
 
 it('shows removed entries as ghosts only at their event, with the comparison that removed them', () => {
@@ -118,6 +146,7 @@ it('renders one screenful of a log of ten thousand entries, starting at its end'
 });
 
 it('selects a server by its name, which tells its vote, and opens its small menu', async () => {
+  appStore.setState({ columns: { votedFor: true } });
   render(<LogsView />);
   const name = `${en.cluster.server('S2', en.common.roles.follower, 3, '')}, votedFor none`;
   await userEvent.click(screen.getByRole('button', { name }));
@@ -159,7 +188,8 @@ it('hides what is committed while a question is open', async () => {
   expect(container.innerHTML).toMatch(/dasharray.*class="lock".*commit-bar/);
   goToNextStop(2);
   expect(screen.getAllByRole('gridcell', { name: en.logs.entry(2, 1, 'x=8', en.logs.states.neutral) })).toHaveLength(2);
-  expect(container.innerHTML).not.toMatch(/\bcommit(ted|-bar| \d)|dasharray|"lock"|stored by/);
+  expect(container.innerHTML).not.toMatch(/\bcommit(ted|-bar| \d)|"lock"|stored by/);
+  expect(container.querySelector('.log-cell [stroke-dasharray]')).toBeNull();
   for (const cell of container.querySelectorAll('.column-commitIndex, .column-state'))
     expect(cell).toHaveTextContent('?');
 });

@@ -104,8 +104,8 @@ describe('servers', () => {
   it('leave a joint configuration to the leader once all have it', () => {
     const change = { at: 400, do: 'removeServer', server: 'leader', remove: 'S2' } as const;
     const scenario: Scenario = { ...defaultScenario, raft: { membership: 'joint' }, actions: [change] };
-    const joint = ['old+new', '12345|1345'];
-    expect(readAt(scenario, 401, 'membership-badge')).toEqual([...joint, '12345', '12345', '12345', '12345']);
+    const joint = ['old+new', '1,2,3,4,5|1,3,4,5'];
+    expect(readAt(scenario, 401, 'membership-badge')).toEqual([...joint, ...Array<string>(4).fill('1,2,3,4,5')]);
     expect(readAt(scenario, 417, 'membership-badge')).toEqual(joint);
   });
 

@@ -69,7 +69,10 @@ it('labels every message in a large ring, and only the subject in a small one', 
 it('shows the configurations that differ from the leader’s in a small ring', () => {
   const change = { at: 400, do: 'removeServer', server: 'leader', remove: 'S2' } as const;
   const { notes } = draw({ ...defaultScenario, raft: { membership: 'joint' }, actions: [change] }, 401, SMALL);
-  expect(notes.filter((note) => /^\d/.test(note))).toEqual(['12345|1345', '12345', '12345', '12345', '12345']);
+  expect(notes.filter((note) => /^\d/.test(note))).toEqual([
+    '1,2,3,4,5|1,3,4,5',
+    ...Array<string>(4).fill('1,2,3,4,5'),
+  ]);
 });
 
 it.each([SMALL, { width: 344, height: 220 }, LARGE])('says that a result is unknown at $width x $height', (size) => {

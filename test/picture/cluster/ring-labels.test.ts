@@ -61,12 +61,12 @@ it('writes what a client waits for in at most two lines', async () => {
 });
 
 it('names a candidate whose disc is too small for the word', () => {
-  const marks = drawRing(afterScript('servers: 5', 'S1 times out'), { width: 320, height: 220 });
+  const marks = drawRing(afterScript('servers: 5', 'S1 times out'), { width: 300, height: 190 });
   expect(readTexts(select(marks, /role-word/))).toEqual(['candidate']);
 });
 
 it('keeps “leader” out of the last line, which borders on the table’s headings', () => {
-  const size = { width: 340, height: 240 };
+  const size = { width: 320, height: 205 };
   const input = afterScript('servers: 5', 'S1 wins', 'S1 is isolated', 'S2 crashes', 'S3 wins');
   const words = select(drawRing(input, size), /role-word/).filter((mark) => mark.kind === 'group');
 

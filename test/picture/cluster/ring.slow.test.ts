@@ -56,7 +56,7 @@ it('puts the first server at the top and the others clockwise', () => {
 });
 
 it.each([
-  ['beside the logs', 740, 500, 5, 115],
+  ['beside the logs, where the page enlarges it 1.25 times', 592, 400, 5, 115 / 1.25],
   ['with all panels', 580, 520, 9, 90],
   ['on a phone', 374, 340, 5, 80],
   ['on a phone', 374, 340, 9, 60],

@@ -36,11 +36,16 @@ it('never cuts a no-op down to “no…”', () => {
 
 it.each([false, true])('gives every look a tab and an edge in its term’s colour (receding: %s)', (isDimmed) => {
   const draw = (look: EntryLook) => drawEntryCell({ width: 50, height: 30, term: 3, command: '', look, isDimmed });
-  const tab = { fill: isDimmed ? 'tint-3' : 'term-3' };
-  const number = { text: '3', ink: isDimmed ? 'text' : 'on-term-3' };
+  const content = [{ fill: isDimmed ? 'pale-3' : 'term-3' }, { text: '3', ink: isDimmed ? 'text' : 'on-term-3' }];
+  const getMarks = (fill: string, edge: object) =>
+    isDimmed ? [{ fill }, ...content, edge] : [{ fill }, edge, ...content];
 
-  expect(draw('committed')).toMatchObject([{ fill: isDimmed ? 'wash-3' : 'tint-3' }, { fill: 'edge-3' }, tab, number]);
-  expect(draw('uncommitted')).toMatchObject([{ fill: 'paper' }, { stroke: 'edge-3', dash: [4, 3] }, tab, number]);
-  expect(draw('neutral')).toMatchObject([{ fill: 'paper' }, { stroke: 'edge-3' }, tab, number]);
-  expect(draw('neutral')[1]).not.toHaveProperty('dash');
+  expect(draw('uncommitted')).toMatchObject(getMarks('paper', { stroke: 'edge-3', dash: [4, 3] }));
+  for (const [look, fill] of [
+    ['committed', 'wash-3'],
+    ['neutral', 'paper'],
+  ] as const) {
+    expect(draw(look)).toMatchObject(getMarks(fill, { stroke: 'edge-3' }));
+    expect(draw(look).filter((mark) => 'dash' in mark)).toEqual([]);
+  }
 });

@@ -41,7 +41,7 @@ const listTexts = (marks: readonly FigureMark[]): string[] =>
   flatten(marks).flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
 
 /** Whose configuration counts is tested in answer-marks.test.ts. */
-const SCOPE = /, (S\d’s config|voters then)/;
+const SCOPE = /, (besides S\d|voters only|voters then)/;
 
 /** Reads the counts from the marks, as a viewer does: the columns above their line, their colour, their text and the lock. */
 function readCounts({ marks, grid }: LogsDrawing) {
@@ -152,15 +152,16 @@ function expectRowsToMatch({ rows, pointers, grid }: LogsDrawing, world: World, 
       const marks = drawLogCell(cell);
       const isDashed = marks.some((mark) => mark.kind === 'rect' && mark.dash !== undefined);
       expectCellTexts(listTexts(marks), raft.log, cell.index, `${where}, S${address}`);
+      if (marks.length === 0) return 'nothing';
       if (marks[0]?.className === 'entry-unwritten') return 'unwritten';
       return [marks[0]?.kind === 'rect' && marks[0].fill, isDashed].join();
     });
     const expected = [];
     for (let index = Math.max(grid.first, raft.log.baseIndex + 1); index <= grid.last; index++) {
       const term = raft.log.termAt(index) ?? null;
-      const look = index <= raft.commitIndex ? `tint-${term},false` : 'paper,true';
+      const look = index <= raft.commitIndex ? `wash-${term},false` : 'paper,true';
       const disk = world.hosts[row]?.disk?.log ?? raft.log;
-      if (term === null) expected.push('region,false');
+      if (term === null) expected.push('nothing');
       else expected.push(index <= disk.baseIndex || disk.termAt(index) === term ? look : 'unwritten');
     }
     const barX = pointers.find(({ key }) => key === `commit ${address}`)?.x;
@@ -328,7 +329,7 @@ it('narrows cells that have no commands before it folds any, as for the logs to 
 
 it.each([330, 380, 440, 520])('draws each lock below its own entry in a table of %i px', async (width) => {
   const { timeline } = await simulateSceneToLastStop('best-leader');
-  const { marks } = drawAt(timeline, 0, { isWhole: true, isCommitFinal: true }, { width, height: 220 });
+  const { marks } = drawAt(timeline, 0, { isWhole: true }, { width, height: 220 });
   const offsets = flatten(marks).flatMap((mark) => {
     const [bar, lock] = mark.kind === 'group' && mark.className === 'stored-count' ? mark.marks : [];
     return bar?.kind === 'rect' && lock?.kind === 'group' ? (lock.x - bar.x) / bar.width : [];
@@ -360,20 +361,6 @@ it('counts an entry that only the older of two leaders has', () => {
   expect(readCounts(drawing)).toEqual([{ index: 1, term: 1, label: '2 of 5', hasLock: false }]);
 });
 
-it('gives the key the colour of a committed cell while no server knows that a newer entry is committed', () => {
-  const actions = [
-    { at: 300, do: 'submit', client: 'C1', command: 'set x 1' },
-    { at: 400, do: 'crash', server: 'S1' },
-    { at: 800, do: 'submit', client: 'C1', command: 'set y 2', server: 'leader' },
-  ] as const;
-  const timeline = runTimeline({ ...defaultScenario, actions }, { atUs: 1_000_000 });
-  const drawings = Array.from({ length: timeline.steps }, (_, step) => drawAt(timeline, step));
-  const justCommitted = drawings.find((drawing) => readCounts(drawing)[1]?.hasLock);
-
-  const key = flatten(justCommitted?.marks ?? []).find(({ className }) => className === 'table-key');
-  expect(key).toHaveProperty('marks.0.marks.0.fill', 'tint-1');
-});
-
 it('shows a snapshot and a commit bar that lie among the collapsed entries', () => {
   const writes = Array.from(
     { length: 30 },
@@ -387,7 +374,8 @@ it('shows a snapshot and a commit bar that lie among the collapsed entries', () 
   const timeline = runTimeline({ ...defaultScenario, actions }, { atUs: 1_000_000 });
   const { grid, marks, pointers } = drawAt(timeline, timeline.steps, {}, { width: 360, height: 250 });
   expect(grid.first).toBeGreaterThan(10);
-  expect(pointers).toHaveLength(5);
+  // S2 has crashed, and a commitIndex of 0 has no bar.
+  expect(pointers).toHaveLength(4);
   expect(flatten(marks)).toContainEqual(expect.objectContaining({ fill: 'wash-0' }));
 });
 
@@ -402,10 +390,10 @@ it('exports the entries that have just been overwritten, struck out', async () =
 });
 
 it.each([
-  [70, ['2', 'x=2', '3', 'x=3']],
-  [52, ['2', 'x=2', '3', 'x=3']],
-  [30, ['2', '3', 'x=3']],
-  [18, ['2', '3']],
+  [84, ['x=2', '3', 'x=3']],
+  [70, ['2', '3', 'x=3']],
+  [52, ['3', 'x=3']],
+  [18, ['3']],
 ])('shows as much of an overwritten entry as the new one leaves of a cell of %i px', (width, texts) => {
   const cell = { width, height: 36, term: 3, command: 'x=3', look: 'uncommitted' } as const;
   expect(listTexts(drawLogCell({ server: 1, index: 1, ...cell, replacedTerm: 2, replacedCommand: 'x=2' }))).toEqual(

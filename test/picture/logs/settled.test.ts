@@ -21,7 +21,7 @@ it('a settled term recedes, but not the settled part of a term', () => {
 
 it('an export has the same pale entries', () => {
   const tabs = flatten(FIGURE_BUILDERS.logs(TWO_TERMS).marks).filter(({ className }) => className === 'entry-tab');
-  expect(tabs.slice(0, 3)).toMatchObject([{ fill: 'tint-1' }, { fill: 'tint-1' }, { fill: 'term-2' }]);
+  expect(tabs.slice(0, 3)).toMatchObject([{ fill: 'pale-1' }, { fill: 'pale-1' }, { fill: 'term-2' }]);
 });
 
 it('a term stays while a crashed member lacks one of its entries', () => {

@@ -27,7 +27,7 @@ export function drawTablePanel(input: FigureInput, options: Partial<LogViewOptio
   const world = timeline.worldAt(step);
   const size = { width: PANEL_WIDTH, height: 100 + 30 * timeline.spec.servers };
   const columns = { role: false, term: false, votedFor: false, state: false, ...options.columns };
-  const drawing = drawLogs({ ...input, world, isWhole: true, omitsKey: true, ...options, columns }, size);
+  const drawing = drawLogs({ ...input, world, isWhole: true, ...options, columns }, size);
   return { title: texts.logs.grid, ...size, marks: flattenLogsDrawing(drawing) };
 }
 

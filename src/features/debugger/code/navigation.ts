@@ -38,12 +38,21 @@ export function scrollToEvent(view: HTMLElement): void {
   const keyTop = keyRow === undefined ? 0 : getOffset(view, keyRow);
   const neededTop = keyTop + (keyRow?.clientHeight ?? 0) + spaceBelow - view.clientHeight;
   view.scrollTop = Math.max(getOffset(view, path), Math.min(neededTop, keyTop - HANDLER_NAME_PX));
+  if (getOffset(view, path) < view.scrollTop - 1) scrollPastCutLine(view, path, keyTop);
   pinHandlerName(view);
 
   if (document.activeElement === view) {
     const row = path.querySelector('[data-key]') ?? path;
     row.querySelector<HTMLElement>('.code-text')?.focus({ preventScroll: true });
   }
+}
+
+/** Scrolls on until the handler's name hides whole lines, but no further than the key row. */
+function scrollPastCutLine(view: HTMLElement, path: Element, keyTop: number): void {
+  const nameHeight = path.querySelector('.code-path-name')?.clientHeight ?? HANDLER_NAME_PX;
+  const tops = [...path.querySelectorAll('.code-line')].map((line) => getOffset(view, line));
+  const nextTop = tops.find((top) => top >= view.scrollTop + nameHeight - 1) ?? keyTop;
+  view.scrollTop = Math.min(nextTop, keyTop) - nameHeight;
 }
 
 /** Shows the handler's name as soon as its first line begins to scroll away, however many rows that line has. */

@@ -51,7 +51,7 @@ export function buildHarmFigure(subject: FigureInput, maxWidth: number): Figure 
     sessions: isAboutData && timeline.spec.raft.sessions === 'sessions',
   };
   const width = Math.min(maxWidth, MAX_TABLE_WIDTH);
-  const options = { ...subject, world, fullestWorld: world, tallies, history, columns, isWhole: true, omitsKey: true };
+  const options = { ...subject, world, fullestWorld: world, tallies, history, columns, isWhole: true };
   const table = drawLogs(
     { ...options, comparison: findIgnoredComparison(shown, servers, subject) },
     { width, height: Infinity },

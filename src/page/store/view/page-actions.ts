@@ -63,6 +63,10 @@ export function resizeViewport(viewport: Viewport): void {
   appStore.setState({ viewport });
 }
 
+export function setDiscLines(discLines: ViewState['discLines']): void {
+  appStore.setState({ discLines });
+}
+
 export function rememberClickedCard(position: ViewState['clickedCard']): void {
   appStore.setState({ clickedCard: position });
 }

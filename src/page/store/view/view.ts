@@ -53,13 +53,15 @@ export interface ViewState {
   /** The columns of the server table that the user has switched on or off. They override those of every scene. */
   readonly columns: ColumnChoices;
   readonly viewport: Viewport;
+  /** The lines of text in the ring's discs, which follow from its measured size. Null while no ring is drawn. */
+  readonly discLines: number | null;
   /** True until the run of the page's link is open. The store holds the default run meanwhile, which must not show. */
   readonly isOpeningLink: boolean;
   readonly dialog: DialogRequest | null;
   readonly menu: MenuRequest | null;
   readonly isLegendOpen: boolean;
   readonly isCodeEditorOpen: boolean;
-  /** In a scene with questions, the action bar is folded until the user asks for it. */
+  /** In a scene, the action bar is folded until the user asks for it. */
   readonly areActionsUnfolded: boolean;
   /** Counts the jumps along links in the run. Each gets a history entry, so that Back returns. */
   readonly jumpCount: number;
@@ -128,6 +130,7 @@ const VIEW_FIELDS = {
   dialog: { home: 'nowhere', initial: null },
   menu: { home: 'nowhere', initial: null },
   isCodeEditorOpen: { home: 'nowhere', initial: false },
+  discLines: { home: 'nowhere', initial: null },
   isLegendOpen: { home: 'nowhere', initial: false },
   areActionsUnfolded: { home: 'nowhere', initial: false },
   jumpCount: { home: 'nowhere', initial: 0 },
