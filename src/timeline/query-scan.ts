@@ -19,13 +19,13 @@ const NO_VIOLATIONS: readonly InvariantName[] = [];
 const NO_EVENTS: readonly TraceEvent[] = [];
 
 /** Returns false to end the replay. `events` is empty for a query about the state. */
-type ScopeVisitor = (scope: QueryScope, events: readonly TraceEvent[]) => boolean | undefined;
+type ScopeVisitor = (scope: QueryScope, events: readonly TraceEvent[]) => void;
 
 type QueryNeeds = Pick<Query, 'usesEvents' | 'usesChanges' | 'usesEveryStep' | 'narrowed'>;
 
 /**
- * Visits the steps from `from` to `to` until `visitor` returns false. Skips a step if the query's value cannot have
- * changed: no host changed, and the query depends on nothing else.
+ * Visits the steps from `from` to `to`. Skips a step if the query's value cannot have changed: no host changed, and the
+ * query depends on nothing else.
  */
 function visitScopes(timeline: Timeline, query: QueryNeeds, from: number, to: number, visitor: ScopeVisitor): void {
   const { usesEvents, usesChanges, usesEveryStep } = query;
@@ -34,17 +34,17 @@ function visitScopes(timeline: Timeline, query: QueryNeeds, from: number, to: nu
   // Step 0 is the initial state, which no replay passes through.
   if (from <= 0) {
     const startEvents = usesEvents ? timeline.eventsOf(0) : NO_EVENTS;
-    if (visitor(getQueryScopeAt(timeline, 0), startEvents) === false) return;
+    visitor(getQueryScopeAt(timeline, 0), startEvents);
   }
 
-  const visit = (run: ClusterRun): boolean | undefined => {
+  const visit = (run: ClusterRun): undefined => {
     const { record, step, nowUs, hosts, events } = run;
     const changesNothing = record.before === record.after && record.kind !== StepKind.action;
-    if (changesNothing && !usesEvents && !usesEveryStep) return undefined;
-    if (usesEvents && !mayMatch(step)) return undefined;
+    if (changesNothing && !usesEvents && !usesEveryStep) return;
+    if (usesEvents && !mayMatch(step)) return;
 
     const hostsBefore = usesChanges ? getHostsBefore(run) : undefined;
-    return visitor({ step, nowUs, hosts, hostsBefore, event: null, broken: violatedAt(timeline, step) }, events);
+    visitor({ step, nowUs, hosts, hostsBefore, event: null, broken: violatedAt(timeline, step) }, events);
   };
 
   // Replaying a step with trace events is ten times slower than without.
@@ -191,22 +191,13 @@ class HitCollector {
 
 /**
  * Returns the steps from `from` to `to` at which a state condition becomes true, or the events that satisfy an event
- * condition. Stops after `limit` matches.
+ * condition.
  */
-export function findHitsBetween(
-  timeline: Timeline,
-  query: Query,
-  from: number,
-  to: number,
-  limit = Infinity,
-): QueryHit[] {
+export function findHitsBetween(timeline: Timeline, query: Query, from: number, to: number): QueryHit[] {
   const wasTrue = from > 0 && !query.usesEvents && query.read(getQueryScopeAt(timeline, from - 1)) === true;
   const hits = new HitCollector(query, wasTrue);
-  visitScopes(timeline, query, from, to, (scope, events) => {
-    hits.visit(scope, events);
-    return hits.found.length < limit;
-  });
-  return hits.found.slice(0, limit);
+  visitScopes(timeline, query, from, to, (scope, events) => hits.visit(scope, events));
+  return hits.found;
 }
 
 /** Collects all matches of a condition in a run, in order, as far as it has been scanned. */

@@ -90,17 +90,12 @@ export function printOtherVerdicts(text: string, io: CliIo): void {
   if (read?.ok === true) io.out(`${formatScript(read.value, read.value.lines).join('\n')}\n`);
 }
 
-function alignVerdicts(lines: readonly DescribedLine[]): { line: number; text: string }[] {
+export function alignVerdicts(lines: readonly DescribedLine[]): { line: number; text: string }[] {
   const width = Math.min(MAX_PADDED_WIDTH, Math.max(...lines.map(({ text }) => text.length)));
   return lines.map(({ line, text, status, verdict }) => ({
     line,
     text: `${text.padEnd(width)}  ${VERDICT_MARKS[status]} ${verdict}`.trimEnd(),
   }));
-}
-
-export function formatPlayedLines(lines: readonly DescribedLine[]): string[] {
-  const digits = String(lines.at(-1)?.line).length;
-  return alignVerdicts(lines).map(({ line, text }) => `${String(line).padStart(digits)}. ${text}`);
 }
 
 /** A question about one entry's fate has its verdict as the answer, even where it can be read as a yes-or-no question. */

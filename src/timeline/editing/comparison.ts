@@ -1,4 +1,4 @@
-import { diffWorlds, type WorldDifference } from '#engine/cluster/differences.ts';
+import { diffWorlds } from '#engine/cluster/differences.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { Timeline } from '../timeline.ts';
 import { isSameStep } from './edit.ts';
@@ -19,10 +19,6 @@ export interface FirstDifference {
   /** Both runs are the same before this step. */
   readonly step: number;
   readonly atUs: number;
-  /** The run in which the step comes first or, at the same time, the one in which it is an action. */
-  readonly side: 0 | 1;
-  /** What differs after the step, if both runs take the same step. Otherwise empty. */
-  readonly values: readonly WorldDifference[];
 }
 
 /** Finds where two runs first differ, in their steps or in their state. Resumes where it stopped as the runs grow. */
@@ -48,28 +44,21 @@ export class DifferenceFinder {
     const facing = listWorlds(b, from, to);
     for (const [index, world] of listWorlds(a, from, to).entries()) {
       const step = from + index;
-      const values = diffWorlds(world, facing[index] ?? world);
-      const isSame = isSameStep(a, b, step);
-      if (isSame && values.length === 0) continue;
-      this.found = this.describe(step, isSame ? values : []);
+      if (isSameStep(a, b, step) && diffWorlds(world, facing[index] ?? world).length === 0) continue;
+      this.found = this.describe(step);
       return false;
     }
 
     this.next = Math.max(from, to + 1);
     if (to < end) return true;
     // One run has gone on, past a time at which the other has nothing to do.
-    if (a.steps !== b.steps && getStepTime(a, end + 1) !== getStepTime(b, end + 1))
-      this.found = this.describe(end + 1, []);
+    if (a.steps !== b.steps && getStepTime(a, end + 1) !== getStepTime(b, end + 1)) this.found = this.describe(end + 1);
     return false;
   }
 
-  private describe(step: number, values: readonly WorldDifference[]): FirstDifference {
+  private describe(step: number): FirstDifference {
     const [a, b] = this.runs;
-    const oneUs = getStepTime(a, step);
-    const otherUs = getStepTime(b, step);
-    const acts = ({ appliedActions }: Timeline): boolean => appliedActions.some((applied) => applied.step === step);
-    const isOther = otherUs < oneUs || (otherUs === oneUs && acts(b) && !acts(a));
-    return { step, atUs: Math.min(oneUs, otherUs), side: isOther ? 1 : 0, values };
+    return { step, atUs: Math.min(getStepTime(a, step), getStepTime(b, step)) };
   }
 }
 

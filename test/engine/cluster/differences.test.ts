@@ -23,10 +23,15 @@ describe('the differences between two worlds', () => {
   test('begin where edited code first acts differently', async () => {
     await interpreterPort.load();
     const code = editCode({ 'vote.record': null }, scenario.raft);
-    const finder = new DifferenceFinder(cluster(), runTimeline({ ...scenario, code }, { steps: 200 }));
+    const original = cluster();
+    const edited = runTimeline({ ...scenario, code }, { steps: 200 });
+    const finder = new DifferenceFinder(original, edited);
 
     finder.advance(200);
-    expect(finder.found?.values).toMatchObject([{ path: 'disk.votedFor', other: null }]);
+    const step = finder.found?.step ?? 0;
+    expect(diffWorlds(original.worldAt(step), edited.worldAt(step))).toMatchObject([
+      { path: 'disk.votedFor', other: null },
+    ]);
   });
 
   test('cover server fields by name, log cells, messages and links', () => {

@@ -1,9 +1,10 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { US_PER_SECOND } from '#base/time.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { practiseFeature } from '#features/practise/feature.tsx';
-import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '#features/practise/model/judge.ts';
+import { createTaskScenarioWithMoves, judgeTaskAttempt } from '#features/practise/model/judge.ts';
 import {
   createTaskStartScenario,
   findTaskByNameOrNumber,
@@ -22,9 +23,18 @@ import LivePicture from '#page/shell/live-picture.tsx';
 import { countStoredEntries } from '#picture/logs/log-counts.ts';
 import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import { parseScenario } from '#scenario/parse.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
 import { listLanguages, loadTexts } from '#texts/index.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { app, applyActions, playUntilPaused, seekStep, seekToMs, timeline, world } from '../../page/page.tsx';
 import { en } from './texts.ts';
+
+/** Simulates the moves, written in link syntax, for the given time and judges the run. */
+function simulateAndJudgeMoves(exercise: PractiseTask, acts: string, seconds: number) {
+  const timeline = Timeline.of(scenarioToSpec(createTaskScenarioWithMoves(exercise, acts)));
+  timeline.extendTo({ atUs: seconds * US_PER_SECOND });
+  return judgeTaskAttempt(exercise, timeline, timeline.steps);
+}
 
 const { tasks: words } = en;
 

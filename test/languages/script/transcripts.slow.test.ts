@@ -4,7 +4,7 @@ import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { readScript } from '#languages/script/describe/script.ts';
 import type { CompiledScript } from '#languages/script/model/compile.ts';
 import { en } from '#languages/script/texts/english.ts';
-import { formatPlayedLines } from '#package/cli/script.ts';
+import { alignVerdicts } from '#package/cli/script.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import { formatCase, readCases, TRANSCRIPT_FILES } from './transcripts.ts';
 
@@ -27,10 +27,11 @@ function transcribe(script: string): string[] {
   if (!read.ok) return formatProblems('error', read.error);
 
   const { lines, warnings, notes, compiled } = read.value;
+  const digits = String(lines.at(-1)?.line).length;
   return [
     ...formatProblems('warning', warnings),
     ...formatProblems('note', notes),
-    ...formatPlayedLines(lines),
+    ...alignVerdicts(lines).map(({ line, text }) => `${String(line).padStart(digits)}. ${text}`),
     ...formatServers(compiled),
   ];
 }

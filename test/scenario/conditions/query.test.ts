@@ -112,10 +112,10 @@ describe('searching a run', () => {
   const actions = [{ at: 900, do: 'crash', server: 'S1' }];
   const run = () => runTimeline({ raftlight: 1, seed: 3, servers: 3, actions }, { atUs: 3_000_000 });
 
-  function hits(timeline: Timeline, source: string, from = 0, to = timeline.steps, most = Infinity) {
+  function hits(timeline: Timeline, source: string, from = 0, to = timeline.steps) {
     const parsed = parseCondition(source, 3);
     if ('problem' in parsed) throw new Error(source);
-    return findHitsBetween(timeline, parsed.query, from, to, most);
+    return findHitsBetween(timeline, parsed.query, from, to);
   }
 
   it('finds where a state begins to hold, and only there', () => {
@@ -179,6 +179,6 @@ describe('searching a run', () => {
     });
     const source = 'event.type == "VoteDecided" && event.granted == true && event.server == S2';
     expect(hits(timeline, source)).toEqual(expected);
-    expect(hits(timeline, 'event.message == "AppendEntriesRequest"', 0, timeline.steps, 5)).toHaveLength(5);
+    expect(hits(timeline, 'event.message == "AppendEntriesRequest"').length).toBeGreaterThan(5);
   });
 });

@@ -147,7 +147,7 @@ it('finds the step in which one run acts, and pairs the steps before it', () => 
   const quiet = play({});
   const crashing = play({ actions: [{ afterStep: 30, do: 'crash', server: 'S2' }] });
   const atUs = quiet.timeline.index.atUs(30);
-  expect(findDifference(quiet, crashing)).toMatchObject({ step: 31, atUs, side: 1 });
+  expect(findDifference(quiet, crashing)).toMatchObject({ step: 31, atUs });
   expect(findMatchingStep(crashing.timeline, 30, atUs, quiet.timeline)).toBe(30);
   expect(findMatchingStep(crashing.timeline, 31, atUs, quiet.timeline)).toBe(30);
 });

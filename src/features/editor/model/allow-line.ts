@@ -1,7 +1,7 @@
 import { EVERYONE_ELSE, type Instruction, type PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
-import { BROKEN_RULE_NAMES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
 import { type CompiledScript, compileDraft } from '#languages/script/model/compile.ts';
 import { parseLine } from '#languages/script/model/parse.ts';
 import { splitLines } from '#languages/script/model/source-lines.ts';
@@ -14,17 +14,13 @@ export interface ChangedScript {
   readonly line: number;
 }
 
-export interface AllowedScript extends ChangedScript {
-  readonly rule: BrokenRuleName;
-}
-
 function* compileIfAllowed(lines: readonly string[]): Work<CompiledScript | null> {
   const { script, problems } = yield* compileDraft(lines.join('\n'));
   return problems.length === 0 && script?.lines.at(-1)?.status !== 'refused' ? script : null;
 }
 
 /** Looks for a broken rule under which a script's refused line happens. */
-export function* findAllowingRule(text: string, { lines }: Pick<CompiledScript, 'lines'>): Work<AllowedScript | null> {
+export function* findAllowingRule(text: string, { lines }: Pick<CompiledScript, 'lines'>): Work<ChangedScript | null> {
   const [first] = lines;
   const refused = lines.at(-1);
   if (first === undefined || refused?.status !== 'refused') return null;
@@ -32,7 +28,7 @@ export function* findAllowingRule(text: string, { lines }: Pick<CompiledScript, 
   for (const rule of BROKEN_RULE_NAMES) {
     const changed = text.split('\n').toSpliced(first.line - 1, 0, `break: ${rule}`);
     const line = refused.line + 1;
-    if ((yield* compileIfAllowed(changed.slice(0, line))) !== null) return { rule, text: changed.join('\n'), line };
+    if ((yield* compileIfAllowed(changed.slice(0, line))) !== null) return { text: changed.join('\n'), line };
   }
   return null;
 }

@@ -274,10 +274,3 @@ export function createTaskScenarioWithActionsOf(task: PractiseTask, { actions }:
 export function countMovesInBestSolution(task: PractiseTask): number {
   return groupActionsIntoMoves(scenarioToSpec(createTaskScenarioWithMoves(task, task.solution)).actions).length;
 }
-
-/** Simulates the moves, written in link syntax, for the given time and judges the run. */
-export function simulateAndJudgeMoves(task: PractiseTask, acts: string, seconds = 5): TaskVerdict {
-  const timeline = Timeline.of(scenarioToSpec(createTaskScenarioWithMoves(task, acts)));
-  timeline.extendTo({ atUs: seconds * US_PER_SECOND });
-  return judgeTaskAttempt(task, timeline, timeline.steps);
-}

@@ -308,11 +308,8 @@ function voteArrivedCondition(view: ClusterView, asker: Asker, voter: ServerId, 
 /** What must happen before a candidate or pre-candidate has a majority. */
 export interface VoteMajorityAnalysis {
   readonly majority: WhyNotCondition;
-  readonly ballots: readonly WhyNotCondition[];
   /** A set of voters that would complete the majority, or null if no majority is reachable. */
   readonly chosen: readonly ServerId[] | null;
-  /** The vote request that each voter receives. */
-  readonly requests: ReadonlyMap<ServerId, Message>;
 }
 
 export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajorityAnalysis {
@@ -346,7 +343,7 @@ export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajori
     chosen,
   } as const;
   const majority = createCondition(claim, decision.rule, false, { decision, parts: ballots });
-  return { majority, ballots, chosen, requests };
+  return { majority, chosen };
 }
 
 /** Returns the condition that the candidate's own vote is on disk. Empty if the candidate is not a voter. */
