@@ -1,3 +1,4 @@
+import { weakMemoize } from '#base/memoize.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterRun, TraceEvent } from '#engine/cluster/types.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
@@ -141,10 +142,9 @@ export abstract class QueryScan extends RunScan {
 
 /** Wraps a scan factory so that it returns the same scan for the same timeline and query source. */
 function memoizeScans<S extends QueryScan>(create: (timeline: Timeline, query: Query) => S) {
-  const scans = new WeakMap<Timeline, Map<string, S>>();
+  const getScans = weakMemoize<Timeline, Map<string, S>>(() => new Map());
   return (timeline: Timeline, query: Query): S => {
-    const known = scans.get(timeline) ?? new Map<string, S>();
-    scans.set(timeline, known);
+    const known = getScans(timeline);
     const scan = known.get(query.source) ?? create(timeline, query);
     known.set(query.source, scan);
     return scan;

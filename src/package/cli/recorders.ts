@@ -1,4 +1,5 @@
 import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
+import { groupToMap } from '#base/arrays.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun, TraceEvent } from '#engine/cluster/types.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
@@ -62,23 +63,19 @@ class ShivizWriter {
 
   /** Writes the step that the run has just taken. */
   write(run: ClusterRun): void {
-    const byServer = new Map<number, TraceEvent[]>();
-    for (const event of run.events) {
-      if (event.server === null || event.fact.type === 'MessageLost') continue;
-      const events = byServer.get(event.server);
-      if (events === undefined) byServer.set(event.server, [event]);
-      else events.push(event);
-    }
-    if (byServer.size === 0) return;
+    const logged = run.events.filter(({ server, fact }) => server !== null && fact.type !== 'MessageLost');
+    if (logged.length === 0) return;
     const { hosts } = run.world();
-    for (const [server, events] of byServer) {
+    for (const [server, events] of groupToMap(logged, (event) => event.server)) {
       const host = hosts.find(({ address }) => address === server);
       const principal = pickPrincipalEvent(events);
       if (host === undefined || principal === null) continue;
       const caveats = host.state.kind === 'server' && host.state.program !== undefined ? CODE_CAVEATS : null;
       const sentence = describeEvent(principal, formatAddress, texts, caveats, events).sentence.replace(/\s+/g, ' ');
-      const clock = JSON.stringify(this.clockAfter(formatAddress(server), events));
-      this.sink.write(`${sentence} [${formatHostState(host)} atUs=${run.nowUs}]\n${formatAddress(server)} ${clock}\n`);
+      const clock = JSON.stringify(this.clockAfter(formatAddress(host.address), events));
+      this.sink.write(
+        `${sentence} [${formatHostState(host)} atUs=${run.nowUs}]\n${formatAddress(host.address)} ${clock}\n`,
+      );
     }
   }
 

@@ -1,3 +1,4 @@
+import { createWeakCache } from '#base/memoize.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { isRuleReplaced } from '#timeline/decisions.ts';
@@ -19,18 +20,15 @@ import type { StoryFact } from './types.ts';
 import { withVoteArrival } from './vote-arrivals.ts';
 
 /** The text, the picture and the page each ask for a row's facts. */
-const cache = new WeakMap<StoryRow, readonly StoryFact[]>();
+const cacheFacts = createWeakCache<StoryRow, readonly StoryFact[]>();
 
 /** Returns a row's facts in chronological order. An unfinished row has the facts of its steps so far. */
 export function listRowFacts(row: StoryRow, timeline: Timeline): readonly StoryFact[] {
-  const cached = cache.get(row);
-  if (cached !== undefined) return cached;
-
-  const merged = mergeFacts(listUnmergedRowFacts(row, timeline));
-  const isProtocolExchange = row.kind !== 'fault' && isSmallProtocol(timeline.spec);
-  const facts = isProtocolExchange ? selectProtocolFacts(merged) : merged.map(withoutRepeatedUncommittedNote);
-  cache.set(row, facts);
-  return facts;
+  return cacheFacts(row, [], () => {
+    const merged = mergeFacts(listUnmergedRowFacts(row, timeline));
+    const isProtocolExchange = row.kind !== 'fault' && isSmallProtocol(timeline.spec);
+    return isProtocolExchange ? selectProtocolFacts(merged) : merged.map(withoutRepeatedUncommittedNote);
+  });
 }
 
 /** Returns a row's facts in chronological order, each with exactly one step. */

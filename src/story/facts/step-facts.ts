@@ -1,3 +1,4 @@
+import { createWeakCache } from '#base/memoize.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
@@ -14,13 +15,11 @@ import { getDeliveryKind, readMishap, readQuietOutcome } from './messages.ts';
 import type { Statement, StoryFact } from './types.ts';
 
 /** The headline asks for the same steps again after every event. */
-const cache = new WeakMap<StoryStep, readonly StoryFact[]>();
+const cacheFacts = createWeakCache<StoryStep, readonly StoryFact[]>();
 
 /** Returns all that can be said about a step other than a fault, in the order in which its handler does it. */
 export function listStepFacts(step: StoryStep, timeline: Timeline): readonly StoryFact[] {
-  const facts = cache.get(step) ?? readStep(step, timeline).map((statement) => toFact(statement, step));
-  cache.set(step, facts);
-  return facts;
+  return cacheFacts(step, [], () => readStep(step, timeline).map((statement) => toFact(statement, step)));
 }
 
 function readStep(step: StoryStep, timeline: Timeline): Statement[] {

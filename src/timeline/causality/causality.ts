@@ -1,3 +1,4 @@
+import { createWeakCache } from '#base/memoize.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { StepIndex } from '../step-index.ts';
 import type { Timeline } from '../timeline.ts';
@@ -113,13 +114,11 @@ export class LogicalClocks {
   }
 }
 
-const clocks = new WeakMap<StepIndex, LogicalClocks>();
+const cacheClocks = createWeakCache<StepIndex, LogicalClocks>();
 
 /** Returns the logical clocks of a run, cached for its lifetime. */
 export function getLogicalClocks({ index, spec }: Timeline): LogicalClocks {
-  const known = clocks.get(index) ?? new LogicalClocks(index, spec.clients);
-  clocks.set(index, known);
-  return known;
+  return cacheClocks(index, [], () => new LogicalClocks(index, spec.clients));
 }
 
 /** Returns whether the first vector clock is less than or equal to the second in every element. */

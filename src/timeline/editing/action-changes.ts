@@ -1,3 +1,4 @@
+import { groupToMap } from '#base/arrays.ts';
 import { canonicalJson, type Json } from '#base/canonical.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, ClusterPlacedAction, WireMessage } from '#engine/cluster/types.ts';
@@ -60,11 +61,7 @@ function isAtSameMoment(a: TimedAction, b: TimedAction): boolean {
 /** An action that was moved is both added and removed. */
 export function* findActionChanges(original: Timeline, whatIf: Timeline): Work<ActionChanges> {
   const before = yield* listTimedActions(original);
-  const unmatched = new Map<string, TimedAction[]>();
-  for (const timed of before) {
-    const key = toKey(timed.action);
-    if (unmatched.get(key)?.push(timed) === undefined) unmatched.set(key, [timed]);
-  }
+  const unmatched: Map<string, TimedAction[]> = groupToMap(before, ({ action }) => toKey(action));
 
   const added: TimedAction[] = [];
   for (const timed of yield* listTimedActions(whatIf)) {

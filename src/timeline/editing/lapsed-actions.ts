@@ -1,3 +1,4 @@
+import { groupToMap } from '#base/arrays.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage } from '#engine/cluster/types.ts';
 import type { Timeline } from '../timeline.ts';
@@ -57,19 +58,13 @@ export function toLeftOutLapse(action: ClusterAction): LapsedAction {
  */
 export function shareActions(spec: ClusterSpec, originals: readonly ClusterPlacedAction[]): ClusterSpec {
   if (originals.length === 0) return spec;
-  const group = (list: readonly ClusterPlacedAction[]): Map<string, ClusterAction[]> => {
-    const groups = new Map<string, ClusterAction[]>();
-    for (const { action } of list) {
-      const key = JSON.stringify(action);
-      if (groups.get(key)?.push(action) === undefined) groups.set(key, [action]);
-    }
-    return groups;
-  };
-  const theirs = group(originals);
+  const getKey = ({ action }: ClusterPlacedAction): string => JSON.stringify(action);
+  const theirs = groupToMap(originals, getKey);
   const shared = new Map<ClusterAction, ClusterAction | undefined>();
-  for (const [key, own] of group(spec.actions)) {
+  for (const [key, own] of groupToMap(spec.actions, getKey)) {
     const twins = theirs.get(key);
-    if (twins?.length === own.length) for (const [index, action] of own.entries()) shared.set(action, twins[index]);
+    if (twins?.length === own.length)
+      for (const [index, { action }] of own.entries()) shared.set(action, twins[index]?.action);
   }
   const actions = spec.actions.map((placed) => ({ ...placed, action: shared.get(placed.action) ?? placed.action }));
   return { ...spec, actions };

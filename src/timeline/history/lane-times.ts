@@ -1,4 +1,5 @@
 import { lowerBound } from '#base/arrays.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { StepIndex } from '../step-index.ts';
 import type { Timeline } from '../timeline.ts';
@@ -46,11 +47,9 @@ function findFirstIndexFrom(times: readonly number[], atUs: number, low = 0): nu
   return lowerBound(low, times.length, (index) => (times[index] ?? 0) < atUs);
 }
 
-const cache = new WeakMap<StepIndex, HostEventTimes>();
+const getCachedTimes = weakMemoize((index: StepIndex) => new HostEventTimes(index));
 
 /** Returns the event times of a run, cached for its lifetime and updated to its current end. */
 export function getHostEventTimes({ index }: Timeline): HostEventTimes {
-  const times = cache.get(index) ?? new HostEventTimes(index);
-  cache.set(index, times);
-  return times.grow();
+  return getCachedTimes(index).grow();
 }

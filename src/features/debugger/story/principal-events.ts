@@ -1,3 +1,4 @@
+import { weakMemoize } from '#base/memoize.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -7,7 +8,7 @@ const MAX_CACHE_SIZE = 2000;
 const MAX_BATCH_GAP = 20;
 
 /** Caches the principal event of each step, which never changes for a given timeline. */
-const caches = new WeakMap<Timeline, Map<number, TraceEvent | null>>();
+const getCache = weakMemoize<Timeline, Map<number, TraceEvent | null>>(() => new Map());
 
 /**
  * Returns the principal event of each step, or null if it has none. `steps` must be ascending. Nearby steps are
@@ -15,6 +16,8 @@ const caches = new WeakMap<Timeline, Map<number, TraceEvent | null>>();
  */
 export function getPrincipalEvents(timeline: Timeline, steps: readonly number[]): (TraceEvent | null)[] {
   const cache = getCache(timeline);
+  if (cache.size > MAX_CACHE_SIZE) cache.clear();
+
   const missing = steps.filter((step) => step <= timeline.steps && !cache.has(step));
   for (let first = 0; first < missing.length; ) {
     let last = first;
@@ -25,11 +28,4 @@ export function getPrincipalEvents(timeline: Timeline, steps: readonly number[])
     first = last + 1;
   }
   return steps.map((step) => cache.get(step) ?? null);
-}
-
-function getCache(timeline: Timeline): Map<number, TraceEvent | null> {
-  const cache = caches.get(timeline) ?? new Map<number, TraceEvent | null>();
-  if (cache.size > MAX_CACHE_SIZE) cache.clear();
-  caches.set(timeline, cache);
-  return cache;
 }

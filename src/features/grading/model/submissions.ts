@@ -1,3 +1,4 @@
+import { groupBy } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { AsyncWork } from '#base/work.ts';
@@ -280,14 +281,8 @@ function groupByOwner(files: readonly StudentFile[]): Submission[] {
     nameByPath(plainFiles.map(({ path }) => path)).map((name, index) => [plainFiles[index], name]),
   );
 
-  const groups = new Map<string | StudentFile, StudentFile[]>();
-  for (const file of files) {
-    const key = file.owner?.key ?? file;
-    groups.set(key, [...(groups.get(key) ?? []), file]);
-  }
-
-  return [...groups.values()].map((group) => {
-    const first = at(group, 0);
+  return groupBy(files, (file) => file.owner?.key ?? file).map((group) => {
+    const [first] = group;
     const { owner } = group.find((file) => file.owner?.isReceipt) ?? first;
     const name = shortenName(owner?.name ?? plainNames.get(first) ?? '');
     const handedIn = group.filter((file) => !isAddedByPlatform(file));

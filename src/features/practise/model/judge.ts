@@ -1,3 +1,4 @@
+import { createWeakCache } from '#base/memoize.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '#engine/cluster/types.ts';
@@ -170,12 +171,10 @@ class GoalTracker {
   }
 }
 
-const goalTrackers = new WeakMap<Timeline, GoalTracker>();
+const cacheTracker = createWeakCache<Timeline, GoalTracker>();
 
 function getGoalTracker(task: PractiseTask, timeline: Timeline): GoalTracker {
-  const tracker = goalTrackers.get(timeline) ?? new GoalTracker(timeline, task);
-  goalTrackers.set(timeline, tracker);
-  return tracker;
+  return cacheTracker(timeline, [], () => new GoalTracker(timeline, task));
 }
 
 /** Returns the first step, up to the given one, that is one of the task's dead ends. Null if there is none. */

@@ -1,3 +1,4 @@
+import { groupToMap } from '#base/arrays.ts';
 import type { Work } from '#base/work.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
@@ -176,12 +177,7 @@ function describeLeaderless(driver: ScriptDriver, freeRuns: readonly FreeRun<Ele
   );
   if (leaderless.length + withLeader.length === 0) return [{ key: 'nobodyRuns' }];
 
-  const reasons = new Map<LeaderlessReason, ServerId[]>();
-  for (const server of leaderless) {
-    const reason = findReason(server);
-    reasons.set(reason, [...(reasons.get(reason) ?? []), server]);
-  }
-  const remarks = [...reasons].map(([key, others]): Remark => ({ key, others }));
+  const remarks = [...groupToMap(leaderless, findReason)].map(([key, others]): Remark => ({ key, others }));
 
   const skipped = leaderless.filter((server) => candidates.has(server));
   const preCandidates = leaderless.filter(
