@@ -1,4 +1,4 @@
-import { parseSceneQuery, type Query, type QueryParseResult } from './conditions/compile.ts';
+import { parseSceneQuery, type Query, type QueryParseResult, requireKind } from './conditions/compile.ts';
 import type { QueryProblem } from './conditions/syntax.ts';
 import { formatJsonPath, type JsonPath } from './problem.ts';
 import { getStops, isClaimChoice, type Scenario, type StopJson } from './types.ts';
@@ -84,7 +84,5 @@ export function parseQuestionQuery(
   wanted: 'flag' | 'number',
   perServer = false,
 ): QueryParseResult {
-  const parsed = parseSceneQuery(source, servers, perServer);
-  if ('problem' in parsed || parsed.query.kind === wanted || parsed.query.kind === 'any') return parsed;
-  return { problem: { type: 'wrongKind', wanted, found: parsed.query.kind, at: 0, length: source.length } };
+  return requireKind(parseSceneQuery(source, servers, perServer), source, wanted);
 }

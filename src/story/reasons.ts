@@ -5,6 +5,7 @@ import { isQuorum, votersOf } from '#raft/configuration.ts';
 import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '#raft/messages.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
 import type { Server } from '#raft/server.ts';
+import { TOTAL_LOSS_PPM } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from './exchanges.ts';
 import { type EntrySpan, findFact, getReceived, type StoryStep } from './story-step.ts';
@@ -92,8 +93,6 @@ export function isSplitVote(step: StoryStep, term: number): boolean {
   const hasRivals = candidates.some((one) => candidates.some(({ id }) => id !== one.id && reaches(step, one.id, id)));
   return hasRivals && !inTerm.some(({ role }) => role === 'leader') && !candidates.some(canWin);
 }
-
-const TOTAL_LOSS_PPM = 1_000_000;
 
 function reaches({ hosts, links }: StoryStep, from: Address, to: Address): boolean {
   const link = links[(from - 1) * hosts.length + to - 1];

@@ -1,10 +1,10 @@
 import type { EntrySpan } from '#analysis/logs/entry-name.ts';
 import { clamp } from '#base/clamp.ts';
 import type { TaggedUnion } from '#base/variants.ts';
-import { formatCommand } from '#engine/cluster/command-text.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterAction, ClusterEnvelope, ClusterHost, Fact, WireMessage } from '#engine/cluster/types.ts';
 import { firstChangedLogIndex } from '#engine/safety/change.ts';
+import { entriesEqual } from '#engine/safety/facts/entries.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address, NetworkLink } from '#engine/simulation/types.ts';
 import type { Entry, Log } from '#raft/log.ts';
@@ -224,8 +224,7 @@ export function compareLogs(was: Log, is: Log): LogChange {
 }
 
 function isSameEntry(entry: Entry | undefined, other: Entry | undefined): boolean {
-  if (entry === undefined || other === undefined) return false;
-  return entry.term === other.term && formatCommand(entry.command) === formatCommand(other.command);
+  return entry !== undefined && other !== undefined && entriesEqual(entry, other);
 }
 
 export function getLogChange(step: StoryStep): LogChange {

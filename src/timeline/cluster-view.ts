@@ -28,7 +28,7 @@ import type { Leader, Server } from '#raft/server.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import { decideBy, Turn } from '#raft/turn.ts';
 
-const TOTAL_LOSS_PPM = 1_000_000;
+export const TOTAL_LOSS_PPM = 1_000_000;
 
 /** A read-only view of a cluster's settings and state at the moment that a question is about. */
 export class ClusterView {

@@ -11,7 +11,7 @@ const FATES = {
   reply: { delayed: 'replyDelayed', lost: 'replyLost', duplicated: 'replyDuplicated' },
   clientReply: { delayed: 'clientDelayed', lost: 'clientLost', duplicated: 'clientDuplicated' },
 } as const;
-const FAULTS: readonly NetworkFault[] = ['delayed', 'lost', 'duplicated'];
+export const NETWORK_FAULTS: readonly NetworkFault[] = ['delayed', 'lost', 'duplicated'];
 
 export type MessageFate = (typeof FATES)[MessageRole][NetworkFault];
 
@@ -21,7 +21,7 @@ export function toFate(role: MessageRole, fault: NetworkFault): MessageFate {
 
 /** Returns what a fate does to the messages in this role, or null if it is about others. */
 export function findFault(fate: MessageFate | null | undefined, role: MessageRole): NetworkFault | null {
-  return FAULTS.find((fault) => FATES[role][fault] === fate) ?? null;
+  return NETWORK_FAULTS.find((fault) => FATES[role][fault] === fate) ?? null;
 }
 
 /** Whether the messages in this role do not arrive in the line. */

@@ -108,12 +108,12 @@ export function parseQuery(source: string, servers: QueryServers = 9): QueryPars
 
 /** Like `parseQuery`, but requires a boolean result. */
 export function parseCondition(source: string, servers: QueryServers = 9): QueryParseResult {
-  return requireBoolean(parseQuery(source, servers), source);
+  return requireKind(parseQuery(source, servers), source, 'flag');
 }
 
 /** Parses a claim about a whole run: `always`, `sometimes` or `eventually`, followed by a condition. */
 export function parseClaim(source: string, servers: QueryServers = 9): QueryParseResult {
-  const parsed = requireBoolean(parse(source, servers), source);
+  const parsed = requireKind(parse(source, servers), source, 'flag');
   if ('problem' in parsed || parsed.query.claim !== null) return parsed;
   return { problem: { type: 'noClaim', at: 0, length: source.length } };
 }
@@ -126,9 +126,9 @@ export function parseSceneQuery(source: string, servers = 9, perServer = false):
   return parse(source, servers, true, perServer);
 }
 
-function requireBoolean(parsed: QueryParseResult, source: string): QueryParseResult {
-  if ('problem' in parsed || parsed.query.kind === 'flag' || parsed.query.kind === 'any') return parsed;
-  return { problem: { type: 'wrongKind', wanted: 'flag', found: parsed.query.kind, at: 0, length: source.length } };
+export function requireKind(parsed: QueryParseResult, source: string, wanted: 'flag' | 'number'): QueryParseResult {
+  if ('problem' in parsed || parsed.query.kind === wanted || parsed.query.kind === 'any') return parsed;
+  return { problem: { type: 'wrongKind', wanted, found: parsed.query.kind, at: 0, length: source.length } };
 }
 
 function parse(

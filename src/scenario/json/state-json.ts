@@ -44,7 +44,7 @@ function serverJson(host: ClusterHost): JsonRecord | null {
   };
 }
 
-function configurationJson({ voters, learners, old }: Configuration): JsonRecord {
+export function configurationJson({ voters, learners, old }: Configuration): JsonRecord {
   return {
     voters: voters.map(formatAddress),
     learners: learners.map(formatAddress),

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { findClosestName } from '#base/closest-name.ts';
+import { isRecord } from '#base/deep-equal.ts';
 import { msToUs } from '#base/time.ts';
 import { MESSAGE_NAME_PATTERN } from '#engine/cluster/names.ts';
 import { isValidKey, isValidValue, parseCommand, parseOperation } from '#engine/cluster/parse-command.ts';
@@ -156,10 +157,6 @@ function expectedOneOf(values: readonly string[]): string {
   return values.length < 4 ? values.join(' or ') : `one of ${values.join(', ')}`;
 }
 
-function isObject(value: unknown): boolean {
-  return value !== null && typeof value === 'object' && !Array.isArray(value);
-}
-
 /** Makes a property optional. The canonical form omits it if its value equals `absent`, the default. */
 export function optionalSchema<S extends v.GenericSchema>(schema: S, absent?: unknown) {
   return Object.assign(v.exactOptional(schema), { absent });
@@ -232,7 +229,7 @@ export function taggedUnionSchema<
   const names = Object.keys(objects);
   const unnamed = v.looseObject({ [key]: enumSchema(...names) }, `the field "${key}" is missing: ${names.join(', ')}`);
   const schema = v.lazy((input): Shapes[keyof Shapes] => {
-    if (!isObject(input)) return plainObjectSchema as never;
+    if (!isRecord(input)) return plainObjectSchema as never;
     const name = (input as { readonly [member: string]: unknown })[key];
     if (typeof name === 'string' && Object.hasOwn(objects, name)) return objects[name] as Shapes[keyof Shapes];
     return unnamed as never;
@@ -242,7 +239,7 @@ export function taggedUnionSchema<
 }
 type ObjectMembers<E extends v.ObjectEntries> = v.InferOutput<v.StrictObjectSchema<E, undefined>>;
 
-export const plainObjectSchema = customSchema<{ readonly [key: string]: unknown }>(isObject, 'an object', {
+export const plainObjectSchema = customSchema<{ readonly [key: string]: unknown }>(isRecord, 'an object', {
   type: 'object',
 });
 export const scalarSchema = customSchema<string | number | boolean | null>(

@@ -7,6 +7,7 @@ import { parseIgnoredReason } from '#engine/simulation/ignored-reasons.ts';
 import { type HostSwitches, isClient } from '#engine/simulation/types.ts';
 import type { Command, Operation, Order } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
+import { ppmToPercent } from '#scenario/json/units.ts';
 import { fillTemplate } from '../template.ts';
 import type { Texts } from '../texts.ts';
 import type { TextContext } from '../types.ts';
@@ -92,11 +93,9 @@ export function getTimerLabel(timer: number, { self, name, texts: { timers } }: 
   return timer === ELECTION_TIMER ? timers.election : timers.heartbeat;
 }
 
-const PPM_PER_PERCENT = 10_000;
-
 /** Describes a clock's rate: `runs true`, `runs 10% fast` or `runs 2.5% slow`. */
 export function describeClockRate(ratePpm: number, { clocks }: Texts): string {
-  const percent = (ratePpm - NOMINAL_CLOCK_RATE_PPM) / PPM_PER_PERCENT;
+  const percent = ppmToPercent(ratePpm - NOMINAL_CLOCK_RATE_PPM);
   if (percent === 0) return clocks.true;
   return fillTemplate(percent > 0 ? clocks.fast : clocks.slow, { percent: Math.abs(percent) });
 }

@@ -1,6 +1,7 @@
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { messageProgressAt } from '#engine/simulation/world.ts';
+import { findReceivedAt } from '../editing/move.ts';
 import { isWithinScript } from '../source-map.ts';
 import type { Timeline } from '../timeline.ts';
 
@@ -32,11 +33,6 @@ export function isInstantDelivery({ spec, index }: Timeline, step: number): bool
   return sendStep !== null && isWithinScript(spec, sendStep) && index.atUs(step) === index.atUs(step - 1);
 }
 
-function findDelivered(timeline: Timeline, step: number): ClusterEnvelope | undefined {
-  for (const { fact } of timeline.eventsOf(step)) if (fact.type === 'MessageReceived') return fact.envelope;
-  return undefined;
-}
-
 /** Returns a value from 0 at the sender to 1 at the receiver. */
 export function getDrawnProgress(timeline: Timeline, moment: DrawnMoment, envelope: ClusterEnvelope): number {
   const { step, atUs, towardsNext = 0 } = moment;
@@ -44,7 +40,7 @@ export function getDrawnProgress(timeline: Timeline, moment: DrawnMoment, envelo
   if (!isScripted && !envelope.held) return messageProgressAt(envelope, atUs);
 
   const reach = isScripted ? RESTING_PROGRESS : 1;
-  const delivered = step < timeline.steps ? findDelivered(timeline, step + 1) : undefined;
+  const delivered = step < timeline.steps ? findReceivedAt(timeline, step + 1) : undefined;
   if (delivered === undefined || !isSameMessage(delivered, envelope)) return reach * messageProgressAt(envelope, atUs);
 
   const stepUs = timeline.index.atUs(step);

@@ -33,7 +33,9 @@ import { englishTexts as en } from '../texts/english.ts';
 export interface JudgeOptions {
   readonly seconds: number;
   readonly seed: number;
+  /** Whether custom rules are tried on the scenes and figures first. */
   readonly triesStoredScripts: boolean;
+  /** The path to which the found run is saved. */
   readonly out: string | null;
   readonly json: boolean;
 }

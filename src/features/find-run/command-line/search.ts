@@ -56,7 +56,7 @@ import {
 import { searchJob } from '../state/search-job.ts';
 import { type FoundScenario, getScriptServerNames, type SearchProgressReport, type SearchTask } from '../state/task.ts';
 import { englishTexts as en } from '../texts/english.ts';
-import { runJudgeCommand, saveFoundRun } from './judge.ts';
+import { type JudgeOptions, runJudgeCommand, saveFoundRun } from './judge.ts';
 import { runJudgeCodeCommand } from './judge-code.ts';
 
 const messages = en.findRun;
@@ -66,19 +66,12 @@ const DEFAULT_SECONDS = '30';
 const BASIC_RAFT_LINK = '#/run?servers=3';
 
 /** What `raftlight search` looks for, where it starts, and how long it may take. */
-interface SearchArguments {
+interface SearchArguments extends JudgeOptions {
   /** The Raft rule to break on purpose. */
   readonly breaking: BrokenRuleName | null;
   readonly goal: SearchGoal;
-  readonly seconds: number;
-  readonly seed: number;
-  /** Whether custom rules are tried on the scenes and figures first. */
-  readonly triesStoredScripts: boolean;
   /** The time in the scenario at which the search begins, the end of its script, or null for its start. */
   readonly atUs: number | 'end' | null;
-  /** The path to which the found run is saved. */
-  readonly out: string | null;
-  readonly json: boolean;
 }
 
 export const searchCliCommand: Subcommand = {

@@ -27,7 +27,7 @@ import { findVoteObjection } from '#raft/rules/votes.ts';
 import { type Leader, peersOf, type Server } from '#raft/server.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
-import { ClusterView } from '#timeline/cluster-view.ts';
+import { ClusterView, TOTAL_LOSS_PPM } from '#timeline/cluster-view.ts';
 import { CommitHistory, type CommitPoint } from '#timeline/commitments.ts';
 import { KnownEntries, type KnownEntry } from './entries.ts';
 import { InstructionError } from './instruction-error.ts';
@@ -46,8 +46,6 @@ export interface VoteReply {
   readonly isLoyal: boolean;
   readonly event: TraceEvent;
 }
-
-const TOTAL_LOSS_PPM = 1_000_000;
 
 export function isRefusalForLeader({ fact }: TraceEvent): boolean {
   if (fact.type === 'PreVoteDecided') return findVoteObjection(fact.decision.values) === null;

@@ -1,5 +1,6 @@
 import { type ClusterEnvelope, type ClusterOrder, HEARTBEAT_TIMER, isClientOrder } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
+import { ppmToPercent } from '#scenario/json/units.ts';
 import type { TemplateValues } from '../../template.ts';
 import {
   describeClockRate,
@@ -28,8 +29,6 @@ function getMessageValues(
   const { from, to, message } = envelope;
   return { from: name(from), to: name(to), message: getMessageNoun(message, texts) };
 }
-
-const PPM_PER_PERCENT = 10_000;
 
 /** Describers for the events of messages, hosts and the network, independent of the protocol. */
 export const simulationEventDescribers = {
@@ -106,7 +105,7 @@ export const simulationEventDescribers = {
     chooseEventText('Partitioned', { sides: formatPartitionGroups(groups, context) }),
   LinkChanged: (fact, { name }) => {
     const { lowUs, highUs, lossPpm, duplicatePpm } = fact.link;
-    const rates = { loss: lossPpm / PPM_PER_PERCENT, duplicates: duplicatePpm / PPM_PER_PERCENT };
+    const rates = { loss: ppmToPercent(lossPpm), duplicates: ppmToPercent(duplicatePpm) };
     const values = { ...toTemplateValues(fact, name), ...rates };
     return lowUs === highUs
       ? chooseEventText('LinkChanged', { ...values, duration: formatDurationMs(lowUs) })

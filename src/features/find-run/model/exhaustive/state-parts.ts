@@ -1,10 +1,11 @@
 import type { Json, JsonRecord } from '#base/canonical.ts';
 import { encodeDurableState, encodeEntry, encodeMessage, encodeVolatileState } from '#engine/cluster/encode.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
-import type { Configuration, ServerId } from '#raft/configuration.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import { type Entry, entriesOf } from '#raft/log.ts';
 import type { Message } from '#raft/messages.ts';
 import { extractDurableState, type Server } from '#raft/server.ts';
+import { configurationJson } from '#scenario/json/state-json.ts';
 
 /**
  * Encodes the parts of a state for comparison. Details that can no longer matter are omitted, so parts with equal
@@ -58,17 +59,7 @@ export function encodeMessageForHashing({ from, to, message }: InFlightMessage):
  */
 export function encodeEntryForHashing(entry: Entry): Json {
   const { term, command } = entry;
-  return command.kind === 'configuration'
-    ? { term, ...encodeConfiguration(command.configuration) }
-    : encodeEntry(entry);
-}
-
-function encodeConfiguration({ voters, learners, old }: Configuration): { readonly [key: string]: Json } {
-  return {
-    voters: voters.map(formatAddress),
-    learners: learners.map(formatAddress),
-    old: old === null ? null : old.map(formatAddress),
-  };
+  return command.kind === 'configuration' ? { term, ...configurationJson(command.configuration) } : encodeEntry(entry);
 }
 
 /**

@@ -80,7 +80,7 @@ function isVoteInFlight(view: ClusterView, { id, role, currentTerm }: Asker, vot
   return view.findMessagesInFlight(voter, id, grants).some(({ doomed }) => !doomed);
 }
 
-function isVoteRequest(message: Message | null): message is VoteRequest {
+export function isVoteRequest(message: WireMessage | null): message is VoteRequest {
   return message?.type === 'RequestVoteRequest' || message?.type === 'PreVoteRequest';
 }
 

@@ -2,7 +2,7 @@ import { groupToMap } from '#base/arrays.ts';
 import type { Work } from '#base/work.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
-import { type ClusterEnvelope, type ClusterRun, ELECTION_TIMER } from '#engine/cluster/types.ts';
+import { type ClusterRun, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
 import { isQuorum, isVoter, membersOf, type ServerId } from '#raft/configuration.ts';
 import type { Log } from '#raft/log.ts';
@@ -10,6 +10,7 @@ import type { Leader } from '#raft/server.ts';
 import { dryRunRaftStep } from '#timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { type FreeRun, type FreeRunObserver, runFreely } from '../free-run.ts';
+import { isVoteRequest } from '../preconditions/ballot.ts';
 import type { Remark } from '../remarks.ts';
 import { TrialBudget } from '../trial-budget.ts';
 import { playsAll } from './advice.ts';
@@ -78,14 +79,10 @@ function observeElections(driver: ScriptDriver): Work<FreeRun<ElectionObserver>[
   return runFreely(driver, FREE_RUN_OPTIONS, () => new ElectionObserver(withLeader));
 }
 
-function isVoteRequest({ message }: ClusterEnvelope): boolean {
-  return message.type === 'RequestVoteRequest' || message.type === 'PreVoteRequest';
-}
-
 /** Returns a copy without the vote requests that a script keeps in flight. */
 function copyWithoutVoteRequests(driver: ScriptDriver): ScriptDriver {
   const copy = driver.copy();
-  for (const request of copy.listDeliverable().filter(isVoteRequest))
+  for (const request of copy.listDeliverable().filter(({ message }) => isVoteRequest(message)))
     copy.perform({ do: 'drop', message: toMessageRef(request) });
   return copy;
 }
@@ -252,7 +249,7 @@ function* compareWithFreeRuns(before: ScriptDriver, driver: ScriptDriver): Work<
   const areLeadersConfirmed = leaders.every((server) => winners.includes(server));
   const hasSameLeaders = deposed === undefined && unexpectedWinners.length === 0 && areLeadersConfirmed;
 
-  const requests = before.listDeliverable().filter(isVoteRequest);
+  const requests = before.listDeliverable().filter(({ message }) => isVoteRequest(message));
   const requesters = before.servers.filter(
     (server) => !incumbents.includes(server) && requests.some(({ from }) => from === server),
   );

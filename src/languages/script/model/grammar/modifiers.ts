@@ -1,16 +1,15 @@
-import { type MessageRole, type NetworkFault, toFate } from '#analysis/questions/message-fates.ts';
+import { type MessageRole, NETWORK_FAULTS, type NetworkFault, toFate } from '#analysis/questions/message-fates.ts';
 
 /** The spellings of the modifiers that end a line, such as `, reply lost`. */
 
 const VERBS: Record<NetworkFault, string> = { delayed: 'delayed', lost: '(lost|dropped)', duplicated: '~duplicated' };
-const ALL_FAULTS: readonly NetworkFault[] = ['delayed', 'lost', 'duplicated'];
 
 const LINK = '[,] [but|and|with]';
 const REQUEST = '(message|request|rpc|appendentries|heartbeat)';
 const REPLY = '[its|their] (reply|response|ack|acknowledgement|acknowledgment|answer)';
 const CLIENT_REPLY = "((~client's|client) (reply|response|answer)|(reply|response|answer) to [a] client)";
 
-function spellFaults(role: MessageRole, faults: readonly NetworkFault[] = ALL_FAULTS): string {
+function spellFaults(role: MessageRole, faults: readonly NetworkFault[] = NETWORK_FAULTS): string {
   return `[be|get] (${faults.map((fault) => `${VERBS[fault]} <${toFate(role, fault)}>`).join('|')})`;
 }
 

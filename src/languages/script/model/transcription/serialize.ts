@@ -3,8 +3,7 @@ import { getFate, type MessageFate } from '#analysis/questions/message-fates.ts'
 import { at } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
 import type { ScriptDriver } from '#languages/driver/model/driver.ts';
-import { InstructionError } from '#languages/driver/model/instruction-error.ts';
-import { playAction } from '#languages/driver/model/procedures/actions.ts';
+import { playsAll } from '#languages/driver/model/procedures/advice.ts';
 import type { ClientAnswers } from './client-answers.ts';
 import type { Move } from './moves.ts';
 
@@ -14,12 +13,7 @@ const WINDOW = 40;
 /** Plays instructions in a copy of the driver. Null if Raft refuses one, or it makes no sense at this moment. */
 export function tryPlaying(driver: ScriptDriver, instructions: readonly PlannedInstruction[]): ScriptDriver | null {
   const trial = driver.copy();
-  try {
-    return instructions.every((instruction) => playAction(trial, instruction) === null) ? trial : null;
-  } catch (error) {
-    if (error instanceof InstructionError) return null;
-    throw error;
-  }
+  return playsAll(trial, instructions) ? trial : null;
 }
 
 /**

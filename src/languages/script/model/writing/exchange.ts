@@ -1,7 +1,7 @@
 import type { EntryReference, Instruction, PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { runToCompletion } from '#base/work.ts';
-import { getRaftState } from '#engine/cluster/hosts.ts';
-import type { ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { findRaftState } from '#engine/cluster/hosts.ts';
+import type { ClusterEnvelope, ClusterSpec } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { isQuorum, type ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
@@ -41,19 +41,14 @@ export function findExchange(script: CompiledScript, played: PlayedLine, envelop
   const isReply = envelope.message.type.endsWith('Response');
   const [sender, peer] = isReply ? [envelope.to, envelope.from] : [envelope.from, envelope.to];
   const start = getMomentAfterLine(script, played.line - 1).world;
-  const before = findServer(start, sender);
-  const after = findServer(played.world, sender);
+  const before = findRaftState(start, sender);
+  const after = findRaftState(played.world, sender);
   const recipients = listRecipients(scenarioToSpec(script.scenario), sender, start.step, played.lastStep);
   if (before === null || after === null || !recipients.includes(peer)) return null;
 
   const others = recipients.filter((other) => other !== peer);
-  const voters = others.filter((other) => findServer(played.world, other)?.votedFor === sender);
+  const voters = others.filter((other) => findRaftState(played.world, other)?.votedFor === sender);
   return { envelope, before, after, peer, others, voters };
-}
-
-function findServer({ hosts }: World, server: ServerId): Server | null {
-  const host = hosts.find(({ address }) => address === server);
-  return host === undefined ? null : getRaftState(host);
 }
 
 function listRecipients(spec: ClusterSpec, sender: ServerId, afterStep: number, lastStep: number): ServerId[] {
