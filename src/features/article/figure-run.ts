@@ -1,12 +1,10 @@
-import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import type { RunPosition } from '#picture/figure-input.ts';
 import type { Point, Size } from '#picture/layout/point.ts';
 import { roundToTenth } from '#picture/marks/mark.ts';
-import { appendLinkScreen, encodeRunLink } from '#scenario/links/link.ts';
+import { appendLinkScreen, encodeRunLink, encodeStartLink } from '#scenario/links/link.ts';
 import { loadProtocol, protocolTextsPort } from '#scenario/protocols.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
@@ -50,9 +48,7 @@ export async function buildDebuggerLink(run: FigureRun): Promise<string> {
 /** Returns the address, relative to the article, that opens a rule in its editor and searches for a run that breaks it. */
 export async function buildRuleLink(rule: CustomRuleName, source: string): Promise<string> {
   const scenario: Scenario = { raftlight: 1, servers: 3, rules: { [rule]: source } };
-  const fingerprint = stateHash(openClusterRun(scenarioToSpec(scenario)).world());
-  const link = { scenario, position: { step: 0, offsetUs: 0 }, fingerprint, branch: null, view: { rule } };
-  return `../${await encodeRunLink(link, deflateCompression)}`;
+  return `../${await encodeStartLink(scenario, { rule }, deflateCompression)}`;
 }
 
 export function formatValue(value: string | number, unit?: string): string {

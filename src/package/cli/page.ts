@@ -1,12 +1,9 @@
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
-import { openClusterRun } from '#engine/cluster/cluster.ts';
-import { stateHash } from '#engine/cluster/encode.ts';
 import { formatScenario } from '#scenario/format.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
-import { encodeRunLink } from '#scenario/links/link.ts';
+import { encodeStartLink } from '#scenario/links/link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { listen, type RequestHandler, requestPath, sendFile, withErrorHandling } from './http.ts';
@@ -60,10 +57,8 @@ export async function buildFileHash(scenario: Scenario): Promise<string> {
   return script !== undefined && isOnlyScript ? formatScriptLink(script.text, null, {}) : buildScenarioHash(scenario);
 }
 
-export async function buildScenarioHash(scenario: Scenario, view: LinkViewOptions = {}): Promise<string> {
-  const world = openClusterRun(scenarioToSpec(scenario)).world();
-  const position = { step: 0, offsetUs: 0 };
-  return encodeRunLink({ scenario, position, fingerprint: stateHash(world), branch: null, view }, deflateCompression);
+export function buildScenarioHash(scenario: Scenario, view: LinkViewOptions = {}): Promise<string> {
+  return encodeStartLink(scenario, view, deflateCompression);
 }
 
 /** Fails silently if no browser can be started, since the URL has been printed. */

@@ -4,6 +4,8 @@ import type { Compression } from '#base/compression.ts';
 import { hash64 } from '#base/hash.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { type AsyncWork, runToCompletionAsync, type Work } from '#base/work.ts';
+import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '../checks/check-code.ts';
 import { NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { canonicalScenario } from '../format.ts';
@@ -11,6 +13,7 @@ import { formatPlaylist, type Playlist, playlistToJson } from '../library/playli
 import { validatePlaylist } from '../library/validate-playlist.ts';
 import { formatScenarioProblem } from '../problem.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
+import { scenarioToSpec } from '../spec.ts';
 import type { Scenario, ScheduledActionJson, StopJson } from '../types.ts';
 import { type ParsedScenario, validateScenario } from '../validate.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
@@ -117,6 +120,12 @@ export function getMismatchCause(link: PageLink): MismatchCause {
 
 export function isLinkTooLong(address: string): boolean {
   return address.length > MAX_LINK_LENGTH;
+}
+
+/** Returns the URL hash of a link to the start of a scenario. */
+export function encodeStartLink(scenario: Scenario, view: LinkViewOptions, compression: Compression): Promise<string> {
+  const fingerprint = stateHash(openClusterRun(scenarioToSpec(scenario)).world());
+  return encodeRunLink({ scenario, position: { step: 0, offsetUs: 0 }, fingerprint, branch: null, view }, compression);
 }
 
 /** Returns the URL hash of a link that embeds the run's scenario. */
@@ -521,36 +530,19 @@ function readJson(bytes: Uint8Array): unknown {
   }
 }
 
-/** The base64url alphabet (RFC 4648, section 5), used without padding. It needs no escaping in a link. */
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-
+/** Encodes as base64url (RFC 4648, section 5) without padding, which needs no escaping in a link. */
 export function toBase64url(bytes: Uint8Array): string {
-  let text = '';
-  for (let index = 0; index < bytes.length; index += 3) {
-    const byteCount = Math.min(3, bytes.length - index);
-    const word = ((bytes[index] ?? 0) << 16) | ((bytes[index + 1] ?? 0) << 8) | (bytes[index + 2] ?? 0);
-    for (let sextet = 0; sextet <= byteCount; sextet++) text += ALPHABET.charAt((word >>> (18 - 6 * sextet)) & 63);
-  }
-  return text;
+  const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
 /** Decodes base64url. Rejects other characters, and strings that are not the encoding of any bytes. */
 export function fromBase64url(text: string): Result<Uint8Array, 'damaged'> {
-  const length = Math.floor((text.length * 3) / 4);
-  const bytes = new Uint8Array(length);
-  let word = 0;
-  let bits = 0;
-  let written = 0;
-  for (let index = 0; index < text.length; index++) {
-    const value = ALPHABET.indexOf(text.charAt(index));
-    if (value < 0) return fail('damaged');
-    word = ((word << 6) | value) & 0xffff;
-    bits += 6;
-    if (bits >= 8) {
-      bits -= 8;
-      bytes[written++] = (word >>> bits) & 0xff;
-    }
-  }
-  const rest = word & ((1 << bits) - 1);
-  return bits === 6 || rest !== 0 ? fail('damaged') : ok(bytes);
+  if (/[^\w-]/.test(text) || text.length % 4 === 1) return fail('damaged');
+
+  const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
+  const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
+  // `atob` ignores the bits after the last byte, which must be zero.
+  const lastGroup = bytes.subarray(bytes.length - (bytes.length % 3));
+  return text.endsWith(toBase64url(lastGroup)) ? ok(bytes) : fail('damaged');
 }

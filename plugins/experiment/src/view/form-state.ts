@@ -1,9 +1,6 @@
 import { omit } from '#base/omit.ts';
-import { openClusterRun } from '#engine/cluster/cluster.ts';
-import { stateHash } from '#engine/cluster/encode.ts';
 import { SWITCH_NAMES, SWITCHES, type Switch } from '#raft/switches.ts';
-import { encodeRunLink } from '#scenario/links/link.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
+import { encodeStartLink } from '#scenario/links/link.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import type { Experiment } from '../model/experiment.ts';
@@ -44,9 +41,7 @@ const DEFAULT_FORM: ExperimentFormState = {
 export async function buildExperimentLinkHash(form: ExperimentFormState, currentScenario: Scenario): Promise<string> {
   const cluster = omit(getSelectedClusterScenario(form, currentScenario), 'actions', 'beats');
   const view = { experiment: JSON.stringify({ ...form, cluster: 'own' }) };
-  const position = { step: 0, offsetUs: 0 };
-  const fingerprint = stateHash(openClusterRun(scenarioToSpec(cluster)).world());
-  return encodeRunLink({ scenario: cluster, position, fingerprint, branch: null, view }, deflateCompression);
+  return encodeStartLink(cluster, view, deflateCompression);
 }
 
 /** Parses the form state from a link. Missing or invalid fields get their default values. */

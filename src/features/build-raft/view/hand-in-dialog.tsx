@@ -1,6 +1,4 @@
 import { useEffect, useMemo, useState } from 'react';
-import { openClusterRun } from '#engine/cluster/cluster.ts';
-import { stateHash } from '#engine/cluster/encode.ts';
 import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
 import { Button } from '#page/controls/button.tsx';
@@ -10,8 +8,7 @@ import { downloadFile } from '#page/sharing/save-file.ts';
 import { CopyField } from '#page/sharing/share-dialog.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
-import { encodeRunLink, isLinkTooLong } from '#scenario/links/link.ts';
-import { scenarioToSpec } from '#scenario/spec.ts';
+import { encodeStartLink, isLinkTooLong } from '#scenario/links/link.ts';
 import { whileBusy } from '#scheduler/busy.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { scoreVersions } from '../model/score.ts';
@@ -79,23 +76,14 @@ function listVersions(): { latest: string; earlier: string[]; errorLine: number 
   return { latest, earlier, errorLine: compiled.ok ? undefined : compiled.error[0]?.line };
 }
 
-function buildHandInHash(code: string, step: number): Promise<string> {
-  const scenario = { raftlight: 1, servers: 3, code } as const;
-  const fingerprint = stateHash(openClusterRun(scenarioToSpec(scenario)).world());
-  const position = { step: 0, offsetUs: 0 };
-  return encodeRunLink(
-    { scenario, position, fingerprint, branch: null, view: { build: String(step) } },
-    deflateCompression,
-  );
-}
-
 /** Returns null until the link to this very code is ready. */
 function useLink(code: string, step: number): string | null {
   const [built, setBuilt] = useState<{ readonly code: string; readonly hash: string } | null>(null);
 
   useEffect(() => {
     let isCurrent = true;
-    void whileBusy(buildHandInHash(code, step)).then((hash) => isCurrent && setBuilt({ code, hash }));
+    const encoding = encodeStartLink({ raftlight: 1, servers: 3, code }, { build: String(step) }, deflateCompression);
+    void whileBusy(encoding).then((hash) => isCurrent && setBuilt({ code, hash }));
     return () => {
       isCurrent = false;
     };
