@@ -4,12 +4,12 @@
  * nothing, because machines differ; a calibration loop runs alongside the engine so that figures from different
  * machines can be compared.
  */
+
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { List } from '#base/list.ts';
 import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
-import { diffWorlds } from '#engine/cluster/differences.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
 import { INVARIANTS_IN_CHECK_ORDER } from '#engine/safety/invariants.ts';
@@ -25,7 +25,8 @@ import type { Scenario } from '#scenario/types.ts';
 import { buildStory } from '#story/story.ts';
 import { describeStoryItem } from '#texts/describe/story/story.ts';
 import { en } from '#texts/en/index.ts';
-import { findDivergenceStep, replaceActionsInRun } from '#timeline/editing/edit.ts';
+import { DifferenceFinder } from '#timeline/editing/comparison.ts';
+import { replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { findHitsBetween } from '#timeline/query-scan.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { withCode } from '../test/languages/code/programs.ts';
@@ -281,10 +282,10 @@ function benchBranches(): void {
       return branch;
     });
     branching.push(branched.ms);
-    const compared = timed(() => [
-      findDivergenceStep(short, branched.value),
-      diffWorlds(short.worldAt(short.steps), branched.value.worldAt(branched.value.steps)),
-    ]);
+    const compared = timed(() => {
+      const finder = new DifferenceFinder(short, branched.value, half);
+      while (finder.advance(1));
+    });
     comparing.push(compared.ms);
     const long = Timeline.of({ ...specUnderLoad(10, 1000), seed: round + 1 });
     long.extendTo({ steps: 20_000 });

@@ -161,25 +161,7 @@ export function previewActionEvents(timeline: Timeline, step: number, action: Cl
   return advanceWorld(engine, { ...timeline.worldAt(step), actionsDone: INITIAL_PLAN_PROGRESS })?.events ?? [];
 }
 
-/**
- * Returns the first step at which two runs differ, or null if their simulated parts are identical. Needs no replay:
- * runs that are identical so far can diverge only by an action, or by a step's time, host or kind.
- */
-export function findDivergenceStep(a: Timeline, b: Timeline): number | null {
-  const position = a.appliedActions.findIndex(
-    (applied, index) => !isSameAppliedAction(applied, b.appliedActions[index]),
-  );
-  const differing = position < 0 ? a.appliedActions.length : position;
-  const end = Math.min(...[a, b].map(({ appliedActions, steps }) => appliedActions[differing]?.step ?? steps + 1));
-  for (let step = 1; step < end; step++) if (!isSameStep(a, b, step)) return step;
-  return end > Math.max(a.steps, b.steps) ? null : end;
-}
-
 /** Returns whether a simulated step has the same time, host and kind in both runs. */
 export function isSameStep({ index: a }: Timeline, { index: b }: Timeline, step: number): boolean {
   return a.atUs(step) === b.atUs(step) && a.server(step) === b.server(step) && a.kind(step) === b.kind(step);
-}
-
-function isSameAppliedAction({ step, action }: AppliedAction, other: AppliedAction | undefined): boolean {
-  return step === other?.step && (action === other.action || JSON.stringify(action) === JSON.stringify(other.action));
 }

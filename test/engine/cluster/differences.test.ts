@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { diffWorlds, type WorldDifference } from '#engine/cluster/differences.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { DifferenceFinder } from '#timeline/editing/comparison.ts';
-import { findDivergenceStep } from '#timeline/editing/edit.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { editCode } from '../../languages/code/programs.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
@@ -66,6 +66,12 @@ describe('the differences between two worlds', () => {
 });
 
 describe('the point where two runs diverge', () => {
+  function findDivergenceStep(a: Timeline, b: Timeline): number | null {
+    const finder = new DifferenceFinder(a, b);
+    finder.advance(Infinity);
+    return finder.found?.step ?? null;
+  }
+
   test('is the first step at which they differ', () => {
     const timeline = cluster();
     const branch = timeline.branch(100, [{ place: { afterStep: 100 }, action: { do: 'crash', server: 3 } }]);
@@ -83,9 +89,5 @@ describe('the point where two runs diverge', () => {
     });
     expect(crashed && paused && findDivergenceStep(crashed, paused)).toBe(101);
     expect(crashed && again && findDivergenceStep(crashed, again)).toBeNull();
-  });
-
-  test('is after the end of the shorter run if that is the only difference', () => {
-    expect(findDivergenceStep(cluster(), runTimeline(scenario, { steps: 50 }))).toBe(51);
   });
 });

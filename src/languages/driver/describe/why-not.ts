@@ -5,7 +5,7 @@ import { toTemplateValues } from '#texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { TextContext } from '#texts/types.ts';
-import type { ConditionClaim, ConditionClaimKey, WhyNotCondition } from '../model/preconditions/condition.ts';
+import type { ConditionClaim, WhyNotCondition } from '../model/preconditions/condition.ts';
 
 type Sentence = keyof Texts['whyNotTexts']['conditions'];
 
@@ -39,10 +39,9 @@ function describeClaim(claim: ConditionClaim, holds: boolean, context: TextConte
   });
 }
 
+type Key = ConditionClaim['key'];
 /** A text key, or a function that selects one. */
-type Choice<K extends ConditionClaimKey> =
-  | Sentence
-  | ((claim: Extract<ConditionClaim, { readonly key: K }>) => Sentence);
+type Choice<K extends Key> = Sentence | ((claim: Extract<ConditionClaim, { readonly key: K }>) => Sentence);
 
 function getKeyWhenMet(claim: ConditionClaim): Sentence {
   switch (claim.key) {
@@ -62,12 +61,12 @@ function getKeyWhenMet(claim: ConditionClaim): Sentence {
 }
 
 function getKeyWhenUnmet(claim: ConditionClaim): Sentence {
-  const choice = UNMET_TEXT_KEYS[claim.key] as Choice<ConditionClaimKey>;
+  const choice = UNMET_TEXT_KEYS[claim.key] as Choice<Key>;
   return typeof choice === 'string' ? choice : choice(claim);
 }
 
 /** The text key for each condition when it does not hold. */
-const UNMET_TEXT_KEYS: { readonly [K in ConditionClaimKey]: Choice<K> } = {
+const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   running: ({ state }) => (state === 'up' ? 'running' : state),
   linked: ({ losesAll }) => (losesAll ? 'linkLosesAll' : 'linkCut'),
   leads: ({ server, deposed, needsEntry }) => {

@@ -101,8 +101,7 @@ function listVoterConditions(
   const { sends, notes } = dryRunRaftStep(view, server, { type: 'MessageReceived', from: asker.id, message });
   if (sends.some((send) => 'voteGranted' in send.message && send.message.voteGranted)) return conditions;
   const withheld = findDecisionByRule(notes, 'emptiedServerRule');
-  if (withheld !== null)
-    return [createCondition({ key: 'hasDisk', voter }, withheld.rule, false, { decision: withheld })];
+  if (withheld !== null) return [createCondition({ key: 'hasDisk', voter }, withheld.rule, false)];
   const decision = findDecisionByRule(notes, 'voteRule') ?? findDecisionByRule(notes, 'preVoteRule');
   return [...conditions, overruledCondition(view, { server: voter, other: asker.id, decides: 'vote' }, decision)];
 }
@@ -164,7 +163,7 @@ function buildVoteRuleConditions(
   const isUpToDate = logIsUpToDate(values);
   const refusesAnyway = !decision.outcome && !view.decide(voter, 'voteRule', { ...values, votedFor: null }).outcome;
   return [
-    ...(isFree || !decision.outcome ? [voteFreeCondition(view, candidate, voter.id, values, isFree, decision)] : []),
+    ...(isFree || !decision.outcome ? [voteFreeCondition(view, candidate, voter.id, values, isFree)] : []),
     ...(isUpToDate || refusesAnyway ? [logUpToDateCondition(candidate, voter.id, values, isUpToDate, decision)] : []),
   ];
 }
@@ -188,7 +187,7 @@ function buildPreVoteRuleConditions(
     const { requestTerm, currentTerm } = values;
     return [termNotOlderCondition(view, candidate, voter, requestTerm, currentTerm, decision), contact, log];
   }
-  if (objection === 'voted') return [voteFreeCondition(view, candidate, voter, values, false, decision), contact, log];
+  if (objection === 'voted') return [voteFreeCondition(view, candidate, voter, values, false), contact, log];
   return [contact, log];
 }
 
@@ -208,7 +207,7 @@ function noLeaderContactCondition(
   const hasRestarted = sinceContactUs !== null && view.server(voter)?.leaderId === null;
   const claim = { key: 'noContact', voter, candidate, leads, hasRestarted, sinceContactUs, electionTimeoutUs } as const;
   const next: ConditionRemedy[] = holds ? [] : [{ kind: 'wait', server: voter, untilUs }];
-  return createCondition(claim, decision.rule, holds, { decision, next });
+  return createCondition(claim, decision.rule, holds, { next });
 }
 
 /** The failed condition for a request with an outdated term. Its sender must learn the newer term and ask again. */
@@ -227,7 +226,7 @@ function termNotOlderCondition(
     asker,
     (message) => 'term' in message && message.term > askedTerm,
   );
-  return createCondition(claim, decision?.rule ?? 'staleRequestRule', false, { decision, next });
+  return createCondition(claim, decision?.rule ?? 'staleRequestRule', false, { next });
 }
 
 /** The condition that the voter has not voted for another server in this term. */
@@ -237,17 +236,13 @@ function voteFreeCondition(
   voter: ServerId,
   { votedFor, currentTerm }: VoteValues,
   holds: boolean,
-  decision: Decision,
 ): WhyNotCondition {
   const claim = { key: 'voteFree', voter, candidate, votedFor, term: currentTerm } as const;
   const again: ConditionRemedy = {
     kind: 'act',
     actions: [{ do: 'fireTimer', server: candidate, timer: ELECTION_TIMER }],
   };
-  return createCondition(claim, 'oneVotePerTerm', holds, {
-    decision,
-    next: holds || !view.isRunning(candidate) ? [] : [again],
-  });
+  return createCondition(claim, 'oneVotePerTerm', holds, { next: holds || !view.isRunning(candidate) ? [] : [again] });
 }
 
 /** The condition that the candidate's log is at least as up to date as the voter's. */
@@ -267,7 +262,7 @@ function logUpToDateCondition(
     lastTerm: values.lastLogTerm,
     lastIndex: values.lastLogIndex,
   } as const;
-  return createCondition(claim, decision.rule === 'preVoteRule' ? 'preVoteLogCheck' : 'voteRule', holds, { decision });
+  return createCondition(claim, decision.rule === 'preVoteRule' ? 'preVoteLogCheck' : 'voteRule', holds);
 }
 
 /** Whether the server is really requesting votes at this moment, as opposed to in a hypothetical election. */
@@ -342,7 +337,7 @@ export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajori
     tally: tallyVotes(view, asker, poll),
     chosen,
   } as const;
-  const majority = createCondition(claim, decision.rule, false, { decision, parts: ballots });
+  const majority = createCondition(claim, decision.rule, false, { parts: ballots });
   return { majority, chosen };
 }
 

@@ -181,7 +181,7 @@ export function takesCommandsCondition(leader: Leader): WhyNotCondition {
   const claim = { key: 'takesCommands', server: leader.id, transferTo: values.transferTo } as const;
   const end = { do: 'tell', address: leader.id, order: { type: 'TransferLeadership', to: leader.id } } as const;
   const next: ConditionRemedy[] = transfer === null ? [] : [{ kind: 'act', actions: [end] }];
-  return createCondition(claim, 'transferPauseRule', !decision.outcome, { decision, next });
+  return createCondition(claim, 'transferPauseRule', !decision.outcome, { next });
 }
 
 /** The conditions for committing the command once the leader has appended it. */

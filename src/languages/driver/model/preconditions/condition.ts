@@ -173,8 +173,6 @@ export interface WhyNotCondition {
   readonly claim: ConditionClaim;
   /** The Raft rule that requires it. Null if it concerns the network or a crashed server. */
   readonly rule: RuleName | null;
-  /** The decision that the engine would make now, or null if no rule decides this. */
-  readonly decision: Decision | null;
   readonly holds: boolean;
   /** The ways to satisfy the condition. Empty if it holds or if nothing can be done. */
   readonly next: readonly ConditionRemedy[];
@@ -188,9 +186,9 @@ export function createCondition(
   claim: ConditionClaim,
   rule: RuleName | null,
   holds: boolean,
-  more: Partial<Pick<WhyNotCondition, 'decision' | 'next' | 'parts'>> = {},
+  more: Partial<Pick<WhyNotCondition, 'next' | 'parts'>> = {},
 ): WhyNotCondition {
-  return { claim, rule, holds, decision: null, next: [], parts: [], ...more };
+  return { claim, rule, holds, next: [], parts: [], ...more };
 }
 
 /** Conditions from different moments are considered the same if these fields are equal. */
@@ -221,7 +219,7 @@ export function overruledCondition(
 ): WhyNotCondition {
   const source = decision?.brokenBy ?? (spec.broken.length > 0 ? '' : BROKEN_BY_CUSTOM_RULE);
   const by = source === BROKEN_BY_CUSTOM_RULE || source === BROKEN_BY_FORCED_ANSWER ? source : 'broken';
-  return createCondition({ key: 'allowed', ...about, by }, decision?.rule ?? null, false, { decision });
+  return createCondition({ key: 'allowed', ...about, by }, decision?.rule ?? null, false);
 }
 
 /** The condition that the server is neither crashed nor paused. */

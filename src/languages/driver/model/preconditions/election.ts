@@ -60,7 +60,7 @@ export function evaluateNextElectionProspect(view: ClusterView, id: ServerId): E
 function startConditions(view: ClusterView, server: Server): WhyNotCondition[] {
   const { id, role } = server;
   const decision = decideMayStartElection(view, server);
-  const may = createCondition({ key: 'mayStand', server: id, role }, decision.rule, decision.outcome, { decision });
+  const may = createCondition({ key: 'mayStand', server: id, role }, decision.rule, decision.outcome);
   return [serverRunningCondition(view, id), may];
 }
 

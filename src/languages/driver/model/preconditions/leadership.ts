@@ -39,7 +39,7 @@ function quorumContactConditions(view: ClusterView, leader: Leader): WhyNotCondi
     sinceContactUs: values?.sinceContactUs ?? 0,
     electionTimeoutUs,
   } as const;
-  return [createCondition(claim, 'checkQuorumRule', decision === null, { decision })];
+  return [createCondition(claim, 'checkQuorumRule', decision === null)];
 }
 
 function stayLeaderConditions(view: ClusterView, leader: Leader): readonly WhyNotCondition[] {

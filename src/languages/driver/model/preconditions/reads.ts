@@ -104,7 +104,6 @@ export function appliedCondition(view: ClusterView, server: ServerId, minIndex: 
     'monotonicReadRule',
     decision.outcome,
     {
-      decision,
       parts,
     },
   );

@@ -43,7 +43,7 @@ export function followerTermNotNewerCondition(view: ClusterView, leader: Leader,
   const values = { requestTerm: askedTerm, currentTerm };
   const decision = decide('staleRequestRule', values);
   const claim = { key: 'termNotOlder', asksFor: 'entries', asker, askedTerm, server: follower, currentTerm } as const;
-  return createCondition(claim, 'staleRequestRule', !decision.outcome, { decision });
+  return createCondition(claim, 'staleRequestRule', !decision.outcome);
 }
 
 /**
@@ -183,7 +183,6 @@ function storedOnMajorityCondition(
     }));
 
   const holds = tally.isEnough;
-  const decision = view.decide(leader, 'commitRule', getCommitValues(view, leader, index));
   const claim = {
     key: 'stored',
     server: leader.id,
@@ -191,7 +190,7 @@ function storedOnMajorityCondition(
     tally,
     chosen: holds ? [] : chooseCheapestSufficientSet(open, isEnoughWith),
   } as const;
-  return createCondition(claim, 'commitRule', holds, { decision, parts });
+  return createCondition(claim, 'commitRule', holds, { parts });
 }
 
 /** The condition that a majority stores the entry that the leader appends next. */
@@ -220,7 +219,7 @@ function uncommittedConditions(view: ClusterView, leader: Leader, index: number)
   const decision = view.decide(leader, 'commitRule', values);
   if (!decision.outcome) return [overruledCondition(view, { server, other: server, decides: 'commit' }, decision)];
   const next = [{ kind: 'command', server }] as const;
-  return [createCondition({ key: 'reconsidered', server, index }, 'commitRule', false, { decision, next })];
+  return [createCondition({ key: 'reconsidered', server, index }, 'commitRule', false, { next })];
 }
 
 /** The condition that the leader replicates its entries to this server. */
