@@ -72,10 +72,9 @@ class ShivizWriter {
       if (host === undefined || principal === null) continue;
       const caveats = host.state.kind === 'server' && host.state.program !== undefined ? CODE_CAVEATS : null;
       const sentence = describeEvent(principal, formatAddress, texts, caveats, events).sentence.replace(/\s+/g, ' ');
-      const clock = JSON.stringify(this.clockAfter(formatAddress(host.address), events));
-      this.sink.write(
-        `${sentence} [${formatHostState(host)} atUs=${run.nowUs}]\n${formatAddress(host.address)} ${clock}\n`,
-      );
+      const name = formatAddress(host.address);
+      const clock = JSON.stringify(this.clockAfter(name, events));
+      this.sink.write(`${sentence} [${formatHostState(host)} atUs=${run.nowUs}]\n${name} ${clock}\n`);
     }
   }
 

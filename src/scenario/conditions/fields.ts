@@ -17,11 +17,14 @@ import { votersOf } from '#raft/configuration.ts';
 import type { Entry, Log } from '#raft/log.ts';
 import { findRuleByNameOrCode, RULE_NAMES } from '#raft/rules/catalog.ts';
 import type { Role } from '#raft/server.ts';
-import { formatAddressOrNull } from '../json/state-json.ts';
 import { respell } from './spelling.ts';
 import type { QueryField, QueryKind, QueryScalar, QueryValue, ServerHost } from './values.ts';
 
 type QueryFields = { readonly [name: string]: QueryField };
+
+function addressName(address: number | null): string | null {
+  return address === null ? null : formatAddress(address);
+}
 
 const raft = <V extends QueryValue>(kind: QueryKind, read: (server: ServerMember['raft']) => V): QueryField => ({
   kind,
@@ -30,10 +33,7 @@ const raft = <V extends QueryValue>(kind: QueryKind, read: (server: ServerMember
 
 const DISK: QueryFields = {
   currentTerm: { kind: 'number', read: (disk: { readonly currentTerm: number }) => disk.currentTerm },
-  votedFor: {
-    kind: 'address',
-    read: (disk: { readonly votedFor: number | null }) => formatAddressOrNull(disk.votedFor),
-  },
+  votedFor: { kind: 'address', read: (disk: { readonly votedFor: number | null }) => addressName(disk.votedFor) },
   log: { kind: 'log', read: (disk: { readonly log: Log }) => disk.log },
 };
 
@@ -56,8 +56,8 @@ const SERVER: QueryFields = {
   paused: { kind: 'flag', read: (host: ServerHost) => host.paused },
   role: { ...raft('text', (server) => server.role), words: Object.keys(ROLES) },
   currentTerm: raft('number', (server) => server.currentTerm),
-  votedFor: raft('address', (server) => formatAddressOrNull(server.votedFor)),
-  leaderId: raft('address', (server) => formatAddressOrNull(server.leaderId)),
+  votedFor: raft('address', (server) => addressName(server.votedFor)),
+  leaderId: raft('address', (server) => addressName(server.leaderId)),
   commitIndex: raft('number', (server) => server.commitIndex),
   lastApplied: raft('number', (server) => server.lastApplied),
   lastLogIndex: raft('number', (server) => server.log.lastIndex),
@@ -88,7 +88,7 @@ const CLIENT: QueryFields = {
 /** The fields of a finished operation, as its client sees it. */
 const OPERATION: QueryFields = {
   outcome: { kind: 'text', words: ['ok', 'failed', 'unknown'], read: ({ outcome }: FinishedOperation) => outcome },
-  server: { kind: 'address', read: ({ server }: FinishedOperation) => formatAddressOrNull(server) },
+  server: { kind: 'address', read: ({ server }: FinishedOperation) => addressName(server) },
   retries: { kind: 'number', read: ({ retries }: FinishedOperation) => retries },
   value: { kind: 'any', read: ({ result }: FinishedOperation) => (result?.ok === true ? result.value : null) },
   error: { kind: 'any', read: ({ result }: FinishedOperation) => (result?.ok === false ? result.error : null) },
@@ -236,7 +236,7 @@ export function eventHasField(type: string, field: string): boolean {
 
 function eventValue({ fact, server }: TraceEvent, name: string): QueryScalar {
   if (name === 'type') return fact.type;
-  if (name === 'server') return formatAddressOrNull(server);
+  if (name === 'server') return addressName(server);
   if (name === 'rule') return 'decision' in fact ? fact.decision.rule : null;
   const own = 'envelope' in fact ? envelopeValue(fact.envelope, name) : undefined;
   return own === undefined ? factValue(fact, name) : own;
@@ -261,7 +261,7 @@ function factValue(fact: Fact, name: string): QueryScalar {
   const kind = getFactFields(fact.type)?.[name];
   const value = (fact as Fact & { readonly [field: string]: unknown })[name];
   if (kind === undefined) return null;
-  if (kind === 'address') return formatAddressOrNull(typeof value === 'number' ? value : null);
+  if (kind === 'address') return addressName(typeof value === 'number' ? value : null);
   if (kind === 'timer') return TIMER_NAMES[Number(value)] ?? null;
   return typeof value === 'object' || value === undefined ? null : (value as QueryScalar);
 }

@@ -23,13 +23,9 @@ import { StoryCanvas } from '../story/story-canvas.tsx';
 import { findCurrentPosition, useStorySheet } from '../story/story-sheet.ts';
 import { canTellFuture, getRangeAround } from '../story/story-window.ts';
 import { ComparedChanges } from './compared-changes.tsx';
-import {
-  type BranchPair,
-  getBesideStep,
-  getLastComparedStep,
-  useBesideStep,
-  useFirstDifference,
-} from './use-comparison.ts';
+import { getBesideStep, getLastComparedStep, useBesideStep, useFirstDifference } from './use-comparison.ts';
+
+type Pair = readonly [Branch, Branch];
 
 /** In a narrower container, the two rests stand one below the other. */
 const MIN_BESIDE_WIDTH = 560;
@@ -57,7 +53,7 @@ function useSideStory(branch: Branch, step: number, openFolds: ReadonlySet<numbe
   );
 }
 
-function Comparison({ pair }: { readonly pair: BranchPair }) {
+function Comparison({ pair }: { readonly pair: Pair }) {
   const labels = useTexts().branches.side;
   const isFirstCurrent = useAppState((state) => state.branchId === pair[0].id);
   const { step } = useDisplayedStep();

@@ -12,7 +12,7 @@ import { getSettledUs } from '#timeline/playback/look-ahead.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
-export type BranchPair = readonly [Branch, Branch];
+type BranchPair = readonly [Branch, Branch];
 
 /** The work between two yields, in steps. Comparing encodes both worlds, so it is much slower than simulating. */
 const SIMULATED_STEPS_PER_BATCH = 500;

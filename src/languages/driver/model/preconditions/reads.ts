@@ -99,14 +99,8 @@ export function appliedCondition(view: ClusterView, server: ServerId, minIndex: 
   const values = { lastApplied, minIndex };
   const decision = decide('monotonicReadRule', values);
   const parts = decision.outcome ? [] : catchUpConditions(view, server, minIndex);
-  return createCondition(
-    { key: 'applied', server, index: minIndex, lastApplied },
-    'monotonicReadRule',
-    decision.outcome,
-    {
-      parts,
-    },
-  );
+  const claim = { key: 'applied', server, index: minIndex, lastApplied } as const;
+  return createCondition(claim, 'monotonicReadRule', decision.outcome, { parts });
 }
 
 function catchUpConditions(view: ClusterView, server: ServerId, index: number): WhyNotCondition[] {
