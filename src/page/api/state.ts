@@ -17,5 +17,5 @@ export { createSceneTextLocalizer, useFeatureTexts, useHostNamer } from '../stor
 export type { AppState, RunCursor } from '../store/types.ts';
 export { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 export { endFirstVisit } from '../store/view/page-actions.ts';
-export { closeRoute, openRoute, useRoute } from '../store/view/route.ts';
+export { openRoute, useRoute } from '../store/view/route.ts';
 export type { FeatureQuestion } from '../store/view/view-types.ts';

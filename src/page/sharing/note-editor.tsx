@@ -26,27 +26,29 @@ export function NoteEditor({ takesFocus, isSent }: Props) {
   const labels = useTexts().dialogs.share.notes;
   const id = useId();
   const notes = useAppState((state) => state.notes);
-  const [sentNote] = useState(findEditableNote);
-  const [draft, setDraft] = useState(sentNote);
-  const [text, setText] = useState(draft?.text ?? '');
+  const draft = useAppState(findEditableNote);
+  const [sentNote] = useState(draft);
+  const [text, setText] = useState(() => appStore.getState().noteDraft ?? draft?.text ?? '');
   const others = useMemo(() => notes.filter((note) => note !== draft), [notes, draft]);
   /** The store's `editId` after the latest keystroke. All the typing is one undo step. */
   const typingEditId = useRef<number | null>(null);
 
-  const write = (typed: string): void => {
-    const plain = toPlainText(typed);
+  const writeNote = (plain: string): void => {
     const note = plain.trim() === '' ? null : createNoteAtCursor(plain.trim());
-    setText(plain);
-    setDraft(note);
-
     const { editNotes, editId } = appStore.getState();
     editNotes(note === null ? others : [...others, note], editId === typingEditId.current);
     typingEditId.current = appStore.getState().editId;
   };
 
+  const write = (typed: string): void => {
+    const plain = toPlainText(typed);
+    setText(plain);
+    writeNote(plain);
+  };
+
   const resumeDraft = useEffectEvent((): void => {
     const { noteDraft } = appStore.getState();
-    if (noteDraft !== null && others.length < MAX_NOTES) write(noteDraft);
+    if (noteDraft !== null && others.length < MAX_NOTES) writeNote(noteDraft);
   });
 
   const keepUnsentDraft = useEffectEvent((): void => {

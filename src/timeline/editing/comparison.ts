@@ -1,4 +1,4 @@
-import { diffWorlds } from '#engine/cluster/differences.ts';
+import { areWorldsAlike } from '#engine/cluster/alike-worlds.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { Timeline } from '../timeline.ts';
 import { isSameStep } from './edit.ts';
@@ -44,7 +44,7 @@ export class DifferenceFinder {
     const facing = listWorlds(b, from, to);
     for (const [index, world] of listWorlds(a, from, to).entries()) {
       const step = from + index;
-      if (isSameStep(a, b, step) && diffWorlds(world, facing[index] ?? world).length === 0) continue;
+      if (isSameStep(a, b, step) && areWorldsAlike(world, facing[index] ?? world)) continue;
       this.found = this.describe(step);
       return false;
     }

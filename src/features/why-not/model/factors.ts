@@ -1,3 +1,4 @@
+import { groupBy } from '#base/arrays.ts';
 import { assertNever } from '#base/assert.ts';
 import { US_PER_MS } from '#base/time.ts';
 import type { TaggedUnion } from '#base/variants.ts';
@@ -31,7 +32,6 @@ import { PROBE_INTERVAL_UNITS, repeatAsProbe, withProbes } from './service.ts';
 import {
   DEFAULT_LINK,
   getActionFamily,
-  groupActions,
   groupRecurringFaults,
   isClientCommand,
   isFault,
@@ -303,7 +303,7 @@ function undoRecurringFaults({ spec }: TrialStartState): Intervention[] {
 function undoLoad({ spec, world }: TrialStartState, unitUs: number): Intervention[] {
   const commands = getActionPlan(spec.actions).byTime.filter(({ action }) => isClientCommand(action));
   const spanUs = (commands.at(-1)?.place.atUs ?? 0) - (commands[0]?.place.atUs ?? 0);
-  const kinds = groupActions(commands, ({ action }) => {
+  const kinds = groupBy(commands, ({ action }) => {
     if (action.do !== 'tell' || !isClientOrder(action.order)) return '';
     const { operation, server, read } = action.order;
     return JSON.stringify([action.address, operation.kind, server, read]);
@@ -327,7 +327,7 @@ function undoClientTargets({ spec }: TrialStartState): Intervention[] {
   const getKey = (placed: ClusterPlacedAction): string =>
     `${placed.action.do === 'tell' && placed.action.address} ${getTarget(placed)}`;
   const aimed = spec.actions.filter((placed) => getTarget(placed) !== LEADER_PLACEHOLDER);
-  return groupActions(aimed, getKey).flatMap(([first]) => {
+  return groupBy(aimed, getKey).flatMap(([first]) => {
     if (first.action.do !== 'tell') return [];
     const redirect = (placed: ClusterPlacedAction): ClusterPlacedAction => {
       const { action } = placed;
@@ -508,7 +508,7 @@ export function listLeftOutActions({ spec }: TrialStartState, untilUs: number): 
 
 /** Alike actions with one trigger count as one. */
 function leaveOut(all: readonly ClusterPlacedAction[]): Intervention[] {
-  const groups = groupActions(all, ({ place, action }) => JSON.stringify([place, getActionFamily(action)]));
+  const groups = groupBy(all, ({ place, action }) => JSON.stringify([place, getActionFamily(action)]));
   return groups.slice(-MAX_PAST_ACTIONS).map((group) => {
     const actions = group.map(({ action }) => action);
     return bySpec({ kind: 'pastAction', actions }, (spec) => ({

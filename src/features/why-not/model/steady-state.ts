@@ -1,3 +1,4 @@
+import { groupBy } from '#base/arrays.ts';
 import { createClient } from '#engine/cluster/client.ts';
 import {
   type ClusterAction,
@@ -50,19 +51,6 @@ export function toSteadyState({ spec, world }: TrialStartState, untilUs: number)
 
 type ActionGroup = readonly [ClusterPlacedAction, ...ClusterPlacedAction[]];
 
-export function groupActions(
-  actions: readonly ClusterPlacedAction[],
-  getKey: (placed: ClusterPlacedAction) => string,
-): ActionGroup[] {
-  const groups = new Map<string, [ClusterPlacedAction, ...ClusterPlacedAction[]]>();
-  for (const placed of actions) {
-    const group = groups.get(getKey(placed));
-    if (group === undefined) groups.set(getKey(placed), [placed]);
-    else group.push(placed);
-  }
-  return [...groups.values()];
-}
-
 /** Actions that undo a fault. They recur with it, and are no fault themselves. */
 const REPAIRING: readonly ClusterAction['do'][] = ['restart', 'resume', 'heal', 'healAll', 'release', 'unfreezeTimer'];
 
@@ -77,7 +65,7 @@ const MIN_RECURRENCES = 3;
 /** Returns the families of actions, other than commands and repairs, that come again and again. */
 export function groupRecurringFaults(actions: readonly ClusterPlacedAction[]): ActionGroup[] {
   const faults = actions.filter(({ action }) => isFault(action));
-  return groupActions(faults, ({ action }) => getActionFamily(action)).filter(
+  return groupBy(faults, ({ action }) => getActionFamily(action)).filter(
     (group) => group.some(isRepeating) || countTriggers(group) >= MIN_RECURRENCES,
   );
 }
