@@ -69,3 +69,23 @@ test.describe('on a phone', () => {
     await expect(line).toHaveAttribute('data-breakpoint');
   });
 });
+
+for (const [reply, ms] of [
+  ['that commits', 440],
+  ['without a key row', 445],
+] as const) {
+  test(`at a reply ${reply}, the path is in sight, and the handler’s name cuts no line`, async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await openScenePage(page, `#/run?servers=5&seed=10&do=set-x-1@400ms&at=${ms}ms`);
+    await page.keyboard.press('p');
+    await page.getByRole('tab', { name: en.shell.code }).click();
+    await expect(page.locator('.code-path .code-line').nth(5)).toBeInViewport();
+
+    const countCutLines = (path: Element): number => {
+      const edge = path.querySelector('.code-path-name[data-pinned]')?.getBoundingClientRect().bottom ?? 0;
+      const lines = [...path.querySelectorAll('.code-line')].map((line) => line.getBoundingClientRect());
+      return lines.filter(({ top, bottom }) => top < edge - 2 && bottom > edge + 2).length;
+    };
+    await expect.poll(() => page.locator('.code-path').evaluate(countCutLines)).toBe(0);
+  });
+}

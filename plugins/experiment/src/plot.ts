@@ -53,9 +53,9 @@ interface Curve {
 /** Each curve has its own colour and dash pattern, so that curves are distinguishable in greyscale too. */
 const CURVE_STYLES: readonly { readonly stroke: ColourToken; readonly dash?: readonly number[] }[] = [
   { stroke: 'term-2' },
-  { stroke: 'term-6', dash: [10, 4] },
-  { stroke: 'term-4', dash: [3, 4] },
-  { stroke: 'term-7', dash: [12, 4, 3, 4] },
+  { stroke: 'term-5', dash: [10, 4] },
+  { stroke: 'edge-3', dash: [3, 4] },
+  { stroke: 'term-6', dash: [12, 4, 3, 4] },
   { stroke: 'text', dash: [6, 3] },
   { stroke: 'text-3' },
 ];

@@ -38,7 +38,7 @@ export function scrollToEvent(view: HTMLElement): void {
   const keyTop = keyRow === undefined ? 0 : getOffset(view, keyRow);
   const neededTop = keyTop + (keyRow?.clientHeight ?? 0) + spaceBelow - view.clientHeight;
   view.scrollTop = Math.max(getOffset(view, path), Math.min(neededTop, keyTop - HANDLER_NAME_PX));
-  if (getOffset(view, path) < view.scrollTop - 1) scrollPastCutLine(view, path, keyTop);
+  if (getOffset(view, path) < view.scrollTop - 1) scrollPastCutLine(view, path, keyTop || Infinity);
   pinHandlerName(view);
 
   if (document.activeElement === view) {
@@ -51,8 +51,8 @@ export function scrollToEvent(view: HTMLElement): void {
 function scrollPastCutLine(view: HTMLElement, path: Element, keyTop: number): void {
   const nameHeight = path.querySelector('.code-path-name')?.clientHeight ?? HANDLER_NAME_PX;
   const tops = [...path.querySelectorAll('.code-line')].map((line) => getOffset(view, line));
-  const nextTop = tops.find((top) => top >= view.scrollTop + nameHeight - 1) ?? keyTop;
-  view.scrollTop = Math.min(nextTop, keyTop) - nameHeight;
+  const nextTop = tops.find((top) => top >= view.scrollTop + nameHeight - 1);
+  if (nextTop !== undefined) view.scrollTop = Math.min(nextTop, keyTop) - nameHeight;
 }
 
 /** Shows the handler's name as soon as its first line begins to scroll away, however many rows that line has. */
