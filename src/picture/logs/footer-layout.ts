@@ -37,6 +37,5 @@ export function layOutFooter(grid: LogGrid, { tallies, hasFootnote, countLines }
   if (tallies === null && firstLine === 'counts' && countLines === 0)
     return { ...layout, freeLines: [firstLineY + 3, ...captionYs] };
 
-  const isSecondTaken = tallies !== null || hasSecondCountLine;
-  return { ...layout, freeLines: captionYs.slice(Number(isSecondTaken)) };
+  return { ...layout, freeLines: captionYs.slice(tallies !== null || hasSecondCountLine ? 1 : 0) };
 }

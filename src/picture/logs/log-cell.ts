@@ -104,8 +104,6 @@ function listSharings(cell: ReplacingCell, term: number): Sharing[] {
     current: { ...cell, width: width - oldWidth - SHARED_CELL_GAP },
   });
 
-  const sharings: Sharing[] = [];
-  if (command !== '') sharings.push(beside(commandWidth, true));
-  sharings.push(beside(termWidth, false));
+  const sharings = [...(command === '' ? [] : [beside(commandWidth, true)]), beside(termWidth, false)];
   return sharings.filter(({ current }) => current.width >= termWidth);
 }
