@@ -1,6 +1,6 @@
 import { assert } from '#base/assert.ts';
 import { listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
-import type { ClientMember, ClusterAction, ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
+import type { ClientMember, ClusterAction, ClusterRun, ClusterSpec, ServerMember } from '#engine/cluster/types.ts';
 import { findStableLeader, listRepairActions, RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { CLIENT_ADDRESS_BASE, type WriteLatency } from '#engine/simulation/types.ts';
@@ -23,6 +23,7 @@ interface Goal {
   /** Submitted to the leader again and again, until the goal is reached. */
   readonly operation: Operation;
   readonly gapUs: number;
+  readonly isLoad?: true;
   readonly isReached: () => boolean;
 }
 
@@ -35,9 +36,13 @@ export function checkRecovery(checked: CheckedRun): void {
   for (const action of listRepairs(spec, run)) checked.act(action);
   if (canBeSwampedByResends(spec, run)) return;
 
+  const longestLog = getLongestLog(run);
   for (const goal of listGoals(spec, run)) {
     if (pursue(checked, goal)) continue;
-    checked.report(goal.check, `expected that ${goal.description}; ${describeServers(run)}`);
+
+    // A cluster that applies new entries more slowly than they arrive is overloaded, and has not stalled.
+    const isOverloaded = goal.isLoad === true && everyMember(run, ({ raft }) => raft.lastApplied > longestLog);
+    if (!isOverloaded) checked.report(goal.check, `expected that ${goal.description}; ${describeServers(run)}`);
     return;
   }
 }
@@ -72,6 +77,7 @@ function listGoals(spec: ClusterSpec, run: ClusterRun): Goal[] {
       description: 'every member applies a new command',
       operation: { kind: 'set', key: 'loaded', value: 1 },
       gapUs: sustainableGapUs,
+      isLoad: true,
       isReached: () => isAppliedByAllMembers(run, 'loaded'),
     },
     {
@@ -97,7 +103,7 @@ function pursue(checked: CheckedRun, { operation, gapUs, isReached }: Goal): boo
 
   for (let untilUs = run.nowUs + gapUs; untilUs < deadlineUs; untilUs += gapUs) {
     const leader = findStableLeader(run);
-    if (leader !== null && !isOverloaded(run, leader.id)) {
+    if (leader !== null && !hasBacklog(run, leader.id)) {
       // Without the no-op, a new leader answers reads only after its first write.
       const next = leader.log.lastTerm < leader.currentTerm ? FIRST_WRITE : operation;
       checked.act({ do: 'tell', address: CLIENT, order: { operation: next, server: leader.id } });
@@ -109,7 +115,7 @@ function pursue(checked: CheckedRun, { operation, gapUs, isReached }: Goal): boo
   return false;
 }
 
-function isOverloaded(run: ClusterRun, leader: ServerId): boolean {
+function hasBacklog(run: ClusterRun, leader: ServerId): boolean {
   const { pending, queued } = getClient(run);
   const waitingCommands = [...pending, ...queued].length;
   return waitingCommands >= MAX_WAITING_COMMANDS || run.host(leader).writes.length >= MAX_PENDING_WRITES;
@@ -117,9 +123,12 @@ function isOverloaded(run: ClusterRun, leader: ServerId): boolean {
 
 /** A leader may need one round trip for each entry to find where a log matches, and another to send that entry. */
 function computeTimeLimitUs(spec: ClusterSpec, run: ClusterRun): number {
-  const longestLog = Math.max(...listRaftStates(run).map(({ log }) => log.lastIndex));
   const roundTripUs = 2 * (spec.newcomer.link.highUs + getSlowestWriteUs(spec));
-  return 5 * RECOVERY_LIMIT_IN_TIMEOUTS * spec.electionTimeout.highUs + 2 * longestLog * roundTripUs;
+  return 5 * RECOVERY_LIMIT_IN_TIMEOUTS * spec.electionTimeout.highUs + 2 * getLongestLog(run) * roundTripUs;
+}
+
+function getLongestLog(run: ClusterRun): number {
+  return Math.max(...listRaftStates(run).map(({ log }) => log.lastIndex));
 }
 
 /** Returns an upper bound for the mean write latency of the slowest disk. */
@@ -130,13 +139,16 @@ function getSlowestWriteUs({ writeLatency }: ClusterSpec): number {
 }
 
 function isAppliedByAllMembers(run: ClusterRun, key: string): boolean {
+  return everyMember(run, ({ machine }) => machine.contents.has(key));
+}
+
+/** False without a stable leader, whose configuration says who the members are. */
+function everyMember(run: ClusterRun, holds: (member: ServerMember) => boolean): boolean {
   const leader = findStableLeader(run);
   if (leader === null) return false;
 
   const members = membersOf(leader.configuration);
-  return listServerHosts(run).every(
-    ({ address, state }) => !members.includes(address) || state.machine.contents.has(key),
-  );
+  return listServerHosts(run).every(({ address, state }) => !members.includes(address) || holds(state));
 }
 
 function hasReadAnswer(run: ClusterRun, key: string): boolean {
