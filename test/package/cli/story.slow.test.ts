@@ -65,7 +65,8 @@ it('tells every repetition of an action', async () => {
 
 it('notes the line at which a script stops', async () => {
   const { errors } = await runCliInMemory('story a.txt', { 'a.txt': 'S1 wins\nS2 commits x=1\nS1 crashes' });
-  expect(errors).toBe('note: the script stops at line 2, which Raft refuses: S2 is not the leader.\n');
+  expect(errors).toContain('note: the script stops at line 2, which Raft refuses: S2 is not the leader.\n');
+  expect(errors).toContain('a.txt:3:1: The script stops at line 2, so the lines from here on were not played.');
 });
 
 it('notes an action without effect in the words of run', async () => {
