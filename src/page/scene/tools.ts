@@ -2,11 +2,10 @@ import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getCodeExercise } from '../store/current-run.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { appStore, currentTimeline, ignoreSavedDebugger, isPresentationMode } from '../store/store.ts';
 import type { ScenarioOrigin } from '../store/types.ts';
 import { endFirstVisit, leavePlaylist } from '../store/view/page-actions.ts';
 import { closeRoute } from '../store/view/route.ts';
-import { ignoreSavedDebugger } from '../store/view/view-actions.ts';
 import { isFirstRunUnchanged } from './first-run.ts';
 import { exitPresentationMode } from './presenting.ts';
 

@@ -20,7 +20,14 @@ import { getStorageKey } from '../store/persisted.ts';
 import { BEFORE_RELOAD_EVENT, loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
 import { sessionValue } from '../store/session-value.ts';
-import { appStore, currentTimeline, isEmbedded, isRunLong, selectQueries } from '../store/store.ts';
+import {
+  appStore,
+  currentTimeline,
+  ignoreSavedDebugger,
+  isEmbedded,
+  isRunLong,
+  selectQueries,
+} from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeMenu } from '../store/view/open-menu.ts';
@@ -30,7 +37,6 @@ import { closeRoute, parseRouteHash } from '../store/view/route.ts';
 import { isTransientField } from '../store/view/view.ts';
 import {
   getKeptFeatureFields,
-  ignoreSavedDebugger,
   type KeptFeatureFields,
   restoreFeatureFields,
   showLinkedNotes,

@@ -64,7 +64,8 @@ onPageStart(() => onPageEnd(appStore.playhead.start()));
 // Clear view state once it is stale, such as a notice after the route has changed.
 watchStore(appStore, (state, before) => {
   if (state.source !== before.source) resetSceneView(state, before);
-  if (before.firstVisit && !state.firstVisit && isSameRun(state, before)) keepPlainPicture();
+  const leavesFirstScreen = before.firstVisit && !state.firstVisit && isSameRun(state, before);
+  if (leavesFirstScreen && state.panes === null) ignoreSavedDebugger();
   if (state.whyNot !== null && state.selection !== before.selection) appStore.setState({ whyNot: null });
   if (state.route !== before.route && state.notice !== null && state.notice === before.notice)
     appStore.setState({ notice: null });
@@ -78,10 +79,9 @@ function isSameRun(state: AppState, before: AppState): boolean {
   return state.branches === before.branches || getRootSource(state) === getRootSource(before);
 }
 
-/** The first screen ignores a debugger that was left open, which must not appear when the user goes on in that run. */
-function keepPlainPicture(): void {
-  const { panes, savedPanes } = appStore.getState();
-  if (panes === null && savedPanes.isDebuggerOpen) appStore.setState({ panes: PLAIN_PICTURE });
+/** Keeps a debugger that the user once left open out of this run and those that follow. The stored choice stays. */
+export function ignoreSavedDebugger(): void {
+  if (appStore.getState().savedPanes.isDebuggerOpen) appStore.setState({ panes: PLAIN_PICTURE });
 }
 
 function resetSceneView(state: AppState, before: AppState): void {

@@ -56,16 +56,11 @@ export function pickDisplayedLeader(rows: readonly LogRowData[], selected: Addre
   return leaders.find(({ id }) => id === selected) ?? leaders.sort((a, b) => b.currentTerm - a.currentTerm)[0] ?? null;
 }
 
-function findMostUpToDateRow(rows: readonly LogRowData[]): LogRowData | null {
+export function findMostUpToDateRow(rows: readonly LogRowData[]): LogRowData | null {
   let best: LogRowData | null = null;
   for (const row of rows)
     if (best === null || !isAtLeastAsUpToDate(best.member.raft.log, row.member.raft.log)) best = row;
   return best;
-}
-
-/** Returns the log that the others are compared with: the leader's, or else the most up-to-date one. */
-export function pickReferenceLog(rows: readonly LogRowData[], leader: Leader | null): Log | null {
-  return leader?.log ?? findMostUpToDateRow(rows)?.member.raft.log ?? null;
 }
 
 /**

@@ -160,24 +160,14 @@ function computeAppearance(message: WireMessage): MessageAppearance {
   switch (message.type) {
     case 'RequestVoteRequest':
       return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'vote', term: message.term };
-    case 'RequestVoteResponse':
-      return {
-        ...DEFAULT_MESSAGE_APPEARANCE,
-        kind: 'vote',
-        term: message.term,
-        reply: true,
-        answer: message.voteGranted ? 'yes' : 'no',
-      };
     case 'PreVoteRequest':
       return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'prevote', term: message.term };
-    case 'PreVoteResponse':
-      return {
-        ...DEFAULT_MESSAGE_APPEARANCE,
-        kind: 'prevote',
-        term: message.term,
-        reply: true,
-        answer: message.voteGranted ? 'yes' : 'no',
-      };
+    case 'RequestVoteResponse':
+    case 'PreVoteResponse': {
+      const kind = message.type === 'PreVoteResponse' ? 'prevote' : 'vote';
+      const answer = message.voteGranted ? 'yes' : 'no';
+      return { ...DEFAULT_MESSAGE_APPEARANCE, kind, term: message.term, reply: true, answer };
+    }
     case 'AppendEntriesRequest':
       return getAppendEntriesAppearance(message);
     case 'AppendEntriesResponse': {

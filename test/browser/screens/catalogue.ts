@@ -168,7 +168,7 @@ async function compareWithPreVote(page: Page): Promise<void> {
 
 async function askWhyNot(page: Page): Promise<void> {
   await createInputMethod('pointer', page).choose(serverTarget(3), en.whyNot.questions.lead);
-  await page.locator('.whynot-since button').first().waitFor();
+  await page.locator('.whynot-condition').first().waitFor();
 }
 
 async function editRuleWhilePresenting(page: Page): Promise<void> {

@@ -6,7 +6,6 @@ import { describeCondition } from '#languages/driver/describe/why-not.ts';
 import {
   type ConditionRemedy,
   filterUnmetConditions,
-  getConditionId,
   type WhyNotCondition,
 } from '#languages/driver/model/preconditions/condition.ts';
 import { performActions } from '#page/commands/action-command.ts';
@@ -118,7 +117,7 @@ function ConditionItem({ condition, lastChanges, timeline, isApplicable }: Props
           <ol>
             {shown.map((part) => (
               <ConditionItem
-                key={getConditionId(part)}
+                key={JSON.stringify(part.claim)}
                 condition={part}
                 lastChanges={lastChanges}
                 timeline={timeline}

@@ -4,7 +4,7 @@ import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
 import type { RunNote } from '../types.ts';
-import { type PaneChoice, PLAIN_PICTURE } from './pane-choice.ts';
+import type { PaneChoice } from './pane-choice.ts';
 import type { FeatureViewField, ViewState } from './view.ts';
 import type { JumpSubject, QueryKind } from './view-types.ts';
 
@@ -20,11 +20,6 @@ export function choosePanes(panes: PaneChoice, contents: PaneContents): void {
 
 export function showLinkedPanes(panes: PaneChoice, contents: PaneContents): void {
   appStore.setState({ panes, ...contents });
-}
-
-/** Keeps a debugger that the user once left open out of the run that opens next. The stored choice stays. */
-export function ignoreSavedDebugger(): void {
-  if (appStore.getState().savedPanes.isDebuggerOpen) appStore.setState({ panes: PLAIN_PICTURE });
 }
 
 export function showEveryEvent(everyEvent: boolean): void {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { findLastChanges } from '#features/why-not/model/condition-history.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
-import { getConditionId, type WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
+import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
@@ -12,6 +12,7 @@ import { ALL_SCENES } from '../../../scenes/answer-keys.ts';
 import { loadScene } from '../../../scenes/support.ts';
 import { sampleReachableState } from './brute-force.ts';
 import { evaluateClaimFromState } from './claim-oracle.ts';
+import { getConditionId } from './condition-id.ts';
 import { listAllOpenWhyNotQuestions } from './questions.ts';
 
 function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {

@@ -4,13 +4,14 @@ import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
-import { getConditionId, type WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
+import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import {
   areConditionsFulfillable,
   ConditionFulfiller,
   canOmitCondition,
   listMissingLeafConditions,
 } from './condition-fulfiller.ts';
+import { getConditionId } from './condition-id.ts';
 import { ManuallyDrivenCluster } from './manual-cluster.ts';
 import { hasQuestionOutcomeHappened, listAllOpenWhyNotQuestions } from './questions.ts';
 

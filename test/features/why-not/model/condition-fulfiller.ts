@@ -1,9 +1,9 @@
 import {
   type ConditionClaim,
   filterUnmetConditions,
-  getConditionId,
   type WhyNotCondition,
 } from '#languages/driver/model/preconditions/condition.ts';
+import { getConditionId } from './condition-id.ts';
 import type { ManuallyDrivenCluster } from './manual-cluster.ts';
 
 type ClaimOfKind<K extends ConditionClaim['key']> = Extract<ConditionClaim, { readonly key: K }>;

@@ -3,9 +3,10 @@ import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { runToCompletion } from '#base/work.ts';
 import { findLastChanges } from '#features/why-not/model/condition-history.ts';
 import { answerWhyNotAt } from '#features/why-not/model/why-not.ts';
-import { getConditionId, type WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
+import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../../../run-timeline.ts';
+import { getConditionId } from './condition-id.ts';
 
 function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.flatMap((condition) => [condition, ...all(condition.parts)]);
