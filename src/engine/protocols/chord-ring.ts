@@ -134,6 +134,9 @@ export function sendNeighbours(turn: ChordTurn, asker: Address): void {
 export function handleNeighbours(turn: ChordTurn, from: Address, values: ProcessValues): void {
   if (turn.resolvePending(from, 'STABILIZE') === undefined) return;
   const { me, ring, successor: was } = turn;
+  // A late answer from a former successor must not replace the closer one that has been found since.
+  if (ring.distance(me, from) > ring.distance(me, was)) return;
+
   const closer = values['predecessor'] as Address | null;
   adoptSuccessors(turn, [from, ...(values['successors'] as readonly Address[])]);
   if (closer === me) return from === was ? turn.note('keepsSuccessor', { successor: from }) : undefined;

@@ -90,6 +90,21 @@ describe('chord', () => {
     }
   });
 
+  it('keeps a new successor when the former one answers an earlier STABILIZE', async () => {
+    const run = await ring({
+      lesson: { protocol: 'chord', numbers: { everyMs: 5000 }, start: { S2: 1, S5: 1 } },
+      network: { latencyMs: 10 },
+      actions: [
+        { at: 10, do: 'act', server: 'S4', what: 'join', to: 'S2' },
+        { at: 50, do: 'act', server: 'S2', what: 'stabilise' },
+        { at: 80, do: 'act', server: 'S2', what: 'stabilise' },
+      ],
+    });
+
+    expect(run.sent('NEIGHBOURS')).toContain('90 S5>S2');
+    expect(run.processEvents('findsSuccessor')).toEqual(['90 S2 findsSuccessor']);
+  });
+
   it('stores a value at the next node if the responsible one has crashed', async () => {
     const run = await ring({
       actions: [
