@@ -64,9 +64,12 @@ test('an exercise breaks the naive rule, and keeps the solution, whose link show
   await expect(getPane(reader).getByText(rules.verdicts.sameAsRaft)).toBeVisible();
   await expect(reader.locator('.topbar')).toBeVisible();
 
+  // A reload restores what the page shows, so the route must have opened first.
+  const solvedExercise = reader.getByRole('button', { name: rules.solved(rules.questions.win) });
   await reader.goto('#/practise');
+  await expect(solvedExercise).toBeVisible();
   await reader.reload();
-  await expect(reader.getByRole('button', { name: rules.solved(rules.questions.win) })).toBeVisible();
+  await expect(solvedExercise).toBeVisible();
 });
 
 test('the counterexample of each naive rule opens at its beginning, and opens in the debugger beside Raft', {
