@@ -67,6 +67,13 @@ export class Moment {
     return others.filter((other) => this.works(other) && this.reaches(id, other) && this.reaches(other, id));
   }
 
+  /** A leader sends requests only to the members of its configuration, so no other server can reply to it. */
+  listReplyingMembers(leader: number): number[] {
+    const { voters = [], learners = [], old } = this.servers[leader - 1]?.configuration ?? {};
+    const members = [...voters, ...learners, ...(old ?? [])];
+    return this.listAnswering(leader).filter((other) => members.includes(other));
+  }
+
   /** Answers that count towards an election: a server that has lost its disk gives none. */
   listVoting(id: number): number[] {
     return this.listAnswering(id).filter((other) => this.servers[other - 1]?.mayVote !== 'onceCaughtUp');

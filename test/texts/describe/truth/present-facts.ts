@@ -120,8 +120,8 @@ export const PRESENT_FACTS: readonly MessageFact<Moment>[] = [
   fact(leaders.followed, (at, { server }) => at.reachesMajority(server)),
   fact([leaders.outnumbered, outages.causes.hopeless], (at, { server }) => !at.reachesMajority(server)),
   fact([leaders.minority, leaders.alone], (at, { server }) => !at.reachesMajority(server) && at.needsMajority),
-  fact(leaders.minority, (at, { server }, { answers }) => namesExactly(answers, at.listAnswering(server))),
-  fact(leaders.alone, (at, { server }) => at.listAnswering(server).length === 0),
+  fact(leaders.minority, (at, { server }, { answers }) => namesExactly(answers, at.listReplyingMembers(server))),
+  fact(leaders.alone, (at, { server }) => at.listReplyingMembers(server).length === 0),
   fact(
     HELD_BACK,
     (at, { leader }) => at.leader(leader) !== undefined && !at.reachesMajority(leader) && at.needsMajority,
@@ -129,7 +129,7 @@ export const PRESENT_FACTS: readonly MessageFact<Moment>[] = [
   fact(HELD_BACK, (at, _, { hears }) =>
     listRunningLeaders(at.world).some((leader) => parseHosts(hears).every((id) => at.reaches(leader.id, id))),
   ),
-  fact(causes.heldBack, (at, { leader }, { answers }) => namesExactly(answers, at.listAnswering(leader))),
+  fact(causes.heldBack, (at, { leader }, { answers }) => namesExactly(answers, at.listReplyingMembers(leader))),
   fact(HELD_BACK, (at, _, { hears }) => parseHosts(hears).every((id) => at.servers[id - 1]?.role !== 'candidate')),
   fact(causes.reaches, (at, { server }, { others }) => namesExactly(others, at.listVoting(server))),
   fact(causes.reachesNobody, (at, { server }) => at.listVoting(server).length === 0),
