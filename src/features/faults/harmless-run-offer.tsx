@@ -5,7 +5,7 @@ import { getFaultsTexts } from './texts/index.ts';
 
 const ANY_VIOLATION = { kind: 'anyRule' } as const;
 
-/** After random faults in which a changed rule has done no harm, says so and offers the search. */
+/** Offers the counterexample search when random faults have not exposed a changed rule. */
 export default function HarmlessRunOffer() {
   const { randomFaults: labels } = useFeatureTexts(getFaultsTexts);
   return (

@@ -3,7 +3,7 @@ import type { AppState } from '#page/store/types.ts';
 import { getVisibleBrokenRules, type Scenario } from '#scenario/types.ts';
 import type { FaultOutcome } from './model/random-faults.ts';
 
-/** Returns the outcome of a stretch of random faults while the run is paused at its end, and otherwise null. */
+/** Returns the outcome of the random faults if the run is paused where they ended, and otherwise null. */
 export function findReachedOutcome(state: AppState): FaultOutcome | null {
   const { faultOutcome: outcome } = currentBranch(state);
   return outcome !== undefined && !state.playing && state.cursor.step === outcome.end.step ? outcome : null;

@@ -16,7 +16,7 @@ import { getSolution } from '../model/solution.ts';
 import { buildProgress, useAssignedStep, useDueStep } from '../state/progress.ts';
 import { getBuildTexts } from '../texts/index.ts';
 
-/** For a student: the score of one version of their program, and that version as a link and as a file. */
+/** Shows the score of one version of a student's program, and offers that version as a link and as a file. */
 export default function HandInDialog({ request }: { readonly request: { readonly step: number } }) {
   const { build, dialogs, embed } = useFeatureTexts(getBuildTexts);
   const { handingIn } = build;

@@ -4,7 +4,7 @@ import { countSharedParts, splitPath } from './files.ts';
 
 const EXTENSION = /(?:\.raftlight)?\.\w{1,5}$/;
 
-/** Names each path by what tells it from the others. */
+/** Returns a name for each path, built from the parts that distinguish it from the other paths. */
 export function nameByPath(paths: readonly string[]): string[] {
   const parts = paths.map(splitPath);
   const reversedFiles = parts.filter((path) => path.at(-1) !== '').map((path) => path.toReversed());

@@ -69,7 +69,7 @@ type PlainFactor = Exclude<
   { readonly kind: 'cut' | 'partition' | 'loss' | 'latency' | 'broken' | 'custom' | WorkaroundKind }
 >;
 
-/** Changing one of these may help, but only because it leads to another run. They are never causes. */
+/** Changes that can help merely by producing a different run. They are never reported as causes. */
 type WorkaroundKind = 'nudge' | 'switchOff' | 'pastAction' | 'initialMessage';
 
 type TransferTargetState = 'crashed' | 'frozen' | 'hanging' | 'cutOff' | 'running';
