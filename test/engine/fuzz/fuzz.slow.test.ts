@@ -40,6 +40,13 @@ test.each(Object.entries(FAMILIES))('random %s runs pass every check', (_, play)
   expect(seeds.flatMap((seed) => describeFindings(play(seed)))).toEqual([]);
 });
 
+test.each([
+  ['a leader whose disk stalls while it probes a new learner', 1002006108],
+  ['a leader whose log a second leader of its term overwrites', 1002303893],
+])('%s raises no false alarm', (_, seed) => {
+  expect(describeFindings(fuzzRaftCluster(seed))).toEqual([]);
+});
+
 describe('the pinned Raft runs', () => {
   let results: readonly FuzzResult[] = [];
   let actions: readonly ClusterAction[] = [];

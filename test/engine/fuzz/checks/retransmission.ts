@@ -10,6 +10,8 @@ const MAX_FUTILE_HEARTBEATS = 5;
 /** A sequence of empty requests to one follower, all for the same position in the log. */
 interface EmptyRequests {
   readonly prevLogIndex: number;
+  /** The leader's last pending write when the sequence began. Entries may have to wait for it. */
+  readonly blockingWrite: number;
   /** Whether the follower has answered one since the last heartbeat. */
   isAnswered: boolean;
   futileHeartbeats: number;
@@ -32,11 +34,17 @@ export const retransmission: Check = {
         if (answered !== undefined && received?.message.type === 'AppendEntriesResponse')
           answered.isAnswered ||= received.message.prevLogIndex === answered.prevLogIndex;
 
+        const blockingWrite = after.writes.at(-1)?.ordinal ?? -1;
         for (const outgoing of created) {
           const { to, message } = outgoing;
           if (carriesDataTo(outgoing, to)) byFollower.delete(to);
           else if (message.type === 'AppendEntriesRequest' && byFollower.get(to)?.prevLogIndex !== message.prevLogIndex)
-            byFollower.set(to, { prevLogIndex: message.prevLogIndex, isAnswered: false, futileHeartbeats: 0 });
+            byFollower.set(to, {
+              prevLogIndex: message.prevLogIndex,
+              blockingWrite,
+              isAnswered: false,
+              futileHeartbeats: 0,
+            });
         }
         if (!isHeartbeat) return;
 
@@ -44,10 +52,11 @@ export const retransmission: Check = {
           const { state } = run.host(follower);
           const lacksEntries = state.kind === 'server' && state.raft.log.lastIndex < (after.disk?.log.lastIndex ?? 0);
           const isFollower = created.some(({ to }) => to === follower);
-          const areEntriesQueued = after.writes.some(({ sends }) =>
-            sends.some((send) => carriesDataTo(send, follower)),
+          const waitsForDisk = after.writes.some(
+            ({ ordinal, sends }) =>
+              ordinal <= requests.blockingWrite || sends.some((send) => carriesDataTo(send, follower)),
           );
-          if (isFollower && lacksEntries && requests.isAnswered && !areEntriesQueued) requests.futileHeartbeats++;
+          if (isFollower && lacksEntries && requests.isAnswered && !waitsForDisk) requests.futileHeartbeats++;
           requests.isAnswered = false;
 
           if (requests.futileHeartbeats > MAX_FUTILE_HEARTBEATS)
