@@ -120,7 +120,7 @@ export class HostTimers {
   arm(index: number, dueUs: number, delayUs: number, frozen: boolean, step: number, i: number): void {
     this.setStep[index] = step;
     this.setI[index] = i;
-    if (frozen) this.parkedUs[index] = delayUs;
+    if (frozen) this.parkedUs[index] = Math.max(0, delayUs);
     else this.setDue(index, dueUs);
   }
 

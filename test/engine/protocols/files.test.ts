@@ -154,6 +154,24 @@ describe('a file in parts', () => {
     expect(processValue(run, 1, 'parts')).toEqual([1, 2, 3, 4]);
   });
 
+  it('times out overdue requests once its frozen timer runs again', () => {
+    const run = open(bitTorrentProtocol, { processes: 3, numbers: { tracker: 3 } });
+    runActionNow(run, { do: 'crash', server: 3 });
+    search(run, 1);
+    runActionNow(run, { do: 'freezeTimer', server: 1, timer: 1 });
+    // Time passes only with events, here S2's timeouts.
+    for (const untilMs of [150, 300]) {
+      search(run, 2);
+      runUntil(run, untilMs * MS);
+    }
+    search(run, 1);
+    expect(processValue(run, 1, 'pending')).toHaveLength(2);
+
+    runActionNow(run, { do: 'unfreezeTimer', server: 1, timer: 1 });
+    runUntil(run, 1000 * MS);
+    expect(processValue(run, 1, 'pending')).toEqual([]);
+  });
+
   it('delivers every part to every machine, even if one that serves parts crashes', () => {
     for (let seed = 1; seed <= 40; seed++) {
       const dice = new RandomStream(seed);
