@@ -1,4 +1,4 @@
-import { type PlaceholderNames, selectWording } from '#texts/template.ts';
+import { type PlaceholderNames, selectVariant } from '#texts/template.ts';
 
 /** Regular expressions that are built from the message tables, so that a test survives a rewording. */
 
@@ -15,7 +15,7 @@ const escapeRegExp = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/
 
 /** Converts a message to the source of a regular expression. `getValueSource` returns that of a displayed value. */
 export function toPatternSource(message: string, getValueSource: (name: string) => string): string {
-  const parts = selectWording(message, false)
+  const parts = selectVariant(message, false)
     .split(/(\{(?:a )?\w+(?::[^}]*)?\})/)
     .map((part, index) => {
       if (index % 2 === 0) return escapeRegExp(part);

@@ -1,5 +1,5 @@
 /**
- * Ties listeners, timers and state to the page, so that ending it leaves nothing behind. In a worker and on the command
+ * Scopes listeners, timers and state to the page, so that ending it leaves nothing behind. In a worker and on the command
  * line no page starts or ends, and they last as long as the process.
  */
 

@@ -36,7 +36,7 @@ export function fillTemplate<const Text extends string>(
  * a gap could pass for a sentence with another meaning, and an exception would take the whole view down.
  */
 export function fillTemplateUnchecked(text: string, values: TemplateValues): string {
-  const filled = selectWording(text, 'isScripted' in values).replace(
+  const filled = selectVariant(text, 'isScripted' in values).replace(
     /\{(a )?(\w+)(?:(?:@([\w-]+))?:([^|}]*\|[^}]*))?\}/g,
     (placeholder, article: string | undefined, name: string, locale: string | undefined, forms: string | undefined) => {
       const value = values[name] ?? null;
@@ -48,8 +48,8 @@ export function fillTemplateUnchecked(text: string, values: TemplateValues): str
   return normalizeCjkSpacing(filled);
 }
 
-/** Reduces a template to its timed or its scripted wording. */
-export function selectWording(text: string, isScripted: boolean): string {
+/** Reduces a template to its timed or its scripted variant. */
+export function selectVariant(text: string, isScripted: boolean): string {
   return text.replace(/\[\[(.*?)(?:\|\|(.*?))?\]\]/g, isScripted ? '$2' : '$1');
 }
 

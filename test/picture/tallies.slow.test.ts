@@ -21,7 +21,7 @@ function readTable(input: FigureInput) {
     meanings: select('seat').map(({ meaning }) => meaning),
     spoken: columns.map(({ attributes }) => attributes?.['aria-label']),
     line: readTexts(select('tally-pair')).join(' '),
-    ties: select('tie').length,
+    connectors: select('connector').length,
     redSeats: select('seat-at-fault').length,
     redTexts: readTexts(flatten(columns).filter((mark) => mark.kind === 'text' && mark.ink === 'violation')),
     counts: select('stored-count').map(({ attributes }) => attributes?.['aria-label']),
@@ -100,18 +100,18 @@ describe('a pair', () => {
     ['deposed-leader-commits', 5, 1, 'S2 is in both majorities'],
     ['old-term-trap', 7, 2, 'S5 lacks v=x, and would still win'],
     ['ask-before-reading', 3, 2, 'S2 and S3 have elected a newer leader'],
-  ])('ties the shared seats without red in %s, stop %i', async (scene, stop, ties, line) => {
-    expect(readTable(await atStop(scene, stop))).toMatchObject({ ties, line, redSeats: 0, redTexts: [] });
+  ])('connectors the shared seats without red in %s, stop %i', async (scene, stop, connectors, line) => {
+    expect(readTable(await atStop(scene, stop))).toMatchObject({ connectors, line, redSeats: 0, redTexts: [] });
   });
 
   it('blames the server that has lost its disk', async () => {
     const line = 'S2 lost v=x, and then voted for S3';
-    expect(readTable(await atStop('lost-disk/off', 2))).toMatchObject({ line, ties: 1, redSeats: 1 });
+    expect(readTable(await atStop('lost-disk/off', 2))).toMatchObject({ line, connectors: 1, redSeats: 1 });
   });
 
   it('blames no server if none is shared', async () => {
     const table = readTable(await atStop('rival-changes', 8));
-    expect(table).toMatchObject({ line: en.tallies.pairs.noneShared, ties: 0, redSeats: 0 });
+    expect(table).toMatchObject({ line: en.tallies.pairs.noneShared, connectors: 0, redSeats: 0 });
     expect(table.texts).toEqual(expect.arrayContaining(['+S5', '−S1']));
   });
 
@@ -145,9 +145,9 @@ it('counts every holder that the line below a pair names', () => {
   expect(tallies[0]).toContain('4 of 5');
 });
 
-it('ties only the shared voter that the stop is about', async () => {
+it('connects only the shared voter that the stop is about', async () => {
   expect(readTable(await atStop('shared-voter', 3))).toMatchObject({
-    ties: 1,
+    connectors: 1,
     line: 'S3 voted for S1, and refused S5',
   });
 });

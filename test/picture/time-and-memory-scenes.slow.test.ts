@@ -86,12 +86,12 @@ it('adds neither bars nor memory to a run with default settings', () => {
 });
 
 describe('sessions', () => {
-  it('numbers the commands, shows the stored answer, and ties a repeat to its original', async () => {
+  it('numbers the commands, shows the stored answer, and connects a repeat to its original', async () => {
     const input = await atStop('run-once', 6);
     expect(readTexts(select('logs', input, 'entry-command')).slice(-3)).toEqual(['C1 #2', 'no-op', 'C1 #2']);
     expect(speak('logs', input, 'column-sessions')).toContain(memory.sessionsOf('S2', memory.gave('C1 #2', 'C1')));
     expect(speak('logs', input, 'skipped-entry')).toEqual([memory.repeats('S2', 6, 4)]);
-    expect(select('logs', input, 'repeat-tie')).toHaveLength(1);
+    expect(select('logs', input, 'repeat-connector')).toHaveLength(1);
     expect(select('logs', { ...input, hidden: HIDDEN_BY_QUESTION }, 'column-sessions')).toEqual([]);
   });
 

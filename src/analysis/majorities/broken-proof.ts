@@ -53,7 +53,7 @@ function findMiscount(tally: ShownTally, isFounded: (id: ServerId) => boolean): 
     unfounded: (id: ServerId) => !isFounded(id),
   };
 
-  const failure = { kind: 'noMajority', isBroken: true, tied: [], tally } as const;
+  const failure = { kind: 'noMajority', isBroken: true, decisive: [], tally } as const;
   for (const miscount of ['twice', 'nonVoter', 'unfounded'] as const) {
     const servers = listCounted(tally).filter(suspects[miscount]);
     if (servers.length > 0) return { ...failure, miscount, servers };
@@ -75,8 +75,10 @@ function explainTwoLeaders(moment: TallyMoment, first: Election, second: Electio
     findMiscount(second, (id) => hasVoted(moment, second, id));
   if (miscount !== null) return miscount;
 
-  const tied = listShared(first, second).filter((id) => hasVoted(moment, first, id) && hasVoted(moment, second, id));
-  return { kind: tied.length > 0 ? 'votedTwice' : 'noneShared', isBroken: true, tied };
+  const decisive = listShared(first, second).filter(
+    (id) => hasVoted(moment, first, id) && hasVoted(moment, second, id),
+  );
+  return { kind: decisive.length > 0 ? 'votedTwice' : 'noneShared', isBroken: true, decisive };
 }
 
 function explainMissingEntry(
@@ -91,13 +93,13 @@ function explainMissingEntry(
   if (miscount !== null) return miscount;
 
   const shared = listShared(copies, election);
-  if (shared.length === 0) return { kind: 'noneShared', isBroken: true, tied: [] };
-  if (copies.term < commit.inTerm) return { kind: 'olderTerm', isBroken: true, tied: shared };
+  if (shared.length === 0) return { kind: 'noneShared', isBroken: true, decisive: [] };
+  if (copies.term < commit.inTerm) return { kind: 'olderTerm', isBroken: true, decisive: shared };
 
   const holders = shared.filter((id) => commit.holders.includes(id));
   for (const kind of ['votedDespiteEntry', 'lostEntry'] as const) {
-    const tied = holders.filter((id) => judgeVote(moment, commit, election, id) === kind);
-    if (tied.length > 0) return { kind, isBroken: true, tied };
+    const decisive = holders.filter((id) => judgeVote(moment, commit, election, id) === kind);
+    if (decisive.length > 0) return { kind, isBroken: true, decisive };
   }
   return null;
 }

@@ -48,8 +48,8 @@ export function findMajorities(timeline: Timeline, step: number, options: Majori
   if (pair?.kind !== 'votedForWinner' && pair?.kind !== 'oneVoteEach') return majorities;
 
   // Of the voters that two rivals have asked, the text may be about only one.
-  const tied = pair.tied.filter((id) => options.focused?.includes(id));
-  return tied.length === 0 ? majorities : { ...majorities, pair: { ...pair, tied } };
+  const decisive = pair.decisive.filter((id) => options.focused?.includes(id));
+  return decisive.length === 0 ? majorities : { ...majorities, pair: { ...pair, decisive } };
 }
 
 function chooseTallies(timeline: Timeline, step: number, options: MajorityOptions): Majorities {

@@ -19,15 +19,15 @@ export function pairRivals({ view }: TallyMoment, tallies: readonly Election[]):
     if (other.status === 'succeeded') return [];
     return listSupporters(one).filter((id) => id !== one.server && other.refused.includes(id));
   };
-  const tied = union(listWithheld(first, second), listWithheld(second, first));
+  const decisive = union(listWithheld(first, second), listWithheld(second, first));
 
   const supporters = tallies.flatMap(listSupporters);
   const isVoteLeft = tallies.flatMap(listVoters).some((id) => view.isRunning(id) && !supporters.includes(id));
   const isSplit = !isVoteLeft && tallies.every((tally) => tally.status === 'open' && !hasEnoughSupporters(tally));
-  if (isSplit) return { tallies, pair: { kind: 'noVoteLeft', isBroken: false, tied } };
+  if (isSplit) return { tallies, pair: { kind: 'noVoteLeft', isBroken: false, decisive } };
 
   const kind = tallies.some(({ status }) => status === 'succeeded') ? 'votedForWinner' : 'oneVoteEach';
-  return { tallies, pair: tied.length > 0 ? { kind, isBroken: false, tied } : null };
+  return { tallies, pair: decisive.length > 0 ? { kind, isBroken: false, decisive } : null };
 }
 
 function hasEnoughSupporters(tally: ShownTally): boolean {
@@ -55,7 +55,7 @@ export function pairWithCopies(moment: TallyMoment, copies: ShownTally, election
   const pair = compareWithCopies(moment, copies, election);
 
   // The line below the pair must not name more holders than the count above it has, so later copies are then counted too.
-  const laterHolder = pair?.tied.find((id) => copies.uncounted.includes(id));
+  const laterHolder = pair?.decisive.find((id) => copies.uncounted.includes(id));
   const holder = laterHolder === undefined ? null : moment.view.server(laterHolder);
   const shown = holder === null ? copies : toStoredCopies(moment, holder, copies.subject?.index ?? 0);
   return { tallies: [shown, election], pair };
@@ -67,24 +67,24 @@ function compareWithCopies({ view }: TallyMoment, copies: ShownTally, election: 
 
   if (hasEntry(election.candidate.log, entry)) {
     const overlaps = inBoth.length > 0 && isMajority(copies) && isMajority(election);
-    return overlaps ? { kind: 'inBoth', isBroken: false, tied: inBoth } : null;
+    return overlaps ? { kind: 'inBoth', isBroken: false, decisive: inBoth } : null;
   }
-  if (election.isEnough) return { kind: 'winsWithoutEntry', isBroken: false, tied: inBoth };
+  if (election.isEnough) return { kind: 'winsWithoutEntry', isBroken: false, decisive: inBoth };
 
-  const tied = listVoters(copies).filter((id) => {
+  const decisive = listVoters(copies).filter((id) => {
     const log = view.server(id)?.log;
     const holdsEntry = listSupporters(copies).includes(id) && log !== undefined && hasEntry(log, entry);
     return holdsEntry && election.refused.includes(id);
   });
-  return { kind: tied.length > 0 ? 'holdersRefuse' : 'lacksEntry', isBroken: false, tied };
+  return { kind: decisive.length > 0 ? 'holdersRefuse' : 'lacksEntry', isBroken: false, decisive };
 }
 
-/** Ties the voters whose confirmation a deposed leader is missing, because they have elected another. */
+/** Marks as decisive the voters whose confirmation a deposed leader is missing, because they have elected another. */
 export function pairWithNewerLeader(confirmations: ShownTally, election: Election): Majorities {
   const missing = listVoters(confirmations).filter((id) => !listCounted(confirmations).includes(id));
-  const tied = listCounted(election).filter((id) => missing.includes(id));
+  const decisive = listCounted(election).filter((id) => missing.includes(id));
   return {
     tallies: [confirmations, election],
-    pair: tied.length > 0 ? { kind: 'newerLeader', isBroken: false, tied } : null,
+    pair: decisive.length > 0 ? { kind: 'newerLeader', isBroken: false, decisive } : null,
   };
 }

@@ -32,7 +32,7 @@ export interface ShownTally extends Tally {
 type PairFinding = TaggedUnion<
   'kind',
   {
-    /** The tied servers have voted for one rival, and refused the other. */
+    /** The decisive servers have voted for one rival, and refused the other. */
     oneVoteEach: object;
     votedForWinner: object;
     noVoteLeft: object;
@@ -48,7 +48,7 @@ type PairFinding = TaggedUnion<
 /** Why a count was no majority: a server was counted wrongly in one of three ways, or too few were counted. */
 type Miscount = 'twice' | 'nonVoter' | 'unfounded' | 'tooFew';
 
-/** The way in which the proof has broken. In the first three, the tied servers are to blame. */
+/** The way in which the proof has broken. In the first three, the decisive servers are to blame. */
 type ProofFailure = TaggedUnion<
   'kind',
   {
@@ -61,7 +61,7 @@ type ProofFailure = TaggedUnion<
   }
 >;
 
-export type Pair = { readonly tied: readonly ServerId[] } & (
+export type Pair = { readonly decisive: readonly ServerId[] } & (
   | (PairFinding & { readonly isBroken: false })
   | (ProofFailure & { readonly isBroken: true })
 );

@@ -401,10 +401,10 @@ function findUnreachedMoments(
   const reached = new Set(new StopFinder(timeline, triggers).all().map(({ stopIndex }) => stopIndex));
 
   // A figure at the moment of the previous stop is no further moment that the run could miss.
-  const isTiedFigure = (stopIndex: number): boolean =>
+  const isFigureAtPreviousStop = (stopIndex: number): boolean =>
     stops[stopIndex]?.figure !== undefined && isDeepEqual(triggers[stopIndex], triggers[stopIndex - 1]);
   const unreachedStops = stops.flatMap((_, stopIndex) =>
-    reached.has(stopIndex) || isTiedFigure(stopIndex) ? [] : stopIndex + 1,
+    reached.has(stopIndex) || isFigureAtPreviousStop(stopIndex) ? [] : stopIndex + 1,
   );
 
   const unreachedFrames = listUnreachedFrames(timeline, stops).map(({ stopIndex, frameIndex }) => ({

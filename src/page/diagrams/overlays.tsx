@@ -120,7 +120,7 @@ export function TimeCursor({
 
   return (
     <div ref={moving} className="st-now" style={{ height: frame.bottom }}>
-      <div className="st-veil" style={{ opacity: futureOpacity }} />
+      <div className="st-mask" style={{ opacity: futureOpacity }} />
     </div>
   );
 }

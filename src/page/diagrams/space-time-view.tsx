@@ -80,14 +80,14 @@ import { CausalConeArea, ClaimRows, DiagramHighlights, TimeCursor, TimeoutMark }
  *
  * - The window follows the cursor, and the user pans and zooms it (`useTimeWindow`). At a pause it also moves to its
  *   subject: the bars of a scene, or else a recent election.
- * - The future is what lies right of the cursor. It is normally drawn, and dimmed by an overlay, the veil. Where it
- *   would give something away (`hidesFuture`), a paused drawing ends at the cursor. During playback the veil turns
+ * - The future is what lies right of the cursor. It is normally drawn, and dimmed by an overlay, the mask. Where it
+ *   would give something away (`hidesFuture`), a paused drawing ends at the cursor. During playback the mask turns
  *   opaque instead, because it can move in every frame without a redraw.
  * - Bars are the durations along a lane, such as timeouts and leases. A scene about them (`isAboutBars`) needs their
- *   ends, which lie in the future. So its paused diagram has no veil, and draws nothing else there.
+ *   ends, which lie in the future. So its paused diagram has no mask, and draws nothing else there.
  *
  * The drawing is memoized, and does not depend on the cursor during playback. What does, such as the highlights, the
- * veil and the cursor's line, is drawn over it.
+ * mask and the cursor's line, is drawn over it.
  */
 
 /** A click within this many px of a message or event hits it. */
@@ -171,7 +171,7 @@ function useWindowAroundElection(suggest: (window: TimeWindow | null) => void): 
 }
 
 /** 1 hides the future and 0 shows the ends of bars. Otherwise the future is only dimmed. */
-function getVeilOpacity(state: AppState): number {
+function getMaskOpacity(state: AppState): number {
   if (state.playing && hidesFuture(state)) return 1;
   return isAboutBars(state) ? 0 : 0.62;
 }
@@ -224,7 +224,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   }));
   const drawn = useMemo(() => {
     const range = getVisibleStepRange(timeline, shown.lastStep, frame);
-    // A small protocol stops where a message is sent, so its lanes and messages go on under the veil to show where it goes.
+    // A small protocol stops where a message is sent, so its lanes and messages go on under the mask to show where it goes.
     const untilUs = name.isSmallProtocol === true ? frame.window.fromUs + frame.window.spanUs : shown.atUs;
     const run = { timeline, step: shown.lastStep, atUs: untilUs, name, stamps, texts, ...focus };
     const passages =
@@ -261,7 +261,7 @@ function Diagram() {
   const asking = useAppState(isAwaitingAnswer);
   const showsFuture = !useAppState(hidesFuture);
   const hasPaneControls = useAppState((state) => getLayout(state).hasPaneControls && !isAboutBars(state));
-  const veilOpacity = useAppState(getVeilOpacity);
+  const maskOpacity = useAppState(getMaskOpacity);
   const { selected, cones, ofSelected } = useHighlights({ timeline, step }, stamps, !playing && !asking);
   const pausedUs = useAppState((state) => (state.playing ? null : state.cursor.atUs));
   const labels = pausedUs === null ? null : splitLabelsAtCursor(picture.labels, timeToX(frame, pausedUs));
@@ -287,7 +287,7 @@ function Diagram() {
           onShowIdle={setShowsIdle}
         />
       )}
-      <div className={veilOpacity === 0 ? 'st-view st-unveiled' : 'st-view'} ref={box}>
+      <div className={maskOpacity === 0 ? 'st-view st-unmasked' : 'st-view'} ref={box}>
         <SvgCanvas
           ref={svg}
           {...size}
@@ -320,7 +320,7 @@ function Diagram() {
           <Axis frame={frame} />
           <rect className="st-spot" width={2 * HIT_RADIUS} height={2 * HIT_RADIUS} />
         </SvgCanvas>
-        <TimeCursor frame={frame} futureOpacity={veilOpacity} />
+        <TimeCursor frame={frame} futureOpacity={maskOpacity} />
         {labels !== null && labels.above.length > 0 && (
           <SvgCanvas className="st-above" {...size}>
             <SvgMarks marks={labels.above} />

@@ -7,7 +7,13 @@ import { getPaneChoice } from '../layout/layout.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
-import { appStore, chooseTiedStop, currentTimeline, isPresentationMode, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import {
+  appStore,
+  chooseStopAtMoment,
+  currentTimeline,
+  isPresentationMode,
+  MAX_SYNC_SEEK_STEPS,
+} from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
 import type { ViewFieldIn, ViewState } from '../store/view/view.ts';
@@ -124,7 +130,7 @@ export function showScreen({ panes, selection, whyNot, scriptLine, tie, columns 
     showPanes(isValid && isMessageOutOfSight(selection, panes) ? withDetailsInFront(panes) : panes);
   if (columns !== undefined) chooseColumns(columns);
   if (scriptLine !== undefined) showScript(scriptLine);
-  if (tie !== undefined) chooseTiedStop(tie);
+  if (tie !== undefined) chooseStopAtMoment(tie);
   return isValid;
 }
 

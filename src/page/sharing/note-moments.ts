@@ -11,7 +11,7 @@ import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
 import type { Branch, RunNote } from '../store/types.ts';
 
 /**
- * Ties a note to its moment. A note names no branch, since a reply may add a what-if or lose one. Any run with
+ * Attaches a note to its moment. A note names no branch, since a reply may add a what-if or lose one. Any run with
  * the same state at the same event and time will do.
  */
 

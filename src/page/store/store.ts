@@ -129,11 +129,11 @@ export function isRunLong(state: AppState = appStore.getState()): boolean {
 export function seekToCursor({ step, atUs, tie }: RunCursor): void {
   const { index } = currentTimeline(appStore.getState());
   appStore.getState().openAt(step, atUs - index.atUs(step));
-  if (tie !== undefined) chooseTiedStop(tie);
+  if (tie !== undefined) chooseStopAtMoment(tie);
 }
 
 /** Moves to one of the stops that share the cursor's moment. */
-export function chooseTiedStop(tie: number): void {
+export function chooseStopAtMoment(tie: number): void {
   appStore.setState(({ cursor }) => ({ cursor: toCursor({ ...cursor, tie }) }));
 }
 

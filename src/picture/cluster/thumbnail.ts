@@ -54,7 +54,8 @@ function listMoments(scenario: Scenario, texts: Texts): Moment[] {
 /** Says how much a moment's table has to show: pairs and joint tallies most, then logs that differ. */
 function rateTable({ input: { timeline, step }, majorities: { tallies, pair } }: Moment): number {
   if (pair?.isBroken === true) return RATINGS.brokenProof;
-  if (pair !== null && pair.tied.length > 0) return tallies[0]?.of === 'votes' ? RATINGS.rivalsOrJoint : RATINGS.proof;
+  if (pair !== null && pair.decisive.length > 0)
+    return tallies[0]?.of === 'votes' ? RATINGS.rivalsOrJoint : RATINGS.proof;
   if (tallies.some(({ halves }) => halves.length > 1)) return RATINGS.rivalsOrJoint;
 
   const logs = listRaftStates(timeline.worldAt(step)).map(({ log }) => log);

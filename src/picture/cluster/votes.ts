@@ -44,8 +44,8 @@ export function addVoteAnnotations(
     const count = side === 'all' ? marks[poll.of](counted.length, voters.length) : formatTallyHalf(half, texts);
     // The threshold is shown only if a broken or custom rule makes it differ from a majority.
     const title = needed === null || needed === majorityOf(voters.length) ? count : marks.needs(count, needed);
-    const wordings = layout.ring.detail.spellsOutCounts && side === 'all' ? [title, short] : [short];
-    const options = wordings.flatMap((words) => {
+    const labels = layout.ring.detail.spellsOutCounts && side === 'all' ? [title, short] : [short];
+    const options = labels.flatMap((words) => {
       const tag = toTag(buildTextLines([words], STRONG_TEXT), 'line');
       const positions = listServerTagPositions(layout, candidate.id, tag);
       return TALLY_SIDES[side].map((place) => ({ middle: positions[place], tag }));

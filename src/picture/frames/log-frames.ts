@@ -73,7 +73,7 @@ export function createLogFrames(figure: FigureJson, frames: readonly ReachedFram
     return drawLogs(options, size);
   };
 
-  // A comparison and the tie of a repeated command stand below the logs.
+  // A comparison and the connector of a repeated command stand below the logs.
   const getNotesHeight = ({ json }: ReachedFrame): number =>
     json.focus?.compare !== undefined || columns?.includes('sessions') === true ? COUNT_LINE_HEIGHT + 2 : COUNT_GAP;
   const notesHeights = frames.map(getNotesHeight);

@@ -197,7 +197,7 @@ export const SAMPLES_BY_SECTION = {
     repeatedSeat: seat('repeated'),
     unfoundedSeat: seat('unfounded'),
     hiddenSeat: seat('hidden'),
-    tie: [horizontalLine(-7, 7, 0, { thickness: 1.4 }), ...seat('counted', -15), ...seat('refused', 15)],
+    connector: [horizontalLine(-7, 7, 0, { thickness: 1.4 }), ...seat('counted', -15), ...seat('refused', 15)],
     majority: box({ fill: 'lit', stroke: 'accent', thickness: 1.5 }),
   },
   subject: {

@@ -80,14 +80,14 @@ export function createRangeNote(view: MomentView, context: TextContext): TableLa
   const own = findSubjectRange(view);
   const outcome = own && describeDecision(view, context).outcome;
   if (own !== undefined && outcome !== undefined)
-    return tieNoteTo(own, name(own.address) + texts.common.signs.colon + outcome);
+    return attachNoteTo(own, name(own.address) + texts.common.signs.colon + outcome);
 
   const prefix = findMatchingPrefix(view);
-  return prefix && tieNoteTo(prefix, texts.decisionLabels.samePrefix(prefix.last));
+  return prefix && attachNoteTo(prefix, texts.decisionLabels.samePrefix(prefix.last));
 }
 
 /** A line runs from the outline's right edge down to the note, in the gap between two columns. */
-function tieNoteTo({ address, last }: OutlinedRange, note: string): TableLayers['drawRangeNote'] {
+function attachNoteTo({ address, last }: OutlinedRange, note: string): TableLayers['drawRangeNote'] {
   return (grid, y) => {
     const cell = getLogCellBox(grid, address - 1, last);
     const x = cell.x + cell.width + 2;

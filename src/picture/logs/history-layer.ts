@@ -55,7 +55,7 @@ export function createHistoryLayer(
     getCardGrid: (grid, address) => getCardGrid(catchUp, grid, address),
     drawReplacement: (cells, grid, y) => drawReplacement(cells, grid, y, subject),
     draw: (grid, rows, hasTwoTallies) => {
-      // Two tallies are the point of their moment, and have crosses and ties of their own.
+      // Two tallies are the point of their moment, and have crosses and connectors of their own.
       const searches = hasTwoTallies ? [] : trail.searches.filter(({ follower }) => follower !== catchUp?.envelope.to);
 
       const atSessions: TableNote[] = [drawSessionColumn(grid, rows, view), drawEviction(grid, rows, view)];

@@ -223,7 +223,7 @@ function drawSkipSign(
   return groupAt(ORIGIN, [frame, label], { className: 'sign-skipped' });
 }
 
-/** Signs each entry that its server has skipped. Until a later entry is applied, it is tied to its original. */
+/** Signs each entry that its server has skipped. Until a later entry is applied, it is connected to its original. */
 export function drawSkippedEntries(grid: LogGrid, rows: readonly RowWithCells[], view: SessionView): TableNote {
   const { history, name, texts } = view;
   const describe = ({ address, index, originalIndex }: SkippedEntry): string =>
@@ -249,14 +249,18 @@ export function drawSkippedEntries(grid: LogGrid, rows: readonly RowWithCells[],
   const caption = describe(latest);
   if (originalIndex === null || !isIndexShown(grid, originalIndex)) return { marks, caption };
 
-  // The tie hangs below the last row, whose server may have run neither entry.
+  // The connector hangs below the last row, whose server may have run neither entry.
   const row = rows.findIndex((each) => each.address === address);
   const indexes = [originalIndex, index] as const;
   const outlines = indexes.map((each) => outlineCells(grid, row, each));
-  return { marks: [...outlines, ...marks], caption, drawFoot: (y) => drawTie(grid, indexes, y, name(address), view) };
+  return {
+    marks: [...outlines, ...marks],
+    caption,
+    drawFoot: (y) => drawConnector(grid, indexes, y, name(address), view),
+  };
 }
 
-function drawTie(
+function drawConnector(
   grid: LogGrid,
   indexes: readonly [number, number],
   y: number,
@@ -272,16 +276,16 @@ function drawTie(
     { x: to, y: top },
   ];
   const style = { ink: 'accent-text', isStrong: true } as const;
-  const tie: FigureMark = {
+  const connector: FigureMark = {
     kind: 'line',
     points,
     stroke: 'accent',
     thickness: 2.2,
     isRound: true,
-    className: 'repeat-tie',
+    className: 'repeat-connector',
   };
 
   const sameCommand = texts.memory.sameCommand(server);
   const label = measure(sameCommand) + 2 * INSET < from ? sameCommand : texts.memory.ranOnce(server);
-  return [tie, captionAt(from - INSET, y - 2, label, { ...style, anchor: 'end' })];
+  return [connector, captionAt(from - INSET, y - 2, label, { ...style, anchor: 'end' })];
 }

@@ -55,7 +55,7 @@ import {
 
 const POINT_OWNER_RADIUS = 4;
 const RIVAL_MARGIN = 4;
-/** Unless its owner is this much nearer than any rival, an annotation is tied to it. */
+/** Unless its owner is this much nearer than any rival, an annotation is connected to it. */
 export const OWNER_LEAD = 4;
 const CLIENT_MARGIN = 14;
 const ROLE_WORD_GAP = 24;
@@ -74,7 +74,7 @@ const CANDIDATE_OFFSETS = [3, 10]
 /** Places a picture's annotations without overlap. Those added first get the best positions. */
 export class AnnotationLayout {
   readonly marks: FigureMark[] = [];
-  /** Shaded areas and ties, which go below all other lines. */
+  /** Shaded areas and connectors, which go below all other lines. */
   readonly backdrop: FigureMark[] = [];
   readonly gauges: TimeGauge[] = [];
   readonly taken: OccupiedAreas;
@@ -162,12 +162,12 @@ export class AnnotationLayout {
     return null;
   }
 
-  /** Adds an annotation at exactly this centre, with a line to `tiedTo` if given. Returns false if it does not fit. */
-  addAt(middle: Point, className: string, form: Annotation, meaning: MarkRole, tiedTo?: Point): boolean {
+  /** Adds an annotation at exactly this centre, with a line to `connectorEnd` if given. Returns false if it does not fit. */
+  addAt(middle: Point, className: string, form: Annotation, meaning: MarkRole, connectorEnd?: Point): boolean {
     const box = boxAround(middle, { width: form.width / 2, height: form.height / 2 });
     const isOnMessage = isOnArrow(box, this.taken) || this.isOnGlyph(box);
     const fits = isAreaFree(box, this.taken) && !isOnMessage && !isOnCut(box, this.taken.cuts);
-    if (fits) this.place(box, className, form, meaning, {}, tiedTo);
+    if (fits) this.place(box, className, form, meaning, {}, connectorEnd);
     return fits;
   }
 
@@ -184,8 +184,8 @@ export class AnnotationLayout {
   addTag({ middle, tag }: TagOption, className: string, label: string, meaning: Meaning): void {
     const box = boxAround(middle, { width: tag.width / 2, height: tag.height / 2 });
     const attributes = { 'data-of': meaning.server, role: 'img', 'aria-label': label };
-    const tiedTo = meaning.server === undefined ? undefined : this.findTieEnd(meaning.server, box);
-    this.place(box, className, tag, meaning, attributes, tiedTo);
+    const connectorEnd = meaning.server === undefined ? undefined : this.findConnectorEnd(meaning.server, box);
+    this.place(box, className, tag, meaning, attributes, connectorEnd);
   }
 
   private isOnGlyph(box: Box): boolean {
@@ -200,8 +200,8 @@ export class AnnotationLayout {
     return distanceToBox(centre, box) - radius * layout.ring.scale;
   }
 
-  /** Returns where a tie would reach the owner, or undefined if the annotation is clearly its owner's without one. */
-  private findTieEnd(owner: Address | Point, box: Box): Point | undefined {
+  /** Returns where a connector would reach the owner, or undefined if the annotation is clearly its owner's without one. */
+  private findConnectorEnd(owner: Address | Point, box: Box): Point | undefined {
     const { layout } = this;
     // A rival's timer arc counts, since the owner may have none.
     const rivalGaps = [...layout.servers, ...layout.clients]
@@ -225,7 +225,7 @@ export class AnnotationLayout {
     meaning: MarkRole,
   ): Point {
     const attributes = { 'data-of': typeof owner === 'number' ? owner : undefined };
-    return this.place(box, className, form, meaning, attributes, this.findTieEnd(owner, box));
+    return this.place(box, className, form, meaning, attributes, this.findConnectorEnd(owner, box));
   }
 
   private place(
@@ -234,15 +234,15 @@ export class AnnotationLayout {
     { marks }: Annotation,
     meaning: MarkRole,
     attributes: SvgAttributes,
-    tiedTo: Point | undefined,
+    connectorEnd: Point | undefined,
   ): Point {
     const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     this.taken.boxes.push(expandBox(box, 2, 1));
-    const allAttributes = { ...attributes, 'data-tied': tiedTo && 'true' };
+    const allAttributes = { ...attributes, 'data-has-connector': connectorEnd && 'true' };
     this.marks.push(
       groupAt(middle, marks, { className: `ring-note ${className}`, attributes: allAttributes, meaning }),
     );
-    if (tiedTo !== undefined) this.backdrop.push(drawTie(box, tiedTo, meaning));
+    if (connectorEnd !== undefined) this.backdrop.push(drawConnector(box, connectorEnd, meaning));
     return middle;
   }
 
@@ -266,7 +266,7 @@ export class AnnotationLayout {
     const outward = (Math.round(getOutwardAngle(layout.ring, position) / (Math.PI / 2)) * Math.PI) / 2;
     const side = (component: number): number => clamp(2 * component, -1, 1);
 
-    let needingTie: Box | null = null;
+    let needingConnector: Box | null = null;
     let covered: Box | null = null;
     for (const { further, turn } of CANDIDATE_OFFSETS) {
       const { x, y } = polarToPoint(ORIGIN, 1, outward + turn);
@@ -287,20 +287,20 @@ export class AnnotationLayout {
       if (rivals.some((rival) => rival !== position && distanceToBox(rival, box) <= distance + RIVAL_MARGIN)) continue;
 
       if (this.isOnGlyph(box)) covered ??= box;
-      else if (this.findTieEnd(owner, box) === undefined) return box;
-      else needingTie ??= box;
+      else if (this.findConnectorEnd(owner, box) === undefined) return box;
+      else needingConnector ??= box;
     }
     // A word about a host is better partly covered than missing.
-    return needingTie ?? (isHost ? covered : null);
+    return needingConnector ?? (isHost ? covered : null);
   }
 }
 
 /** Draws a line from a box's edge to a point. A host is drawn on top of the part that reaches into it. */
-function drawTie(box: Box, end: Point, meaning: MarkRole): FigureMark {
+function drawConnector(box: Box, end: Point, meaning: MarkRole): FigureMark {
   const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const share = Math.min(1, box.width / 2 / Math.abs(end.x - middle.x), box.height / 2 / Math.abs(end.y - middle.y));
   const points = [interpolatePoint(middle, end, share), end];
-  return { kind: 'line', points, stroke: 'text-2', thickness: 1.2, className: 'label-tie', meaning };
+  return { kind: 'line', points, stroke: 'text-2', thickness: 1.2, className: 'label-connector', meaning };
 }
 
 export const STRONG_TEXT = { ink: 'text', isStrong: true } as const;

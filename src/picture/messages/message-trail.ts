@@ -27,8 +27,8 @@ const NAME_FRACTIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
 const NAME_GAP = 7;
 /** Messages keep to the right, so a name on that side cannot be taken for that of an arrow in the other direction. */
 const NAME_SIDES = [90, -90];
-/** A name with a tie can stand further away. */
-const TIED_NAME_GAPS = [12, NAME_GAP, 24, 40];
+/** A name with a connector can stand further away. */
+const CONNECTED_NAME_GAPS = [12, NAME_GAP, 24, 40];
 
 export function listReceived(events: readonly TraceEvent[], name: string): ClusterEnvelope[] {
   return events.flatMap(({ fact }) => {
@@ -104,7 +104,7 @@ function listNamePlaces(path: MessagePath, { width, height }: Size, side: number
   });
 }
 
-/** A name that is as near to another server or message would be read as theirs. If it has to be, it is tied to its arrow. */
+/** A name that is as near to another server or message would be read as theirs. If it has to be, it is connected to its arrow. */
 function addName(
   annotations: AnnotationLayout,
   labels: readonly Annotation[],
@@ -124,7 +124,7 @@ function addName(
     const isClear = measureRivalGap(box) >= ownGap + OWNER_LEAD;
     if (isClear && annotations.addAt(middle, 'trail-name', label, path.meaning)) return;
   }
-  for (const { middle, label, path, anchor } of TIED_NAME_GAPS.flatMap(listOptions)) {
+  for (const { middle, label, path, anchor } of CONNECTED_NAME_GAPS.flatMap(listOptions)) {
     if (annotations.addAt(middle, 'trail-name', label, path.meaning, anchor)) return;
   }
   if (paths[0] !== undefined) annotations.add(getPointOnPath(paths[0], 0.5), 'trail-name', labels, paths[0].meaning);

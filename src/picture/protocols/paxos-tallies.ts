@@ -33,7 +33,7 @@ const COMPACT_MARGINS = { header: 58, footer: 76 };
 const ROW_HEIGHT = { min: 38, max: 60 };
 const MAX_SEAT_RADIUS = 12;
 const TRACK_PADDING = 5;
-const TIE_THICKNESS = 3;
+const CONNECTOR_THICKNESS = 3;
 const MAX_HIGHLIGHT_WIDTH = 96;
 /** A pair and the acceptances that follow it, so that the columns keep their width as these appear. */
 const MIN_COLUMNS = 3;
@@ -81,7 +81,8 @@ export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
     ...drawRows(context, size),
     ...majorities.tallies.map((tally, index) => drawTally(tally, index, context)),
   ];
-  if (!hidden.outcomes) marks.push(...headingLines, ...majorities.shared.map((server) => drawTie(server, context)));
+  if (!hidden.outcomes)
+    marks.push(...headingLines, ...majorities.shared.map((server) => drawConnector(server, context)));
   if (reason !== '') {
     const middle = { x: width / 2, y: bottom + 3.6 * LINE_HEIGHT };
     marks.push(groupAt(middle, buildReasonTag(reason).marks, { className: 'reason' }));
@@ -230,7 +231,7 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
 }
 
 /** Raft's shared server refuses. That of Paxos promises, and reports what it has accepted. */
-function drawTie({ address, reported, hasForgotten }: SharedServer, context: Context): FigureMark {
+function drawConnector({ address, reported, hasForgotten }: SharedServer, context: Context): FigureMark {
   const { reports, nothing } = context.texts.protocolTexts.majorities;
   const from = getColumnX(0, context) + context.radius;
   const to = getColumnX(1, context) - context.radius;
@@ -238,11 +239,11 @@ function drawTie({ address, reported, hasForgotten }: SharedServer, context: Con
   const style = { ...STRONG, ink: hasForgotten ? 'violation' : 'accent-text' } as const;
 
   const marks = [
-    horizontalLine(from, to, y, { stroke: hasForgotten ? 'violation' : 'accent', thickness: TIE_THICKNESS }),
+    horizontalLine(from, to, y, { stroke: hasForgotten ? 'violation' : 'accent', thickness: CONNECTOR_THICKNESS }),
     captionAt((from + to) / 2, y - 0.7 * LINE_HEIGHT, reports, style),
     captionAt((from + to) / 2, y + 0.6 * LINE_HEIGHT, reported === null ? nothing : shortenValue(reported), style),
   ];
-  return groupAt(ORIGIN, marks, { className: 'paxos-tie', meaning: { kind: 'reportedValue', server: address } });
+  return groupAt(ORIGIN, marks, { className: 'paxos-connector', meaning: { kind: 'reportedValue', server: address } });
 }
 
 /** Says what the proposer has made of the reports, or that attempts keep failing. */

@@ -56,7 +56,7 @@ export interface DrawnItem extends Handled {
   readonly label: string;
   readonly top: number;
   readonly bottom: number;
-  /** Returns its marks as of a step within it: the words say what has happened, and the rest is veiled. */
+  /** Returns its marks as of a step within it: the words say what has happened, and the rest is masked. */
   readonly drawUntil: (step: number) => readonly FigureMark[];
 }
 
@@ -267,13 +267,13 @@ export class StoryPainter {
       const isSender = ({ kind, x, width }: StoryHandle): boolean =>
         kind === 'sign' && senders.some((lane) => lane >= x && lane <= x + width);
       const areas = [...lanes.handles.filter((handle) => !isSender(handle)), ...lanes.wins];
-      const veils = areas.filter((area) => area.step > step).map(drawVeil);
+      const masks = areas.filter((area) => area.step > step).map(drawMask);
       const told = this.drawWordsUntil(item, step, wordsTop) ?? words;
-      if (told.height <= maxHeight) return [...told.marks, ...lanes.marks, ...veils];
+      if (told.height <= maxHeight) return [...told.marks, ...lanes.marks, ...masks];
       return [
         ...marks,
-        ...veils,
-        drawVeil({ x: layout.textLeft, y: wordsTop, width: layout.textWidth, height: words.height }),
+        ...masks,
+        drawMask({ x: layout.textLeft, y: wordsTop, width: layout.textWidth, height: words.height }),
       ];
     };
     return { item, label: toPlainText(text, context), top, bottom: this.y, marks, handles: lanes.handles, drawUntil };
@@ -438,7 +438,7 @@ export class StoryPainter {
   }
 }
 
-function drawVeil({ x, y, width, height }: Box): FigureMark {
+function drawMask({ x, y, width, height }: Box): FigureMark {
   return { kind: 'rect', x, y, width, height, fill: 'paper', className: 'story-ahead', meaning: 'decoration' };
 }
 

@@ -50,12 +50,12 @@ export function toTemplateValues<const F extends object>(fields: F, name: HostNa
   return { ...Object.fromEntries(texts), ...getVariantValues(name) } as TemplateValues<TemplateField<F>>;
 }
 
-/** Returns the values that select between a template's timed and scripted wording. */
+/** Returns the values that select between a template's timed and scripted variant. */
 export function getVariantValues({ script }: HostNamer): TemplateValues<never> {
   return script === undefined ? {} : { isScripted: 1 };
 }
 
-/** Returns the script line of a past step, for the scripted wording. */
+/** Returns the script line of a past step, for the scripted variant. */
 export function formatLineOf(step: number, { script }: HostNamer): number | string {
   return script?.findLine(step) ?? '';
 }

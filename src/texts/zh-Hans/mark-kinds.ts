@@ -250,7 +250,7 @@ export const markKinds = {
     title: '{server} 是投票者（{value}）',
     sentence: '问题尚未回答时，计数是隐藏的。',
   },
-  tie: {
+  connector: {
     name: '共同的服务器',
     title: '两次计数都依赖 {server}',
     sentence: '同一组投票者的两个多数派总有共同的服务器。',

@@ -65,18 +65,18 @@ it('ends with its last row, not with the heartbeats that a crashed server is goi
   expect(pauses.map(([, ms]) => ms)).toEqual(['316']);
 });
 
-it('veils a leader’s pill until it has won', () => {
+it('masks a leader’s pill until it has won', () => {
   openDefaultRun(RUN, 290);
   show();
   const pill = screen.getByText(en.story.leader).previousElementSibling;
-  const findVeil = () => document.querySelector(`.story-ahead[y="${pill?.getAttribute('y')}"]`);
+  const findMask = () => document.querySelector(`.story-ahead[y="${pill?.getAttribute('y')}"]`);
 
   seekStep(3);
   expect(getRaftState(1).role).toBe('candidate');
-  expect(findVeil()).not.toBeNull();
+  expect(findMask()).not.toBeNull();
   seekStep(4);
   expect(getRaftState(1).role).toBe('leader');
-  expect(findVeil()).toBeNull();
+  expect(findMask()).toBeNull();
 });
 
 it('finds refused votes by the story’s word for them', async () => {
@@ -287,7 +287,7 @@ it('is hidden by a question, and tells nothing that a later one asks about', asy
   expect(rows()).not.toEqual([]);
 });
 
-it('tells of the current row only what has happened, and veils the rest', () => {
+it('tells of the current row only what has happened, and masks the rest', () => {
   openDefaultRun(RUN, 390);
   render(<StoryPane />);
   const getDrawnText = () => document.querySelector('.story-canvas > svg')?.textContent;

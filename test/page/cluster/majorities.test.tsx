@@ -20,13 +20,13 @@ it('outlines and labels the majorities that a stop names', async () => {
   expect(document.querySelectorAll('.majority')).toHaveLength(2);
 });
 
-it('hides who is counted during a question, and then ties the shared voter beside its vote on disk', async () => {
+it('hides who is counted during a question, and then connectors the shared voter beside its vote on disk', async () => {
   await narrator.load();
   await openSceneAt('one-vote-per-term');
   goToNextStop(7);
   render(<LivePicture />);
   expect(await screen.findByRole('img', { name: /^S3, term 2, votes: \? of 3; S1: voter/ })).toBeInTheDocument();
-  expect(document.querySelector('.seat-counted, .tie')).toBeNull();
+  expect(document.querySelector('.seat-counted, .connector')).toBeNull();
 
   goToNextStop();
   expect(await screen.findByText('S2 voted for S1, and refused S3')).toBeInTheDocument();

@@ -25,7 +25,7 @@ import { flatten, readTexts } from '../figure-inputs.ts';
 import { createFigureInputAt, loadTestScene } from '../moments.ts';
 import { listStopMoments } from '../stop-moments.ts';
 
-/** At every stop and answer, a label of the ring is nearer to its own server or message than to another, or tied to it. */
+/** At every stop and answer, a label of the ring is nearer to its own server or message than to another, or connected to it. */
 
 const SIZES: Readonly<Record<string, Size>> = {
   laptop: { width: 600, height: 390 },
@@ -67,10 +67,10 @@ function findProblems(input: FigureInput, size: Size): string[] {
   const gapToLane = (box: Box, from: number, to: number): number =>
     Math.min(...getMessageLane(layout, from, to).points.map((point) => distanceToBox(point, box)));
 
-  const ties = marks.filter(({ className }) => className === 'label-tie');
+  const connectors = marks.filter(({ className }) => className === 'label-connector');
   const isTied = ({ className = '', attributes, meaning }: FigureMark): boolean =>
     className.includes('subject-outcome') ||
-    (attributes?.['data-tied'] !== undefined && ties.some((tie) => tie.meaning === meaning));
+    (attributes?.['data-has-connector'] !== undefined && connectors.some((connector) => connector.meaning === meaning));
 
   /** Returns the gap to the label's owner, and the gaps to what it could be taken to name. */
   const measureGaps = (label: FigureMark, box: Box): { own: number; others: number[] } | null => {

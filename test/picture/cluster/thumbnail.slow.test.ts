@@ -11,7 +11,7 @@ async function draw(id: string): Promise<string> {
 }
 
 it.each([
-  ['shared-voter', 'tie'],
+  ['shared-voter', 'connector'],
   ['rival-changes', 'tally-column'],
   ['too-far-behind', 'snapshot-card'],
   ['fast-clocks', 'st-bars'],

@@ -87,7 +87,7 @@ describe('Paxos with five servers', () => {
   ];
   const second = act(80, 'S5', 'propose y=8');
 
-  it('ties the shared server with the value that the later proposer adopts', () => {
+  it('connects the shared server with the value that the later proposer adopts', () => {
     const input = play({ protocol: 'paxos' }, 5, [...first, second], 125);
     const { tallies, shared } = findPaxosMajorities(input);
 
@@ -97,7 +97,7 @@ describe('Paxos with five servers', () => {
       '345',
     ]);
     expect(shared).toEqual([{ address: 3, reported: 'y=7', hasForgotten: false }]);
-    expect(readReason('logs', input, 'paxos-tie')).toContain('y=7');
+    expect(readReason('logs', input, 'paxos-connector')).toContain('y=7');
     expect(readReason('logs', input)).toBe(
       fillTemplate(majorities.adopts, { proposer: 'S5', value: 'y=7', wish: 'y=8' }),
     );

@@ -68,7 +68,7 @@ function findIgnoredComparison(
   if (pair?.kind !== 'votedDespiteEntry') return undefined;
 
   const winner = servers.find(({ id }) => id === tallies[1]?.server);
-  const voter = servers.find(({ id }) => id === pair.tied[0]);
+  const voter = servers.find(({ id }) => id === pair.decisive[0]);
   if (winner === undefined || voter === undefined || isAtLeastAsUpToDate(winner.log, voter.log)) return undefined;
   return createComparisonLayer(compareLastEntries(winner, voter, name, texts));
 }

@@ -6,7 +6,7 @@ import { useAppState } from '../../store/hooks.ts';
 import { useHostNamer, useTexts } from '../../store/texts.ts';
 
 interface Props extends Omit<DiagramMoment, 'name' | 'texts' | 'hidden'> {
-  /** The layer above the veil that dims the future. */
+  /** The layer above the mask that dims the future. */
   readonly above: SVGSVGElement;
 }
 

@@ -29,10 +29,11 @@ import {
 /** The wording of each kind of fact. What happened has been worked out in run/story/facts. */
 
 /** The story's tables of templates, and the names of the hosts that a fact is about. */
-type Wording = StoryTextContext & Omit<StoryTextContext['texts']['story'], 'name'> & { readonly subjects: Subjects };
+type FactContext = StoryTextContext &
+  Omit<StoryTextContext['texts']['story'], 'name'> & { readonly subjects: Subjects };
 
 type Describers = {
-  readonly [Kind in Statement['kind']]: (fact: Extract<StoryFact, { kind: Kind }>, wording: Wording) => string;
+  readonly [Kind in Statement['kind']]: (fact: Extract<StoryFact, { kind: Kind }>, context: FactContext) => string;
 };
 
 const DESCRIBERS: Describers = {
@@ -270,12 +271,17 @@ const EVENTS_IN_FULL: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
 ]);
 
 export function describeFact(fact: StoryFact, context: StoryTextContext): string {
-  const describe = DESCRIBERS[fact.kind] as (fact: StoryFact, wording: Wording) => string;
+  const describe = DESCRIBERS[fact.kind] as (fact: StoryFact, context: FactContext) => string;
   const subjects = nameHosts(fact.hosts, context);
   return describe(fact, { ...context.texts.story, ...withLogsOf(fact.steps, context), subjects });
 }
 
-function addRefusalReason(statement: string, objection: Objection | null, sender: string, context: Wording): string {
+function addRefusalReason(
+  statement: string,
+  objection: Objection | null,
+  sender: string,
+  context: FactContext,
+): string {
   const { who, count } = context.subjects;
   if (objection === null || !isOnlyRaftsReason(objection, context))
     return addObjection(statement, objection, { sender, count }, context);
@@ -286,12 +292,12 @@ function addRefusalReason(statement: string, objection: Objection | null, sender
 
 function nameMessage(
   { from, message }: StatementOf<'receives' | 'lost' | 'delayed' | 'duplicated'>,
-  { subjects, name, texts }: Wording,
+  { subjects, name, texts }: FactContext,
 ) {
   return { ...subjects, from: name(from), message: getMessageNoun(message, texts) };
 }
 
-function nameAppended({ entries, isElectionNoOp }: StatementOf<'appends'>, context: Wording): string {
+function nameAppended({ entries, isElectionNoOp }: StatementOf<'appends'>, context: FactContext): string {
   const entry = nameIndexes(entries, context);
   if (isElectionNoOp) return fillTemplate(context.entries.noop, { entry });
 
@@ -304,7 +310,7 @@ function nameAppended({ entries, isElectionNoOp }: StatementOf<'appends'>, conte
   return fillTemplate(context.entries.repeated, { command: nameCommand(command, context.texts), entry });
 }
 
-function describeErasure(fact: StatementOf<'erases'>, context: Wording): string {
+function describeErasure(fact: StatementOf<'erases'>, context: FactContext): string {
   const { logs, texts } = context;
   const { entries, wasUncommitted } = fact;
   const removed = nameRemovedEntries(entries, context);
@@ -322,7 +328,7 @@ function describeErasure(fact: StatementOf<'erases'>, context: Wording): string 
 function describeRemoval(
   { replacement, snapshot, senderChange }: StatementOf<'erases'>,
   removed: string,
-  context: Wording,
+  context: FactContext,
 ): string {
   const { logs, subjects, name } = context;
   const values = { ...subjects, removed };
@@ -335,7 +341,7 @@ function describeRemoval(
   return fillTemplate(logs.replaces, { ...values, entries, leader: name(replacement.leader) });
 }
 
-function describeTooFewCopies(fact: StatementOf<'tooFewCopies'>, context: Wording): string {
+function describeTooFewCopies(fact: StatementOf<'tooFewCopies'>, context: FactContext): string {
   const { tooFew } = context.logs;
   const { count, holders, olderTerm } = fact;
   const values = { ...count, holders, leader: context.subjects.who, entries: nameEntries(fact.entries, context) };
@@ -346,7 +352,7 @@ function describeTooFewCopies(fact: StatementOf<'tooFewCopies'>, context: Wordin
 
 function describeCommit(
   { entries, inherited, wasInheritedCommitted, count }: StatementOf<'commits'>,
-  context: Wording,
+  context: FactContext,
 ): string {
   const { logs, subjects } = context;
   const values = { leader: subjects.who, entries: nameEntries(entries, context) };
@@ -362,7 +368,7 @@ function describeCommit(
 
 function describeFinish(
   { operations, outcome, reason, result, isRead }: StatementOf<'finishes'>,
-  context: Wording,
+  context: FactContext,
 ): string {
   const { clients, subjects, texts } = context;
   const values = { client: subjects.who, command: nameOperations(operations, context), size: operations.length };
@@ -384,7 +390,7 @@ function describeFinish(
   });
 }
 
-function addSendTime(sentence: string, { sent }: StatementOf<'finishes'>, { clients, texts }: Wording): string {
+function addSendTime(sentence: string, { sent }: StatementOf<'finishes'>, { clients, texts }: FactContext): string {
   if (sent === undefined) return sentence;
   const statement = sentence.slice(0, -texts.fullStop.length);
   return sent.scriptLine === null

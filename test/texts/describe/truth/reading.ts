@@ -1,6 +1,6 @@
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import { en } from '#texts/en/index.ts';
-import { selectWording } from '#texts/template.ts';
+import { selectVariant } from '#texts/template.ts';
 import { type PlaceholdersOf, toPatternSource } from '../../../text-patterns.ts';
 
 /** Finds the messages of the English tables in a text, and reads the values that fill their placeholders. */
@@ -48,7 +48,7 @@ function compile(message: string): CompiledMessage {
     return `(?<${name}>${IN_SENTENCE}${message.endsWith(`{${name}}`) ? '+' : '+?'})`;
   });
   // The first letter may be in either case.
-  const [fixedWords = ''] = selectWording(message, false)
+  const [fixedWords = ''] = selectVariant(message, false)
     .replace(/^\w/, '')
     .split(/\{[^}]*\}/)
     .sort((a, b) => b.length - a.length);

@@ -79,7 +79,7 @@ function createWin(election: Election, { step, counted }: NonNullable<Election['
   return {
     position: step,
     turns: new Map([...cast, [server, step]]),
-    wordings: [elect(cast.map(([voter]) => voter)), elect(counted)],
+    alternatives: [elect(cast.map(([voter]) => voter)), elect(counted)],
     isDone: (driver) => driver.state(server).role === 'leader' && driver.state(server).currentTerm === term,
   };
 }
@@ -126,7 +126,7 @@ function createStepDown(
   return {
     position,
     turns: new Map([[server, position]]),
-    wordings: [[stepDown], [campaign, stepDown], [campaign, request, stepDown]],
+    alternatives: [[stepDown], [campaign, stepDown], [campaign, request, stepDown]],
     isDone: (driver) => driver.serverAt(server)?.role !== 'leader' || driver.state(server).currentTerm >= term,
   };
 }

@@ -36,7 +36,7 @@ export function listFaultMoves(facts: readonly StoryFact[], start: Network): Mov
     } else if (fact.kind === 'partition' || fact.kind === 'healed' || fact.kind === 'links') {
       const instructions = writeNetworkChange(network, step);
       const turns = new Map(listServerHosts(step).map(({ address }) => [address, step.step]));
-      if (instructions.length > 0) moves.push({ position: step.step, turns, wordings: [instructions] });
+      if (instructions.length > 0) moves.push({ position: step.step, turns, alternatives: [instructions] });
       network = step;
     }
   }
@@ -50,7 +50,7 @@ export function listStartingFaults(start: World): Move[] {
     .filter(({ up }) => !up)
     .map(({ address }): PlannedInstruction => ({ kind: 'crash', server: address }));
   const instructions = [...crashes, ...writeNetworkChange(intact, start)];
-  return instructions.map((instruction) => ({ position: 0, turns: new Map(), wordings: [[instruction]] }));
+  return instructions.map((instruction) => ({ position: 0, turns: new Map(), alternatives: [[instruction]] }));
 }
 
 function listCutLinks(network: Network): Link[] {

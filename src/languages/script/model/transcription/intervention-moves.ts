@@ -39,11 +39,11 @@ export function listInterventions(excerpt: RunExcerpt, entries: EntryNamer): Int
 
   const moves = [...required];
   for (const step of excerpt.steps) {
-    const wordings = isForced(step) && !steps.has(step.step) ? writeForcedStep(step, entries) : [];
-    if (wordings.length === 0) continue;
+    const alternatives = isForced(step) && !steps.has(step.step) ? writeForcedStep(step, entries) : [];
+    if (alternatives.length === 0) continue;
 
     const turns = new Map([[step.host ?? 0, step.step + FORCED_OFFSET]]);
-    moves.push({ position: step.step + FORCED_OFFSET, turns, wordings });
+    moves.push({ position: step.step + FORCED_OFFSET, turns, alternatives });
     steps.add(step.step);
   }
   return { moves, required, steps };
@@ -88,17 +88,18 @@ function findExchangeStep({ steps, firstStep }: RunExcerpt, { envelope, fault }:
   return fault === 'duplicated' ? steps.find((step) => isCopy(getReceived(step))) : undefined;
 }
 
-/** The move has no wording if no line sends such a message. */
+/** The move has no alternatives if no line sends such a message. */
 function createSending({ envelope, fault }: LateMessage, exchange: StoryStep | undefined, entries: EntryNamer): Move {
   const request = isReply(envelope) ? exchange && getReceived(exchange) : envelope;
-  if (request === undefined || request === null) return { position: envelope.sentStep, turns: new Map(), wordings: [] };
+  if (request === undefined || request === null)
+    return { position: envelope.sentStep, turns: new Map(), alternatives: [] };
 
   const position = request.sentStep + SEND_OFFSET;
   const turns = new Map([[request.from, position]]);
   if (exchange !== undefined) turns.set(request.to, exchange.step);
 
   const fate = toFate(isReply(envelope) ? 'reply' : 'request', fault);
-  return { position, turns, wordings: writeSending(request, envelope, fate, entries) };
+  return { position, turns, alternatives: writeSending(request, envelope, fate, entries) };
 }
 
 function writeSending(
@@ -106,7 +107,7 @@ function writeSending(
   late: ClusterEnvelope,
   fate: MessageFate,
   entries: EntryNamer,
-): Move['wordings'] {
+): Move['alternatives'] {
   const { from: server, to: other, message } = request;
   if (isTransfer(request)) return [[writeTransfer(request, fate, entries)]];
   if (message.type === 'TimeoutNowRequest') return [[{ kind: 'handOver', server, other, fate }]];
@@ -121,7 +122,7 @@ function writeInElection(
   { from: server }: ClusterEnvelope,
   term: number,
   instruction: PlannedInstruction,
-): Move['wordings'] {
+): Move['alternatives'] {
   return [[{ kind: 'campaign', server, stage: 'candidate', term }, instruction], [instruction]];
 }
 
@@ -145,8 +146,8 @@ function isForced({ action, before, differsFromEngine }: StoryStep): boolean {
   return differsFromEngine && (hasOrders || action?.do === 'decide');
 }
 
-/** Returns no wording if no line forces this kind of step. */
-function writeForcedStep(step: StoryStep, entries: EntryNamer): Move['wordings'] {
+/** Returns no alternatives if no line forces this kind of step. */
+function writeForcedStep(step: StoryStep, entries: EntryNamer): Move['alternatives'] {
   const server = step.host ?? 0;
   const envelope = getReceived(step);
   if (envelope === null) return startsElection(step) ? [[{ kind: 'timeOutAnyway', server }]] : [];

@@ -137,7 +137,7 @@ function createCommit(step: StoryStep, { log, last }: EntrySpan, entries: EntryN
   return {
     position,
     turns: new Map([[server, position]]),
-    wordings: [commit(holders.filter((id) => id !== server)), commit([lastToReply])],
+    alternatives: [commit(holders.filter((id) => id !== server)), commit([lastToReply])],
     isDone: (driver) => driver.state(server).commitIndex >= last || !holds(driver, server, log, last),
   };
 }
@@ -189,7 +189,7 @@ function createTransfer(step: StoryStep, request: ClusterEnvelope, context: Cont
   if (sentStep > 0 && sentStep < (context.steps[0]?.step ?? 0)) return [createLocalMove(to, step.step, arrival)];
 
   if (context.detail >= Detail.delays && (step.transit?.isLate === true || step.transit?.isRepeat === true)) {
-    const sending = { position: sentAt, turns: new Map([[from, sentAt]]), wordings: [transfer('delayed')] };
+    const sending = { position: sentAt, turns: new Map([[from, sentAt]]), alternatives: [transfer('delayed')] };
     return [sending, createLocalMove(to, step.step, arrival)];
   }
 
@@ -197,7 +197,7 @@ function createTransfer(step: StoryStep, request: ClusterEnvelope, context: Cont
     [from, sentAt],
     [to, step.step],
   ]);
-  return [{ position: sentAt, turns, wordings: [transfer(context.replies?.getFate(step) ?? null)] }];
+  return [{ position: sentAt, turns, alternatives: [transfer(context.replies?.getFate(step) ?? null)] }];
 }
 
 export function writeTransfer(

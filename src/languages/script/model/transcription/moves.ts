@@ -12,7 +12,7 @@ export interface Move {
   /** The step at which each server takes part. A server's own order of events is kept wherever that is possible. */
   readonly turns: ReadonlyMap<ServerId, number>;
   /** The ways to say it, the most exact first. The first that Raft plays is written. */
-  readonly wordings: readonly (readonly PlannedInstruction[])[];
+  readonly alternatives: readonly (readonly PlannedInstruction[])[];
   /** Whether earlier lines have had this effect already. */
   readonly isDone?: (driver: ScriptDriver) => boolean;
 }
@@ -40,5 +40,5 @@ export type Detail = (typeof Detail)[keyof typeof Detail];
 
 /** Returns a move of one server at one step. */
 export function createLocalMove(server: ServerId, position: number, instruction: PlannedInstruction): Move {
-  return { position, turns: new Map([[server, position]]), wordings: [[instruction]] };
+  return { position, turns: new Map([[server, position]]), alternatives: [[instruction]] };
 }

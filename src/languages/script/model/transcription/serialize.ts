@@ -31,11 +31,11 @@ export function* serializeMoves(
 
   const play = (move: Move): boolean => {
     if (move.isDone?.(driver) === true) return true;
-    for (const wording of move.wordings) {
-      const played = playWording(driver, wording, answers);
+    for (const lines of move.alternatives) {
+      const played = playLines(driver, lines, answers);
       if (played === null) continue;
       driver = played.after;
-      instructions.push(...played.wording);
+      instructions.push(...played.lines);
       return true;
     }
     return false;
@@ -50,42 +50,41 @@ export function* serializeMoves(
   return instructions;
 }
 
-interface PlayedWording {
-  readonly wording: readonly PlannedInstruction[];
+interface PlayedLines {
+  readonly lines: readonly PlannedInstruction[];
   readonly after: ScriptDriver;
 }
 
 /** Withholds an answer that the run's clients did not get. Null if no modifier can do that, or Raft refuses. */
-function playWording(
+function playLines(
   driver: ScriptDriver,
-  wording: readonly PlannedInstruction[],
+  lines: readonly PlannedInstruction[],
   answers: ClientAnswers | null,
-): PlayedWording | null {
-  const after = tryPlaying(driver, wording);
+): PlayedLines | null {
+  const after = tryPlaying(driver, lines);
   if (after === null) return null;
-  if (answers === null || !after.events.some(({ fact }) => fact.type === 'OperationFinished'))
-    return { wording, after };
+  if (answers === null || !after.events.some(({ fact }) => fact.type === 'OperationFinished')) return { lines, after };
 
   const invented = answers.listInvented(after.run);
-  if (invented.length === 0) return { wording, after };
+  if (invented.length === 0) return { lines, after };
 
   const fate = invented.every((answer) => answers.isInFlight(answer)) ? 'clientDelayed' : 'clientLost';
-  const modified = withClientFate(wording, fate);
+  const modified = withClientFate(lines, fate);
   const afterModified = modified && tryPlaying(driver, modified);
   if (modified === null || afterModified === null || answers.listInvented(afterModified.run).length > 0) return null;
-  return { wording: modified, after: afterModified };
+  return { lines: modified, after: afterModified };
 }
 
 /** Returns null if the last line cannot have such a modifier. */
-function withClientFate(wording: readonly PlannedInstruction[], fate: MessageFate): PlannedInstruction[] | null {
-  const last = at(wording, wording.length - 1);
+function withClientFate(lines: readonly PlannedInstruction[], fate: MessageFate): PlannedInstruction[] | null {
+  const last = at(lines, lines.length - 1);
   if (last.kind !== 'replicate' && last.kind !== 'heartbeat' && last.kind !== 'arrive' && last.kind !== 'read')
     return null;
-  if (getFate(last) === null) return wording.with(-1, { ...last, fate });
+  if (getFate(last) === null) return lines.with(-1, { ...last, fate });
   if (last.kind !== 'replicate') return null;
 
   // A line has only one modifier. The answer is from a leader that the request deposes, which a heartbeat does too.
-  return wording.toSpliced(-1, 0, { kind: 'heartbeat', server: last.server, others: last.others, fate });
+  return lines.toSpliced(-1, 0, { kind: 'heartbeat', server: last.server, others: last.others, fate });
 }
 
 /**

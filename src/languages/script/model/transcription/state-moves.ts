@@ -46,7 +46,7 @@ export function listFinalStateMoves(excerpt: RunExcerpt, scriptEnd: World): Move
 
   return [...lastChanges].map((step) => {
     const position = step.step + OFFSET;
-    return { position, turns: new Map([[step.host ?? 0, position]]), wordings: writeChange(step, excerpt) };
+    return { position, turns: new Map([[step.host ?? 0, position]]), alternatives: writeChange(step, excerpt) };
   });
 }
 
@@ -84,7 +84,7 @@ function findVoteFate(
 }
 
 /** Returns the ways to write how a step changes its server's term, role or commit index. */
-export function writeChange(step: StoryStep, excerpt: RunExcerpt): Move['wordings'] {
+export function writeChange(step: StoryStep, excerpt: RunExcerpt): Move['alternatives'] {
   const state = getServerStates(step)?.is;
   // The moves for elections write who wins.
   if (state === undefined || state.role === 'leader') return [];

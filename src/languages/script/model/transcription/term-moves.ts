@@ -67,7 +67,7 @@ export function listTermMoves(excerpt: RunExcerpt, adoptions: Iterable<StoryStep
         [from, position],
         [to, step.step + OFFSET],
       ]),
-      wordings: writeChange(step, excerpt),
+      alternatives: writeChange(step, excerpt),
       isDone: (driver) => driver.state(to).currentTerm >= getTermAfter(step),
     });
   }

@@ -125,7 +125,7 @@ export function* transcribe(
 
   const serialized = yield* serializeMoves(moves, driver, interventions && new ClientAnswers(end));
   const required = new Set(
-    interventions?.required.flatMap(({ wordings }) => wordings.flatMap((wording) => wording.slice(-1))),
+    interventions?.required.flatMap(({ alternatives }) => alternatives.flatMap((lines) => lines.slice(-1))),
   );
   return { ...opening, instructions: yield* mergeInstructions(serialized, driver, required) };
 }

@@ -184,8 +184,8 @@ function* writeAtDetail(
 
 const keepCommand: CommandMapper = (operation) => operation;
 
-function isWritten({ wordings }: Move, { instructions }: Outline): boolean {
-  return wordings.some((wording) => instructions.some((instruction) => instruction === wording.at(-1)));
+function isWritten({ alternatives }: Move, { instructions }: Outline): boolean {
+  return alternatives.some((lines) => instructions.some((instruction) => instruction === lines.at(-1)));
 }
 
 function withTitle(text: string, { title = '' }: Scenario): string {
