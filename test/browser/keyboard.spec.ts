@@ -46,7 +46,7 @@ test('a lecture can be presented by keyboard alone: answers, blank screen, point
   await hand.press(answers.nth(2));
   await expect(page.locator('.answer.right')).toContainText('No, because S5 could still win');
   const isLast = async () =>
-    (await page.locator('.headline').innerText()).includes('all servers now have the entry from term 3');
+    (await page.locator('.headline').innerText()).includes('all five logs now have the entry from term 3');
   await pressUntil(page, 'PageDown', isLast);
   await pressUntil(page, 'PageDown', () => page.locator('.stop-figure').isVisible());
   await page.keyboard.press('PageDown');
@@ -77,7 +77,7 @@ test('a scene can be followed by keyboard alone: answers by number or Tab and En
   await expectFocusInPicture(page);
   const way = page.locator('.headline-next');
   await hand.press(way);
-  await expect(picture).toContainText('S5 has restarted, but it cannot win term 4');
+  await expect(picture).toContainText('S5 is back. S5 cannot win term 4');
   await expect(way).toBeFocused();
 });
 

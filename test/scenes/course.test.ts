@@ -21,14 +21,21 @@ describe('the course', async () => {
     );
 
   it.each([
-    [/\bterms?\b/, /numbered periods, called terms/],
+    [/\blogs?\b/, /its log: a list of commands/],
+    [/\bentr(?:y|ies)\b/, /Each box is one entry of a log/],
+    [/\bterms?\b/, /a numbered period, called a term/],
     [/\bcommit/, /is committed, which means/],
-    [/\bheartbeat/, /heartbeats to show that it is alive/],
+    [/\bheartbeat/, /heartbeats: regular messages/],
     [/\bvotedFor/, /votedFor column shows/],
-    [/\bAppendEntries/, /sends entries in AppendEntries messages/],
+    [/\bAppendEntries/, /sends the entry to all followers in an AppendEntries request/],
     [/\bcommitIndex/, /the index of its last committed entry/],
   ])('explains %s where it first uses it', (word, explanation) => {
     expect(texts.find((text) => word.test(text))).toMatch(explanation);
+  });
+
+  it('leaves terms, timers, votes and heartbeats to the chapter on elections', () => {
+    const firstChapter = texts.slice(0, scenes[0]?.beats?.length);
+    expect(firstChapter.join(' ')).not.toMatch(/\b(?:term|time(?:r|out)|vote|heartbeat)/);
   });
 
   it('shows commitIndex only from the chapter on the log', () => {

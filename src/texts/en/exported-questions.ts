@@ -3,7 +3,7 @@ export const premises = {
   question: (number: number) => `Question ${number}`,
   /** Never shown. An exported question leaves out a scene's parentheses and sentences with one of these phrases. */
   picturePhrases:
-    'arrow|the arc|Each box|grey block|dashed|tinted|marks a|bar in|row of the table|column shows|In the table|table hides|in the picture|2×|“Success”|last stop',
+    'arrow|the arc|Each box|grey block|dashed|tinted|marks a|bar in|row of the table|column shows|In the table|table hides|in the picture|× means|last stop',
   basicRaft: 'The servers run basic Raft, as in Figure 2 of the paper.',
   settings: 'The servers run basic Raft, as in Figure 2 of the paper, with only these changes:',
   onlyOn: (setting: string, servers: string) => `${setting} (only ${servers})`,

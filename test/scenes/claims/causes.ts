@@ -6,14 +6,18 @@ import { findFalseClaimAfterChange } from './check.ts';
 import type { SceneRun } from './scene-run.ts';
 import type { Annotations, TranscribedRun } from './transcript.ts';
 
-const CAUSE_KINDS = ['crash', 'cut', 'loss', 'delay', 'freeze', 'timeout'] as const;
+const CAUSE_KINDS = ['crash', 'restart', 'cut', 'repair', 'loss', 'delay', 'freeze', 'timeout'] as const;
 type CauseKind = (typeof CAUSE_KINDS)[number];
 
 const CAUSE_KIND_BY_ACTION: Partial<Record<ScheduledActionJson['do'], CauseKind>> = {
   crash: 'crash',
   wipe: 'crash',
+  restart: 'restart',
+  resume: 'restart',
   cut: 'cut',
   partition: 'cut',
+  heal: 'repair',
+  healAll: 'repair',
   drop: 'loss',
   hold: 'delay',
   delay: 'delay',

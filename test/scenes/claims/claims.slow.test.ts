@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Scenario } from '#scenario/types.ts';
 import { listUntoldCauses } from './causes.ts';
 import { listFalseClaims, listUnclaimedPassages } from './check.ts';
 import { listSections } from './passages.ts';
@@ -7,7 +8,7 @@ import { Annotations, formatTranscript } from './transcript.ts';
 
 const TEXT = 'Only S1 and S2 have x=1.';
 
-const run = new SceneRun({
+const scenario = {
   raftlight: 1,
   servers: 3,
   network: { latencyMs: 10 },
@@ -18,8 +19,13 @@ const run = new SceneRun({
     { at: 900, do: 'crash', server: 'S2' },
   ],
   beats: [{ at: 100, text: { en: TEXT } }],
-});
-const scene = { name: 'example', run, sections: listSections(run, undefined) };
+} as const satisfies Scenario;
+
+function transcribe(changes: Partial<Scenario> = {}) {
+  const run = new SceneRun({ ...scenario, ...changes });
+  return { name: 'example', run, sections: listSections(run, undefined) };
+}
+const scene = transcribe();
 
 const annotate = (text: string, ...lines: string[]) =>
   new Annotations(['=== example', '--- stop 1', `text: ${text}`, ...lines.map((line) => `  ${line}`)].join('\n'));
@@ -50,4 +56,19 @@ it('asks for the cut that a claim depends on, but not for the crash that changes
   expect(listUntoldCauses(scene, annotate(TEXT, CLAIM))).toEqual([expect.stringContaining('"do":"cut"')]);
   expect(listUntoldCauses(scene, annotate(TEXT, CLAIM, 'tells cut S2'))).toHaveLength(1);
   expect(listUntoldCauses(scene, annotate(TEXT, CLAIM, 'tells cut S3'))).toEqual([]);
+});
+
+it.each([
+  ['repair', { do: 'heal', from: 'S1', to: 'S3' }, '!cut(S1, S3)'],
+  ['restart', { do: 'restart', server: 'S3' }, 'S3.up'],
+] as const)('asks for a %s that a claim depends on', (kind, action, claim) => {
+  const actions = [...scenario.actions, { at: 90, do: 'crash', server: 'S3' }, { at: 100, ...action }] as const;
+  const staged = transcribe({ actions });
+  const findUntold = (...lines: string[]) =>
+    listUntoldCauses(staged, annotate(TEXT, 'tells cut', 'tells crash', ...lines));
+
+  expect(findUntold('claim S1.leads')).toEqual([]);
+  expect(findUntold(`claim ${claim}`)).toEqual([expect.stringContaining(`"do":"${action.do}"`)]);
+  expect(findUntold(`claim ${claim}`, `tells ${kind} S4`)).toHaveLength(1);
+  expect(findUntold(`claim ${claim}`, `tells ${kind} S3`)).toEqual([]);
 });
