@@ -2,8 +2,7 @@ import type { Texts } from '../texts.ts';
 
 export const premises: Texts['premises'] = {
   question: (number) => `第 ${number} 题`,
-  picturePhrases:
-    '箭头|弧|方框|方块|虚线|底色|锁标记|竖线|表中的一行|一列显示|表格中|表格不显示|见图|× 表示|最后一站',
+  picturePhrases: '箭头|弧|方框|方块|虚线|底色|锁标记|竖线|表中的一行|一列显示|表格中|表格不显示|见图|× 表示|最后一站',
   basicRaft: '服务器运行论文图 2 中的基本 Raft。',
   settings: '服务器运行论文图 2 中的基本 Raft，只有以下改动：',
   onlyOn: (setting, servers) => `${setting}（仅 ${servers}）`,

@@ -96,7 +96,11 @@ const TAUGHT_SCENES = new Set([
 ]);
 
 it.each([
-  ['en', /\b(?:arrows?|arcs?|blue|grey|bold|box|bar|dashed|tinted|The lock)\b|× means/, 'S1 has a snapshot up to index 4'],
+  [
+    'en',
+    /\b(?:arrows?|arcs?|blue|grey|bold|box|bar|dashed|tinted|The lock)\b|× means/,
+    'S1 has a snapshot up to index 4',
+  ],
   ['zh-Hans', /箭头|弧|[蓝灰底]色|粗体|方[框块]|[虚竖]线|锁标记|× 表示/, 'S1 有一个快照，到索引 4'],
 ] as const)('exports the lecture and the course without remarks on the picture: %s', async (language, drawn, fact) => {
   await applyLinkLanguage(language);
