@@ -14,6 +14,7 @@ import { learnFeature } from './learn/feature.tsx';
 import { lectureFeature } from './lecture/feature.tsx';
 import { practiseFeature } from './practise/feature.tsx';
 import { rulesFeature } from './rules/feature.tsx';
+import { steeringFeature } from './steering/feature.tsx';
 import { whyNotFeature } from './why-not/feature.tsx';
 
 /** All features, in menu order. To remove one, delete its folder, its tests, and its entries here and in commands.ts. */
@@ -35,4 +36,5 @@ export const FEATURES: readonly Feature[] = [
   debuggerFeature,
   whyNotFeature,
   faultsFeature,
+  steeringFeature,
 ];

@@ -91,6 +91,13 @@ test('a what-if on a 4:3 projector keeps the tallies of a split vote', async ({ 
   await expect(page.locator('.log-table').getByText('2 of 5', { exact: true })).toHaveCount(2);
 });
 
+test('the first screen of a phone leads to the article', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await page.goto('./');
+  await page.getByRole('link', { name: articleLabels.shortInvitation, exact: true }).click();
+  await expect(page).toHaveURL(/\/article\/$/);
+});
+
 test('Learn and the menu lead to the article', async ({ page }) => {
   await page.setViewportSize(PHONE);
   await page.goto('./#/learn');

@@ -23,7 +23,7 @@ test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@re
   const click = (name: string) => page.getByRole('button', { name: quotedInDoc(name), exact: true }).click();
 
   await openScenePage(page, '#/run?at=1ms');
-  await click('Tools');
+  await page.getByRole('link', { name: quotedInDoc('Learn'), exact: true }).click();
   await page.getByText(quotedInDoc('Find a bug from its symptom')).first().click();
   await page.locator('.place :is(input, textarea)').fill(quotedInDoc('heartbeat commits a write'));
   await page.getByText(quotedInDoc(en.brokenRules.matchWholeLog)).click();

@@ -100,13 +100,22 @@ test('the menu of tools opens each of them', async ({ page }) => {
     [topbar.places.experiment, '.experiment-questions'],
     [topbar.places.diagnose, '.diagnose-opening'],
     [en.menus.editCode, '.cm-editor'],
-    [learnLabels.typeLogs, '.log-answer'],
-    [learnLabels.symptoms, '.learn-symptom-list'],
-    [buildLabels.title, '.build-card'],
   ] as const) {
     await page.getByRole('button', { name: topbar.tools }).click();
-    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(7);
+    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(4);
     await page.getByRole('menuitem', { name: item }).click();
+    await expect(page.locator(shows).first()).toBeVisible();
+  }
+});
+
+test('Learn opens the exam checker, the symptoms and the lab', async ({ page }) => {
+  for (const [control, shows] of [
+    [page.getByRole('button', { name: learnLabels.typeLogs }), '.log-answer'],
+    [page.getByRole('link', { name: learnLabels.symptoms }), '.learn-symptom-list'],
+    [page.getByRole('region', { name: buildLabels.title }).getByRole('button'), '.build-card'],
+  ] as const) {
+    await page.goto('./#/learn');
+    await control.click();
     await expect(page.locator(shows).first()).toBeVisible();
   }
 });

@@ -189,8 +189,7 @@ test.describe('on a phone', () => {
 
   test('a copied link says so, and a command sent in the opened link says that the run is paused', async ({ page }) => {
     await openFirstVisit(page);
-    await page.getByRole('button', { name: en.topbar.more, exact: true }).click();
-    await page.getByRole('menuitem', { name: en.menus.share }).click();
+    await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
     await page.getByRole('button', { name: en.dialogs.share.copy, exact: true }).click();
     await expect(page.getByText(en.dialogs.share.copied)).toBeInViewport();
 

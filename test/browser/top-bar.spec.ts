@@ -51,6 +51,20 @@ test('the main menu has the links that the top bar has no room for', async ({ pa
   await expect(page.getByRole('menuitem', { name: en.topbar.places.learn })).toBeVisible();
 });
 
+test('the main menu has Share only where the top bar hides it', async ({ page }) => {
+  for (const [width, count] of [
+    [1366, 0],
+    [340, 1],
+  ] as const) {
+    await page.setViewportSize({ width, height: 740 });
+    await openPage(page, '#/scene/split-vote');
+    await page.getByRole('button', { name: en.topbar.more, exact: true }).click();
+    await expect(page.getByRole('menuitem', { name: en.menus.theme })).toBeVisible();
+    await expect(page.getByRole('menuitem', { name: en.menus.share })).toHaveCount(count);
+    await page.keyboard.press('Escape');
+  }
+});
+
 test('the keyboard walks through the switch, and keeps its place', async ({ page }) => {
   await openPage(page, '#/scene/split-vote');
   const pressed = page.getByRole('group', { name: en.topbar.workspace }).getByRole('button', { pressed: true });

@@ -69,8 +69,7 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
     const { link, hash } = await prepareLecture(await openProfile(browser, server.page));
     const speaker = await openProfile(browser, link);
     await expect(speaker.getByRole('link', { name: en.playlists.placeSaid(1, 10) })).toBeVisible();
-    await button(speaker, en.topbar.more).click();
-    await speaker.getByRole('menuitem', { name: en.menus.present }).click();
+    await speaker.getByRole('button', { name: en.menus.present, exact: true }).click();
     const opening = speaker.context().waitForEvent('page');
     await button(speaker, en.present.speaker).click();
     const projector = await opening;

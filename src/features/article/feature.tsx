@@ -74,13 +74,14 @@ function CourseLink() {
 }
 
 function FirstVisitLink() {
-  const { invitation } = useFeatureTexts(getArticleLabels);
+  const { invitation, shortInvitation } = useFeatureTexts(getArticleLabels);
   const site = getSiteUrl();
   return (
     useAppState((state) => state.firstVisit) &&
     site !== null && (
-      <a className="article-invitation" href={`${site}article/`} hrefLang="en">
-        {invitation}
+      <a className="article-invitation" data-command="article" href={`${site}article/`} hrefLang="en">
+        <span>{invitation}</span>
+        <span>{shortInvitation}</span>
       </a>
     )
   );

@@ -55,12 +55,8 @@ export const buildRaftFeature: Feature = {
     buildHandIn: lazyComponent(() => import('./view/hand-in-dialog.tsx'), 'dialog'),
   },
   getLayoutNeeds: (state) => (getCodeExercise(state) === undefined ? null : { card: 'abovePicture' }),
-  commands: ({ kind }, { store }) => {
-    const { title, about } = getBuildLabels(store.language);
-    return kind === 'cluster'
-      ? [createCommand('buildRaft', title, openLab, { mainMenu: ['tools', 0.5], description: about })]
-      : [];
-  },
+  commands: ({ kind }, { store }) =>
+    kind === 'cluster' ? [createCommand('buildRaft', getBuildLabels(store.language).title, openLab)] : [],
   openWork: { programs: openProgram },
   openLink: async (view, request) => {
     if (request?.kind === 'build') return (await session.load()).openStepLink(request);

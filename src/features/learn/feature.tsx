@@ -32,19 +32,13 @@ export const learnFeature: Feature = {
       createRouteCommand('learn', texts, { mainMenu: ['places'] }),
       createCommand('scenes', texts.topbar.scenes, () => openRoute('learn', LIBRARY_PART), { mainMenu: ['places'] }),
       createRouteCommand('teach', texts, { mainMenu: ['places'] }),
-      createCommand('symptoms', labels.symptoms, () => openRoute('learn', 'bugs'), {
-        mainMenu: ['tools', 2.5],
-        description: labels.aboutSymptoms,
-      }),
+      createCommand('symptoms', labels.symptoms, () => openRoute('learn', 'bugs')),
       createCommand(
         'writeExercise',
         labels.writeExercise,
         () => void exerciseWriting.load().then((module) => module.startWritingExercise()),
       ),
-      createCommand('typeLogs', labels.typeLogs, startTypingLogs, {
-        mainMenu: ['tools', 0],
-        description: labels.aboutTypeLogs,
-      }),
+      createCommand('typeLogs', labels.typeLogs, startTypingLogs),
     ];
   },
 };

@@ -30,6 +30,7 @@ import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { isLinkTooLong } from '#scenario/links/link.ts';
 import { getTexts } from '#texts/index.ts';
 import { CardMenu } from './card-menu.tsx';
+import { countMinutes } from './playlists.tsx';
 import { getLearnTexts } from './texts/index.ts';
 import { useReorder } from './use-reorder.ts';
 
@@ -140,7 +141,7 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
 
 function PlaylistSummary({ list }: { readonly list: Playlist }) {
   const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
-  return <p>{messages.about(list.length, buildPlaylistSchedule(list).at(-1)?.to ?? 0)}</p>;
+  return <p>{messages.about(list.length, countMinutes(list))}</p>;
 }
 
 interface FixedPlaylistCardProps extends CardProps {

@@ -7,7 +7,7 @@ import {
   persistedUserPlaylist,
   updateUserPlaylist,
 } from '#page/scene/playlist.ts';
-import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { RouteLink } from '#page/shell/top-bar.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -21,23 +21,30 @@ function findSceneIndex(list: Playlist, scene: SceneRef): number {
   return list.findIndex(({ id, variant }) => id === scene.id && variant === scene.variant);
 }
 
-/** A button that appends a scene to the user's own playlist. */
+/** A button that appends a scene to the user's own playlist, and then gives the playlist's length. */
 export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef; readonly title: string }) {
   const { playlistCards: messages, common } = useFeatureTexts(getLearnTexts);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const isIn = findSceneIndex(own, scene) >= 0;
   const isFull = own.length >= MAX_PLAYLIST_LENGTH;
   return (
-    <Button
-      variant="quiet"
-      aria-label={isIn ? messages.isIn + common.signs.colon + title : messages.addThis(title)}
-      title={isFull ? messages.full(MAX_PLAYLIST_LENGTH) : undefined}
-      disabled={isIn || isFull}
-      onClick={() => updateUserPlaylist((list) => (findSceneIndex(list, scene) < 0 ? [...list, scene] : list))}
-    >
-      {isIn ? messages.isIn : messages.add}
-    </Button>
+    <>
+      <Button
+        variant="quiet"
+        aria-label={isIn ? messages.isIn + common.signs.colon + title : messages.addThis(title)}
+        title={isFull ? messages.full(MAX_PLAYLIST_LENGTH) : undefined}
+        disabled={isIn || isFull}
+        onClick={() => updateUserPlaylist((list) => (findSceneIndex(list, scene) < 0 ? [...list, scene] : list))}
+      >
+        {isIn ? messages.isIn : messages.add}
+      </Button>
+      {isIn && <small>{messages.total(messages.about(own.length, countMinutes(own)))}</small>}
+    </>
   );
+}
+
+export function countMinutes(list: Playlist): number {
+  return buildPlaylistSchedule(list).at(-1)?.to ?? 0;
 }
 
 /** Shows the position in the course or in the current playlist. */

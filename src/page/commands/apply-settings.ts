@@ -1,6 +1,7 @@
 import { SWITCHES } from '#raft/switches.ts';
-import type { ScenarioProblem } from '#scenario/problem.ts';
-import type { Scenario } from '#scenario/types.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { type Scenario, serverCount } from '#scenario/types.ts';
+import { getTexts } from '#texts/index.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { openVariant } from '../store/branches/variants.ts';
@@ -17,29 +18,37 @@ export function doSettingsWriteLines(state: AppState): boolean {
 
 /**
  * Changes settings or rules. A script gets the lines that say them, and whatever is left opens a what-if with this
- * name. `onDone` receives the problems that have kept it from opening.
+ * name. `onDone` receives the problems that have kept it from opening, which by default go into a notice.
  */
 export function applySettings(
   change: (scenario: Scenario) => Scenario,
   name: string,
-  onDone?: (problems: readonly ScenarioProblem[]) => void,
+  onDone: (problems: readonly string[]) => void = reportProblems,
 ): void {
   const state = appStore.getState();
   const refusal = findSettingsRefusal(state, change(state.scenario));
-  if (refusal !== null && onDone !== undefined) return onDone([{ path: '', message: refusal }]);
-  if (refusal !== null) return state.setNotice({ kind: 'info', text: refusal });
-
-  const finish = (needsWhatIf: boolean): void => {
-    const problems = needsWhatIf ? openVariant(change, name) : [];
-    onDone?.(problems);
-  };
-  if (!doSettingsWriteLines(state)) return finish(true);
+  if (refusal !== null) return onDone([refusal]);
 
   const scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
   const changed = change(scenario);
+  const finish = (needsWhatIf: boolean): void => {
+    const problems = needsWhatIf ? openVariant(change, name) : [];
+    const concernsStart = problems.some(({ path }) => /^(servers|configuration)/.test(path));
+    const isResized = serverCount(changed) !== serverCount(scenario);
+    const { startDoesNotFit } = getTexts(state.language).branches.variant;
+    const advice = isResized && concernsStart ? [startDoesNotFit(serverCount(changed))] : [];
+    onDone([...advice, ...problems.slice(0, advice.length > 0 ? 1 : undefined).map(formatScenarioProblem)]);
+  };
+  if (!doSettingsWriteLines(state)) return finish(true);
+
   const hasLine = (setting: string): boolean => setting === 'servers' || setting in SWITCHES;
   withScriptRuntime(({ writeSettingsAsLines }) => {
     writeSettingsAsLines(changed);
     finish(!listChangedSettings(scenario, changed).every(hasLine));
   });
+}
+
+function reportProblems(problems: readonly string[]): void {
+  const { language, setNotice } = appStore.getState();
+  if (problems.length > 0) setNotice({ kind: 'info', text: problems.join(getTexts(language).betweenSentences) });
 }

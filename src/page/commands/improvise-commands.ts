@@ -7,11 +7,20 @@ import { createMessyLogsScenario } from '#scenario/library/messy-logs.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
+import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
-import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '../store/command.ts';
+import { withDetour } from '../store/branches/branching.ts';
+import {
+  type CommandContext,
+  createCommand,
+  replayBlockedReason,
+  type UiCommand,
+  withOptions,
+} from '../store/command.ts';
+import { getCurrentRun, isSceneDraft } from '../store/current-run.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
-import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
+import { appStore, createInitialSnapshot, currentTimeline, isPresentationMode, seekToCursor } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';
@@ -29,11 +38,15 @@ import { listServerAddresses } from './topology.ts';
 
 const MAX_SERVERS = 9;
 const CLUSTER_SIZES = [3, 5, 7];
+export const MORE_MENU_KEY = 'M';
 
 /** The commands of *More*. Their keys work while the menu is open. Small protocols have none of these. */
 export function listImproviseCommands(context: CommandContext): readonly UiCommand[] {
   if (isSmallProtocol(context.store.scenario)) return [];
-  return [...listClusterChanges(context), ...listNewClusterCommands(context), createSettingsCommand(context)];
+
+  // The settings have the buttons for a new cluster.
+  const newClusters = withOptions({ contextMenu: 'hidden' }, listNewClusterCommands(context));
+  return [...listClusterChanges(context), ...newClusters, createSettingsCommand(context)];
 }
 
 export function listClusterChanges(context: CommandContext): readonly UiCommand[] {
@@ -52,7 +65,7 @@ export function listNewClusterCommands(
   { messyLogs, cluster }: Pick<Texts['actionBar']['improvise'], 'messyLogs' | 'cluster'> = texts.actionBar.improvise,
 ): readonly UiCommand[] {
   const startAgain = (id: string, label: string, key: string, scenario: Scenario): UiCommand =>
-    createCommand(id, label, () => startNewCluster(scenario, appStore.getState()), { keys: [key] });
+    createCommand(id, label, () => startNewCluster(scenario, label, appStore.getState().playing), { keys: [key] });
 
   return [
     startAgain('messyLogs', messyLogs, 'L', createMessyLogsScenario(listServerAddresses(world).length)),
@@ -87,9 +100,16 @@ function openAboveButton(menu: ActionMenuName): void {
   openMenu({ kind: 'actions', menu }, { x: left, y: top - 4 });
 }
 
-export function startNewCluster(scenario: Scenario, { playing }: { readonly playing: boolean }): void {
-  appStore.getState().openScenario(scenario, { kind: 'custom' });
-  if (playing) appStore.getState().play();
+/** In a presentation or a Raft scene, the new cluster is a what-if, which has a way back. */
+export function startNewCluster(scenario: Scenario, name: string, playing: boolean): void {
+  const state = appStore.getState();
+  const isInScene = getCurrentRun(state).base === 'scene' && !isSceneDraft(state) && !isSmallProtocol(state.scenario);
+
+  if (isInScene || isPresentationMode(state)) {
+    const cluster = createInitialSnapshot(scenario, { kind: 'custom' }, getTexts(state.language).shell);
+    state.reviseRun((_, now) => withDetour(now, cluster, name), false);
+  } else state.openScenario(scenario, { kind: 'custom' });
+  if (playing) state.play();
 }
 
 /** Plays on, also after work that has paused the run, because the point of these actions is what follows them. */

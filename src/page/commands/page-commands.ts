@@ -55,6 +55,7 @@ import {
   listClusterChanges,
   listNewClusterCommands,
   listWaitingServerCommands,
+  MORE_MENU_KEY,
   openImproviseMenu,
   startNewCluster,
 } from './improvise-commands.ts';
@@ -104,9 +105,9 @@ function playbackCommands({ store, item }: CommandContext): readonly UiCommand[]
 }
 
 function clusterCommands(context: CommandContext): readonly UiCommand[] {
-  const { store, item } = context;
+  const { store, texts, item } = context;
   const network = [createPartitionCommand(context), createHealAllCommand(context)];
-  const newCluster = item('newCluster', () => startNewCluster(defaultScenario, { playing: true }), {
+  const newCluster = item('newCluster', () => startNewCluster(defaultScenario, texts.menus.newCluster, true), {
     mainMenu: ['run'],
   });
 
@@ -139,7 +140,7 @@ function createMoreCommand({ store, texts, item, why }: CommandContext): UiComma
   const lacksButton = isRaft && store.route === null && !getLayout(store).hasImproviseButton;
 
   return item('improvise', openImproviseMenu, {
-    keys: ['M'],
+    keys: [MORE_MENU_KEY],
     description: texts.menus.descriptions.improvise,
     reasonIfNot: isRaft ? null : why.onlyRaft,
     ...(lacksButton && { mainMenu: ['run', 0] }),
@@ -186,12 +187,11 @@ function appCommands({ item, store }: CommandContext): readonly UiCommand[] {
 function scriptCommands({ store, texts: { actionBar }, why }: CommandContext): readonly UiCommand[] {
   if (isEmbedded(store) || !isPaneProvided('script')) return [];
 
-  const lacksButton = store.route !== null || !getLayout(store).hasSwitch;
   return [
     createCommand('script', actionBar.script, toggleScriptEditor, {
       keys: ['J'],
       reasonIfNot: findScriptBlockedReason(store, why),
-      ...(lacksButton && { mainMenu: ['run', 0] }),
+      mainMenu: ['run', 0],
     }),
     createCommand('scriptFromLogs', actionBar.fromLogs, startScriptFromLogs, {
       reasonIfNot: isSmallProtocol(store.scenario) ? why.onlyRaft : null,

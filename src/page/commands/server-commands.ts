@@ -1,3 +1,4 @@
+import { getSpecLink } from '#engine/cluster/cluster.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
@@ -26,7 +27,7 @@ import { openDialog } from '../store/view/open-dialog.ts';
 import { createActionCommand, performActions } from './action-command.ts';
 import { listProcessCommands } from './bar-commands.ts';
 import { createSendCommand, findLastWrittenKey, listLeaders, pickClient, suggestOperation } from './client-commands.ts';
-import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
+import { findLink, isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
 /** Returns the actions that cut or heal the given directed links, skipping those already in that state. */
 export function buildLinkActions(
@@ -62,7 +63,8 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
   const reasonIfNot = getHostUnavailableReason(host, context);
 
   return [
-    ...withOptions({ contextMenu: 'compact' }, [...send, ...listProcessCommands(host, context), toggle, timeOut]),
+    ...withOptions({ contextMenu: 'compact' }, [...send, ...listProcessCommands(host, context), toggle]),
+    { ...timeOut, contextMenu: send.length > 0 ? 'full' : 'compact' },
     item('sendCommand', () => openDialog({ kind: 'command', client: null, server }), {
       reasonIfNot: listClientAddresses(world).length === 0 ? why.noClient : null,
     }),
@@ -192,6 +194,7 @@ function connectionCommands(host: ClusterHost, context: CommandContext): { toggl
   const others = listServerAddresses(world).filter((other) => other !== server);
   const incoming = others.map((other) => [other, server] as const);
   const outgoing = others.map((other) => [server, other] as const);
+  const links = [...outgoing, ...incoming];
   const cutOutgoing = buildLinkActions(world, 'cut', outgoing);
   const cutIncoming = buildLinkActions(world, 'cut', incoming);
   const healed = buildLinkActions(world, 'heal', [...incoming, ...outgoing]);
@@ -206,8 +209,30 @@ function connectionCommands(host: ClusterHost, context: CommandContext): { toggl
     create('cutOutgoing', cutOutgoing, already(...cutOutgoing)),
   ];
 
-  if (!isEnabled(cutOff) && isEnabled(heal)) return { toggle: heal, others: [cutOff, ...oneWay] };
-  return { toggle: cutOff, others: [...oneWay, heal] };
+  const slowed = links.flatMap(([from, to]) => buildSlowLinkActions(world, from, to));
+  const restored = links.flatMap(([from, to]) => buildLatencyResetActions(context, from, to));
+  const speeds = [
+    create('slowLinks', slowed, alone ?? (slowed.length === 0 ? why.slowAlready : null)),
+    create('resetLinkSpeed', restored, alone ?? (restored.length === 0 ? why.usualSpeed : null)),
+  ];
+
+  if (!isEnabled(cutOff) && isEnabled(heal)) return { toggle: heal, others: [cutOff, ...oneWay, ...speeds] };
+  return { toggle: cutOff, others: [...oneWay, heal, ...speeds] };
+}
+
+const SLOW_LATENCY = { lowUs: 100_000, highUs: 100_000 };
+
+function buildSlowLinkActions(world: World, from: Address, to: Address): ClusterAction[] {
+  const isFaster = (findLink(world, from, to)?.highUs ?? Infinity) < SLOW_LATENCY.highUs;
+  return isFaster ? [{ do: 'setLink', from, to, change: SLOW_LATENCY }] : [];
+}
+
+/** Returns the action that gives a link the latency of the scenario, unless it has it. */
+function buildLatencyResetActions({ world, store }: CommandContext, from: Address, to: Address): ClusterAction[] {
+  const { lowUs, highUs } = getSpecLink(currentTimeline(store).spec, from, to);
+  const link = findLink(world, from, to);
+  const isChanged = link?.lowUs !== lowUs || link?.highUs !== highUs;
+  return isChanged ? [{ do: 'setLink', from, to, change: { lowUs, highUs } }] : [];
 }
 
 /**

@@ -106,18 +106,40 @@ export function withSettings(scenario: Scenario, settings: Settings, broken: rea
 }
 
 /**
- * Resizes the cluster. Existing servers keep their labels and state, and new ones start empty. Drops the default title,
+ * Resizes the cluster. Existing servers keep their labels and state, and new ones have no log. Drops the default title,
  * which states the number of servers.
  */
-function withServers(scenario: Scenario, count: number): Scenario {
+export function withServers(scenario: Scenario, count: number): Scenario {
   const { title, ...rest } = scenario;
   const isTitleOutdated = title === defaultScenario.title && count !== serverCount(scenario);
   const { servers: own } = scenario;
-  const servers =
-    typeof own === 'number'
-      ? count
-      : Array.from({ length: count }, (_, index) => own[index] ?? { id: `S${index + 1}` });
+  const servers = typeof own === 'number' ? count : resizeServerList(own, count);
   return { ...rest, ...(title !== undefined && !isTitleOutdated && { title }), servers };
+}
+
+type ServerList = Exclude<Scenario['servers'], number>;
+
+/**
+ * A starting leader loses the votes of the servers that are gone, and has those of the new ones. With starting logs it
+ * does not, and may be refused: what it has committed could be left without a majority.
+ */
+function resizeServerList(own: ServerList, count: number): ServerList {
+  const servers = Array.from({ length: count }, (_, index) => own[index] ?? { id: `S${index + 1}` });
+  const hasLogs = own.some(({ state }) => state?.snapshot !== undefined || (state?.log?.length ?? 0) > 0);
+  const leaders = servers.filter(({ state }) => state?.role === 'leader');
+  const newest = leaders.toSorted((a, b) => (a.state?.currentTerm ?? 0) - (b.state?.currentTerm ?? 0)).at(-1);
+  if (hasLogs || newest === undefined) return servers;
+
+  const ids = servers.map(({ id }) => id);
+  const newIds = ids.slice(own.length);
+  const newState = { currentTerm: newest.state?.currentTerm ?? 0, votedFor: newest.id };
+  return servers.map((server) => {
+    if (newIds.includes(server.id)) return { ...server, state: newState };
+    if (!leaders.includes(server)) return server;
+
+    const remainingVotes = server.state?.votes?.filter((id) => ids.includes(id)) ?? [];
+    return { ...server, state: { ...server.state, votes: [...remainingVotes, ...newIds] } };
+  });
 }
 
 /** Returns the scenario's actions, with its steady client load changed to this many commands per second. */

@@ -65,11 +65,17 @@ export function ModalDialog(props: {
   );
 }
 
-/** The footer of a dialog form, with cancel and submit buttons. */
-export function DialogFooter({ submitLabel }: { readonly submitLabel: string }) {
+interface DialogFooterProps {
+  readonly submitLabel: string;
+  readonly problems?: readonly string[];
+}
+
+/** The footer of a dialog form. It is sticky, so the problems are in sight wherever the form has been scrolled to. */
+export function DialogFooter({ submitLabel, problems = [] }: DialogFooterProps) {
   const { dialogs } = useTexts();
   return (
     <footer>
+      <ValidationErrorList problems={problems} />
       <Button variant="secondary" onClick={closeDialog}>
         {dialogs.cancel}
       </Button>

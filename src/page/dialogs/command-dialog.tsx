@@ -7,7 +7,7 @@ import { changeRunAtCursor, performActions } from '../commands/action-command.ts
 import { parseTypedOperation } from '../commands/client-commands.ts';
 import { listClientAddresses, listServerAddresses } from '../commands/topology.ts';
 import { SelectField, TextField } from '../controls/fields.tsx';
-import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
+import { DialogFooter, ModalDialog } from '../controls/modal-dialog.tsx';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
@@ -89,8 +89,7 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
             options={COMMAND_RATES.map((count) => ({ value: String(count), label: labels.perSecond(count) }))}
             onChange={(count) => setPerSecond(Number(count))}
           />
-          <ValidationErrorList problems={problem === null ? [] : [problem]} />
-          <DialogFooter submitLabel={labels.send} />
+          <DialogFooter problems={problem === null ? [] : [problem]} submitLabel={labels.send} />
         </form>
       )}
     </ModalDialog>

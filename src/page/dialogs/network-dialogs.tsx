@@ -18,7 +18,7 @@ import {
   type RawFormInput,
   toRawFormInput,
 } from '../controls/form.ts';
-import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
+import { DialogFooter, ModalDialog } from '../controls/modal-dialog.tsx';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
@@ -94,8 +94,7 @@ export default function LinkSettingsDialog({
             </fieldset>
           ))}
         </div>
-        <ValidationErrorList problems={problems} />
-        <DialogFooter submitLabel={linkTexts.apply} />
+        <DialogFooter problems={problems} submitLabel={linkTexts.apply} />
       </form>
     </ModalDialog>
   );
@@ -147,8 +146,7 @@ export function DelayMessageDialog({ request }: { readonly request: Extract<Dial
     >
       <form onSubmit={apply}>
         <FormFields fields={DELAY_FIELDS} labels={labels} form={form} onChange={setForm} />
-        <ValidationErrorList problems={problems} />
-        <DialogFooter submitLabel={labels.apply} />
+        <DialogFooter problems={problems} submitLabel={labels.apply} />
       </form>
     </ModalDialog>
   );

@@ -1,14 +1,18 @@
 import { LIBRARY } from 'virtual:library';
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
 import { msToUs, parseDurationMs } from '#base/time.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import { isSmallProtocol, serverCount } from '#scenario/types.ts';
 import { requestPageFrame } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { getKeywordTexts } from '#texts/keywords.ts';
 import type { Texts } from '#texts/texts.ts';
+import { applySettings } from '../commands/apply-settings.ts';
 import { describeMenuTarget, listCommands } from '../commands/commands.ts';
+import { CLUSTER_SETTINGS_FIELDS, withServers } from '../commands/settings-form.ts';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { takeTypedAhead } from '../input/type-ahead.ts';
 import { openSceneAside } from '../scene/interrupt-lecture.ts';
@@ -16,7 +20,7 @@ import { toSceneEntry } from '../search/scene-entries.ts';
 import { SearchIndex } from '../search/search-index.ts';
 import { useLibrarySearch } from '../search/use-search.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
-import { createCommand, createCommandContext, isEnabled, withOptions } from '../store/command.ts';
+import { createCommand, createCommandContext, isEnabled, replayBlockedReason, withOptions } from '../store/command.ts';
 import { useWorldAtCursor } from '../store/hooks.ts';
 import type { SearchDocument, SearchEntry } from '../store/search-entry.ts';
 import { appStore } from '../store/store.ts';
@@ -158,13 +162,17 @@ function commandItems(context: CommandContext): PaletteItem[] {
   }
   targets.push(...uncommittedEntries(world));
 
+  const keywordTexts = getKeywordTexts(context.store.language).keywords;
+  const roles = new Map(listRaftStates(world).map(({ id, role }) => [id, role]));
   const commands = targets.flatMap((target, index) =>
     listCommands(target, context).map((command) => {
       const id = `${index}.${command.id}`;
       const label =
         target.kind === 'cluster' ? command.label : palette.onThing(command.label, describeMenuTarget(target, context));
-      const keywords =
-        getKeywordTexts(context.store.language).keywords[command.palette ?? command.id]?.split(', ') ?? [];
+      const role = target.kind === 'server' ? roles.get(target.id) : undefined;
+      const keywords = [command.palette ?? command.id, `${command.id}.${role}`].flatMap(
+        (key) => keywordTexts[key]?.split(', ') ?? [],
+      );
       return { ...command, id, label, topics: keywords.filter(isPhrase), summary: keywords };
     }),
   );
@@ -173,7 +181,24 @@ function commandItems(context: CommandContext): PaletteItem[] {
     label: palette.speed(command.label),
     summary: [palette.speedAlso],
   }));
-  return [...commands, ...speeds.reverse()];
+  return [...commands, ...speeds.reverse(), ...resizeItems(context)];
+}
+
+/** The settings' field for the number of servers, as one item for each other number. */
+function resizeItems(context: CommandContext): PaletteItem[] {
+  const { store, texts } = context;
+  if (isSmallProtocol(store.scenario)) return [];
+
+  const counts = Array.from({ length: CLUSTER_SETTINGS_FIELDS.servers.most }, (_, index) => index + 1);
+  return counts
+    .filter((count) => count !== serverCount(store.scenario))
+    .map((count) => {
+      const name = texts.branches.variant.value(texts.dialogs.settings.servers, String(count));
+      const run = (): void => applySettings((scenario) => withServers(scenario, count), name);
+      const label = texts.palette.replayWith(count);
+      const command = createCommand(`servers.${count}`, label, run, { reasonIfNot: replayBlockedReason(context) });
+      return { ...command, topics: [texts.dialogs.newClusters.cluster(count)] };
+    });
 }
 
 const MAX_LISTED_ENTRIES = 5;
@@ -241,7 +266,14 @@ function toDocument(item: PaletteItem, texts: Texts): SearchDocument & { readonl
   const { label, titles = [label], topics = [], summary = [], body = [], palette: category = 'action' } = item;
   const boost = item.boost ?? (category === 'action' ? ACTION_BOOST : 1);
   const description = describeItem(item, texts);
-  return { key: `${label}\n${description}`, titles, topics, summary, body: [...body, description], boost };
+  return {
+    key: [label, description, ...topics].join('\n'),
+    titles,
+    topics,
+    summary,
+    body: [...body, description],
+    boost,
+  };
 }
 
 /**

@@ -7,7 +7,6 @@ import {
 } from '#engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
 import { findMatchingPreset, PRESETS } from '#scenario/presets.ts';
-import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
 import { applySettings, doSettingsWriteLines } from '../commands/apply-settings.ts';
@@ -16,7 +15,7 @@ import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from '../c
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, FormFields, SelectField } from '../controls/fields.tsx';
 import { parseFormInput, type RawFormInput, toRawFormInput } from '../controls/form.ts';
-import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
+import { DialogFooter, ModalDialog } from '../controls/modal-dialog.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { createCommandContext, type UiCommand } from '../store/command.ts';
@@ -80,7 +79,7 @@ export default function ClusterSettingsDialog() {
     if (changes.length === 0) return closeDialog();
 
     applySettings(change, texts.branches.variant.name(changes), (refused) => {
-      if (refused.length > 0) setProblems(refused.map(formatScenarioProblem));
+      if (refused.length > 0) setProblems(refused);
       else closeDialog();
     });
   };
@@ -98,8 +97,7 @@ export default function ClusterSettingsDialog() {
         </details>
         {scenario.secret !== true && <BrokenRules broken={broken} onChange={setBroken} />}
         <CustomRules all={scenario.rules ?? {}} kept={rules} onChange={setRules} />
-        <ValidationErrorList problems={problems} />
-        <DialogFooter submitLabel={labels.apply} />
+        <DialogFooter problems={problems} submitLabel={labels.apply} />
       </form>
     </ModalDialog>
   );

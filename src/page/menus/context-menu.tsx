@@ -6,7 +6,8 @@ import { Card, MarkHeading } from '../cards/card.tsx';
 import { HistoryList } from '../cards/history-list.tsx';
 import { listCardMessages, MessageCard } from '../cards/message-card.tsx';
 import { Tip, usePreviews } from '../cards/tip.tsx';
-import { describeMenuTarget } from '../commands/commands.ts';
+import { describeMenuTarget, listCommands } from '../commands/commands.ts';
+import { MORE_MENU_KEY } from '../commands/improvise-commands.ts';
 import { findHistorySubject } from '../commands/mark-subject.ts';
 import { runCommand } from '../commands/menu-lifecycle.ts';
 import { Button } from '../controls/button.tsx';
@@ -22,19 +23,12 @@ import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } fr
 
 const CommandHistoryList = lazyComponent(() => import('../cards/command-history.tsx'));
 
-/** Up to this viewport width in px, the top bar has no space for its links and the menu of tools. */
-const MAX_PHONE_WIDTH = 700;
-
-/** Which links fold depends on what else the top bar holds, so topbar.css decides. */
-function findFoldedLinks(): { readonly hasPlaces: boolean; readonly hasLearn: boolean } {
-  const isFolded = (selector: string): boolean => {
-    const link = document.querySelector(`.topbar > nav > ${selector}`);
-    return link !== null && getComputedStyle(link).display === 'none';
-  };
-  return {
-    hasPlaces: innerWidth <= MAX_PHONE_WIDTH || isFolded('.topbar-tools'),
-    hasLearn: isFolded('[href="#/learn"]'),
-  };
+/** Which controls fold depends on the width and on what else the top bar holds, so its style sheet decides. */
+function listTopBarCommands(): string[] {
+  const controls = [...document.querySelectorAll<HTMLElement>('.topbar [data-command]')];
+  return controls
+    .filter((control) => getComputedStyle(control).display !== 'none')
+    .flatMap(({ dataset }) => dataset['command'] ?? []);
 }
 
 /** Renders the card requested with `openMenu`: a tip, a message's fields, or a menu. Mounted once per page. */
@@ -68,10 +62,12 @@ function Menu({ request }: { readonly request: MenuRequest }) {
   const [subject] = useState(() => (omitsHistory ? null : findHistorySubject(mark, store)));
   const context = createCommandContext(getWorldAtCursor(store), store);
   const targetName = describeMenuTarget(target, context);
-  const all = buildMenuEntries(target, context, { isSmall, ...(target.kind === 'page' && findFoldedLinks()) });
+  const isPage = target.kind === 'page';
+  const all = buildMenuEntries(target, context, { isSmall, inTopBar: isPage ? listTopBarCommands() : [] });
   const { label, entries } = path.reduce(findSubmenu, { id: '', label: targetName, entries: all });
   const isInGroup = path.length > 0;
-  const isPage = target.kind === 'page';
+  // The keys of More mean other things outside it, so it shows them after its own key.
+  const keyPrefix = target.kind === 'actions' && target.menu === 'improvise' ? `${MORE_MENU_KEY} ` : '';
   const showsMark = mark !== null && !isInGroup && isSmall === request.isSmall;
   const isNamedByMark = showsMark && namesTarget(mark.meaning, target);
   const hasItems = entries.length > 0;
@@ -85,7 +81,9 @@ function Menu({ request }: { readonly request: MenuRequest }) {
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
     const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
-    const hinted = entries.find((entry) => 'run' in entry && hasKey(entry, getShortcutKey(event.nativeEvent)));
+    const hidden = listCommands(target, context).filter(({ contextMenu }) => contextMenu === 'hidden');
+    const key = getShortcutKey(event.nativeEvent);
+    const hinted = [...entries, ...hidden].find((entry) => 'run' in entry && hasKey(entry, key));
     if (isPlain && hinted !== undefined) choose(hinted);
     else if (isInGroup && event.key === 'ArrowLeft') back();
     // Other keys close the menu and reach the page, so the user can keep stepping after clicking on something.
@@ -127,7 +125,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
                 {heading}
               </div>
             )}
-            <Item entry={entry} onChoose={() => choose(entry)} />
+            <Item entry={entry} keyPrefix={keyPrefix} onChoose={() => choose(entry)} />
           </Fragment>
         );
       })}
@@ -144,7 +142,13 @@ function findSubmenu(outer: Submenu, id: string): Submenu {
   return outer.entries.filter((entry) => 'entries' in entry).find((group) => group.id === id) ?? outer;
 }
 
-function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoose: () => void }) {
+interface ItemProps {
+  readonly entry: MenuEntry;
+  readonly keyPrefix: string;
+  readonly onChoose: () => void;
+}
+
+function Item({ entry, keyPrefix, onChoose }: ItemProps) {
   const { menus } = useTexts();
   const isGroup = 'entries' in entry;
   const { reasonIfNot = null, keys: [hint] = [], unsafe = false, isChosen, description } = isGroup ? {} : entry;
@@ -174,7 +178,7 @@ function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoos
       {reasonIfNot !== null && <small className="menu-reason">{menus.notNow(reasonIfNot)}</small>}
       {hint !== undefined && reasonIfNot === null && (
         <small aria-hidden="true">
-          <kbd>{formatShortcut(hint)}</kbd>
+          <kbd>{keyPrefix + formatShortcut(hint)}</kbd>
         </small>
       )}
       {isGroup && entry.label !== menus.more && <Icon name="next" />}

@@ -15,24 +15,23 @@ export type MenuEntry = (UiCommand | Submenu) & { readonly heading?: string };
 /** Id of the "more" entry that expands a compact menu to the full one. */
 export const FULL_MENU_ENTRY_ID = 'full';
 const MAX_COMPACT_ENTRIES = 5;
-/** An arrival can be changed in five ways, and the command that it brings in two more. */
-const MAX_COMPACT_EVENT_ENTRIES = 8;
+/** A server has four faults and one way to steer it. An arrival can be changed in five ways, and its command in two. */
+const MAX_COMPACT_ENTRIES_BY_KIND: Partial<Record<MenuTarget['kind'], number>> = { server: 6, event: 8 };
 
-/**
- * Builds the menu for a target. `hasPlaces` adds the navigation links, for when the top bar is too narrow for them, and
- * `hasLearn` says that it is too narrow even for *Learn*.
- */
+interface MenuOptions {
+  readonly isSmall?: boolean;
+  /** The ids of the commands that the top bar shows, and `tools` for its menu. The main menu has the others. */
+  readonly inTopBar?: readonly string[];
+}
+
 export function buildMenuEntries(
   target: MenuTarget,
   context: CommandContext,
-  { isSmall = false, hasPlaces = false, hasLearn = false } = {},
+  { isSmall = false, inTopBar = [] }: MenuOptions = {},
 ): readonly MenuEntry[] {
   const commands = listCommands(target, context);
-  if (target.kind === 'page') {
-    // The menu has no room for both, and the page Learn leads to the scenes.
-    const offered = commands.filter(({ id }) => id !== (hasLearn ? 'scenes' : 'place.learn'));
-    return target.menu === 'tools' ? listSection(commands, 'tools') : buildMainMenu(offered, context, hasPlaces);
-  }
+  if (target.kind === 'page')
+    return target.menu === 'tools' ? listSection(commands, 'tools') : buildMainMenu(commands, context, inTopBar);
 
   const pick = (form: UiCommand['contextMenu']): MenuEntry[] =>
     foldGroups(
@@ -43,7 +42,7 @@ export function buildMenuEntries(
   const more = pick('full');
   const full = [...compact, ...more];
 
-  const max = target.kind === 'event' ? MAX_COMPACT_EVENT_ENTRIES : MAX_COMPACT_ENTRIES;
+  const max = MAX_COMPACT_ENTRIES_BY_KIND[target.kind] ?? MAX_COMPACT_ENTRIES;
   if (!isSmall || (full.length <= max && more.length <= 1)) return full;
   const shown = (compact.length === 0 ? full : compact).slice(0, max - 1);
   return [...shown, { id: FULL_MENU_ENTRY_ID, label: context.texts.menus.more, entries: full }];
@@ -54,15 +53,25 @@ function listSection(commands: readonly UiCommand[], section: MainMenuSection): 
   return commands.filter(({ mainMenu }) => mainMenu?.[0] === section).sort((a, b) => getPosition(a) - getPosition(b));
 }
 
-function buildMainMenu(commands: readonly UiCommand[], context: CommandContext, hasPlaces: boolean): MenuEntry[] {
+function buildMainMenu(
+  commands: readonly UiCommand[],
+  context: CommandContext,
+  inTopBar: readonly string[],
+): MenuEntry[] {
   const { headings } = context.texts.menus;
-  const offered = commands.filter(({ needsLargeScreen = false }) => !(hasPlaces && needsLargeScreen));
+  const isNarrow = !inTopBar.includes('tools');
+  // The menu has no room for both Learn and Scenes, and the page Learn leads to the scenes.
+  const omitted = inTopBar.includes('place.learn') ? inTopBar : [...inTopBar, 'scenes'];
+  const offered = commands.filter(
+    ({ id, needsLargeScreen = false }) => !omitted.includes(id) && !(isNarrow && needsLargeScreen),
+  );
+
   const sections = (['run', 'app'] as const).flatMap((section) =>
     foldGroups(listSection(offered, section), context).map((entry, index) =>
       index === 0 ? { ...entry, heading: headings[section] } : entry,
     ),
   );
-  if (!hasPlaces) return sections;
+  if (!isNarrow) return sections;
 
   const entries = listSection(offered, 'tools');
   const tools = entries.length > 0 ? [{ id: 'tools', label: context.texts.topbar.tools, entries }] : [];

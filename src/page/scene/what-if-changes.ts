@@ -4,6 +4,7 @@ import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { getVisibleBrokenRules } from '#scenario/types.ts';
 import { nameChanges } from '#texts/describe/action-groups.ts';
 import type { TextContext } from '#texts/types.ts';
+import { listDrivenSequences } from '#timeline/driven-steps.ts';
 import { anchorToTime } from '#timeline/editing/edit.ts';
 import { listScriptReleases } from '#timeline/source-map.ts';
 import type { AppliedAction, Timeline } from '#timeline/timeline.ts';
@@ -73,7 +74,7 @@ const MAX_NAMED_CHANGES = 3;
 
 function describeOwnActions(state: AppState, own: readonly AppliedAction[], { texts, name }: TextContext): string[] {
   const { timeline } = getSnapshotBranch(state);
-  const past = own
+  const past = summarizeDrivenSequences(own)
     .filter(({ step }) => step <= state.cursor.step)
     .map(({ action, step }) => ({
       action,
@@ -86,6 +87,16 @@ function describeOwnActions(state: AppState, own: readonly AppliedAction[], { te
   const named = [...new Set(changes.slice(-MAX_NAMED_CHANGES))];
   const unnamed = new Set(changes.filter((change) => !named.includes(change)));
   return unnamed.size === 0 ? named : [...named, texts.scenePlayback.moreChanges(unnamed.size)];
+}
+
+/** Replaces each election or replication that the driver has played by the timeout that starts it. */
+function summarizeDrivenSequences(own: readonly AppliedAction[]): AppliedAction[] {
+  const driven = new Set(listDrivenSequences(own).flat());
+  return own.flatMap((applied): AppliedAction[] => {
+    const { action, step } = applied;
+    if (!driven.has(applied) || action.do === 'fireTimer') return [applied];
+    return action.do === 'takeTimer' ? [{ step, action: { ...action, do: 'fireTimer' } }] : [];
+  });
 }
 
 function findMessageOfStep(timeline: Timeline, step: number): WireMessage | undefined {

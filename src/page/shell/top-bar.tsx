@@ -121,13 +121,14 @@ export function TopBar() {
         <PageLinks />
         <Button
           className="topbar-tools"
+          data-command="tools"
           aria-haspopup="menu"
           onClick={(event) => openMenuBelow({ kind: 'page', menu: 'tools' }, event)}
         >
           {topbar.tools} <Icon name="down" size={14} />
         </Button>
         <LegendButton />
-        <Button className="topbar-share" onClick={() => openDialog({ kind: 'share' })}>
+        <Button className="topbar-share" data-command="share" onClick={() => openDialog({ kind: 'share' })}>
           <span>
             <Icon name="share" size={15} /> {topbar.share}
           </span>
@@ -148,15 +149,21 @@ function PageLinks() {
 
   const isLibrary = current !== null && isLibraryRoute(current);
   const links = [
-    { route: 'learn', part: '', label: topbar.places.learn, isCurrent: current?.place === 'learn' && !isLibrary },
-    { route: 'learn', part: LIBRARY_PART, label: topbar.scenes, isCurrent: isLibrary },
-    { route: 'teach', part: '', label: topbar.places.teach, isCurrent: current?.place === 'teach' },
+    {
+      id: 'place.learn',
+      route: 'learn',
+      part: '',
+      label: topbar.places.learn,
+      isCurrent: current?.place === 'learn' && !isLibrary,
+    },
+    { id: 'scenes', route: 'learn', part: LIBRARY_PART, label: topbar.scenes, isCurrent: isLibrary },
+    { id: 'place.teach', route: 'teach', part: '', label: topbar.places.teach, isCurrent: current?.place === 'teach' },
   ] as const;
   // Show all links until the features have loaded, to avoid a layout shift.
   const shown = links.filter(({ route }) => !hasStarted || features.some(({ slots }) => slots?.[route]));
 
-  return shown.map(({ route, part, label, isCurrent }) => (
-    <RouteLink key={route + part} route={route} part={part} aria-current={isCurrent ? 'page' : undefined}>
+  return shown.map(({ id, route, part, label, isCurrent }) => (
+    <RouteLink key={id} data-command={id} route={route} part={part} aria-current={isCurrent ? 'page' : undefined}>
       {label}
     </RouteLink>
   ));

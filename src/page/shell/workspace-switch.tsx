@@ -25,6 +25,7 @@ export function WorkspaceSwitch() {
       refusal === null ? switchWorkspace(workspace) : appStore.getState().setNotice({ kind: 'info', text: refusal });
     return (
       <Button
+        data-command={workspace}
         aria-pressed={workspace === current}
         aria-disabled={refusal !== null}
         aria-keyshortcuts={key}
@@ -42,7 +43,12 @@ export function WorkspaceSwitch() {
       {hasDebugger && renderPosition('debug', topbar.debug, 'P')}
       {!isFrame && isPaneProvided('script', features) && renderPosition('script', actionBar.script, 'J', scriptReason)}
       {!isFrame && (
-        <Button aria-haspopup="dialog" title={topbar.hints.present} onClick={() => openDialog({ kind: 'present' })}>
+        <Button
+          data-command="present"
+          aria-haspopup="dialog"
+          title={topbar.hints.present}
+          onClick={() => openDialog({ kind: 'present' })}
+        >
           {menus.present}
         </Button>
       )}

@@ -21,11 +21,11 @@ export interface CommandOptions {
   readonly keys?: readonly string[];
   /** The section of the help, by default 'page'. Keys of 'panels' work only outside a presentation, those of 'presentation' only in it. */
   readonly keySection?: keyof Texts['dialogs']['help']['groups'];
-  /** The smallest form of the context menu that has it. */
-  readonly contextMenu?: 'compact' | 'full';
+  /** The smallest form of the context menu that has it. With 'hidden', only its key works there. */
+  readonly contextMenu?: 'compact' | 'full' | 'hidden';
   /**
-   * The section of the top bar's menu, and the position there, by default last. It has 'places' and 'tools' only
-   * where the top bar has no room for its links and its menu of tools.
+   * The section of the top bar's menu, and the position there, by default last. The menu leaves it out while the bar
+   * shows a control whose `data-command` is its id.
    */
   readonly mainMenu?: readonly [section: MainMenuSection, position?: number];
   /** Commands of the same group share a submenu. */

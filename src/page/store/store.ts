@@ -6,7 +6,7 @@ import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
 import { buildSpec } from '#scenario/build-spec.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { protocolTextsPort } from '#scenario/protocols.ts';
-import { getStops, type Scenario } from '#scenario/types.ts';
+import { getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
 import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
@@ -24,7 +24,14 @@ import {
   withVariantBranch,
 } from './branches/branching.ts';
 import { findCodeRefusal } from './code-refusals.ts';
-import { getCurrentRun, getRunRules, getSnapshotBranch, isRunUnderDiscussion, isSceneDraft } from './current-run.ts';
+import {
+  findOriginalSceneBranch,
+  getCurrentRun,
+  getRunRules,
+  getSnapshotBranch,
+  isRunUnderDiscussion,
+  isSceneDraft,
+} from './current-run.ts';
 import { createPageStore, watchStore } from './page-store.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
 import { precomputeStepData } from './playback/step-data.ts';
@@ -72,6 +79,18 @@ watchStore(appStore, (state, before) => {
   if (state.notice?.holds?.() === false) appStore.setState({ notice: null });
   if (state.isChoosing && state.playing) appStore.setState({ isChoosing: false, hover: null });
 });
+
+/** A scene's speed suits its own events. Its what-ifs play at the automatic speed, unless the user has chosen one. */
+function getSpeedAfterChange(state: AppState, before: AppState): number | null {
+  const scene = findOriginalSceneBranch(state);
+  const wasWhatIf = findOriginalSceneBranch(before) !== null;
+  const { scenario } = scene?.setup ?? state;
+  const sceneSpeed = scenario.view?.speed;
+  if (sceneSpeed === undefined || isEmbedded(state) || isSmallProtocol(scenario)) return state.speed;
+
+  if (scene !== null && !wasWhatIf && state.speed === sceneSpeed) return null;
+  return scene === null && wasWhatIf ? (state.speed ?? sceneSpeed) : state.speed;
+}
 
 /** A what-if with other code or settings, or with new stops, has a source of its own, but belongs to the same run. */
 function isSameRun(state: AppState, before: AppState): boolean {
@@ -434,15 +453,17 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   // The story, the timeline and the editor's warnings show the whole script, wherever the cursor is.
   const scriptEnd = run !== undefined && next.scenario.script !== undefined ? findLastScriptedStep(run.spec) : 0;
   run?.extendTo({ steps: Math.max(next.cursor.step, scriptEnd) });
-  appStore.setState(({ revision, editId, firstVisit, notice }) => ({
-    firstVisit: firstVisit && next.source.kind === 'first',
+  const before = appStore.getState();
+  const changes: Partial<AppState> = {
+    firstVisit: before.firstVisit && next.source.kind === 'first',
     ...next,
-    editId: editId + 1,
-    revision: revision + 1,
+    editId: before.editId + 1,
+    revision: before.revision + 1,
     hasStepped: false,
-    notice: keepIfSticky(notice),
+    notice: keepIfSticky(before.notice),
     ...overrides,
-  }));
+  };
+  appStore.setState({ ...changes, speed: getSpeedAfterChange({ ...before, ...changes }, before) });
   appStore.playhead.refresh();
 }
 

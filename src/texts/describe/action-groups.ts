@@ -76,10 +76,10 @@ function nameServerFaults(actions: readonly ClusterAction[], context: Context): 
   return { text, count: servers.length };
 }
 
-/** Names the leading cuts or repairs if they all join one host with others, either from it or in both directions. */
+/** Names the leading changes of links if they all join one host with others, either from it or in both directions. */
 function nameLinkChanges(actions: readonly ClusterAction[], context: Context): Group | null {
   const [first] = actions;
-  if (first?.do !== 'cut' && first?.do !== 'heal') return null;
+  if (first?.do !== 'cut' && first?.do !== 'heal' && first?.do !== 'setLink') return null;
 
   const hub = first.from;
   const outgoing: Address[] = [];

@@ -100,5 +100,5 @@ export const actionTargets = {
 /** Names for the several actions of one command. */
 export const actionGroups = {
   crashAndRestartAll: 'crash and restart all servers',
-  bothWays: { cut: 'cut {from} ↔ {to}', heal: 'restore {from} ↔ {to}' },
+  bothWays: { cut: 'cut {from} ↔ {to}', heal: 'restore {from} ↔ {to}', setLink: 'change the connection {from} ↔ {to}' },
 } as const;

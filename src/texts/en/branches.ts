@@ -33,6 +33,9 @@ export const branches = {
     customRule: (rule: string) => `a custom ${rule} rule`,
     raftCode: 'Raft’s own code',
     customRules: 'Custom rules (clear one to use Raft’s own)',
+    settingsLeftOut: (hosts: readonly string[]) => `The settings for ${hosts.join(', ')} were left out.`,
+    startDoesNotFit: (servers: number) =>
+      `This run’s starting state does not work with a cluster of ${servers}. Start a new cluster instead.`,
     lacks: {
       event: (action: string) => `“${action}” has not happened: it is still waiting for its event.`,
       hosts: (action: string) => `“${action}” was skipped: it does not apply to these servers and clients.`,

@@ -1,4 +1,7 @@
-/** Additional search terms for commands, keyed by their category or else their id. A comma sets off a phrase. */
+/**
+ * Additional search terms for commands, keyed by their category or else their id, which a server's role may follow.
+ * A comma sets off a phrase.
+ */
 const keywords: Readonly<Record<string, string>> = {
   settings:
     'add remove server number of servers prevote pre-vote checkquorum switches latency timeout seed broken rules preset, packet loss, message loss',
@@ -13,6 +16,9 @@ const keywords: Readonly<Record<string, string>> = {
   cutThere: 'one-way cut, one-way partition, asymmetric',
   cutBack: 'one-way cut, one-way partition, asymmetric',
   healServer: 'restore its connections',
+  slowLinks: 'latency delay lag',
+  'slowLinks.follower': 'slow follower',
+  'slowLinks.leader': 'slow leader',
   snapshot: 'snapshot now',
   improvise: 'improvise',
   messyLogs: 'start over with divergent logs',

@@ -45,6 +45,8 @@ export const menus = {
   cutIncoming: 'Block incoming messages',
   cutOutgoing: 'Block outgoing messages',
   healServer: 'Reconnect',
+  slowLinks: 'Slow its connections',
+  resetLinkSpeed: 'Reset the speed of its connections',
 
   cutBoth: 'Cut',
   cutOneWay: (from: string, to: string) => `Cut only ${from} → ${to}`,
@@ -150,6 +152,8 @@ export const menus = {
     noClient: 'this cluster has no client',
     cutAlready: 'it is already cut',
     notCut: 'nothing is cut',
+    slowAlready: 'they are already slow',
+    usualSpeed: 'their speed has not changed',
     questionIsOpen: 'the question is still open',
     noBreakpoint: 'no breakpoints are enabled',
     arrived: 'it is no longer in flight',
@@ -179,6 +183,7 @@ export const menus = {
   },
   groups: {
     tell: 'Tell it what to do',
+    copyLog: 'Copy its log to…',
     freezing: 'Freeze a server',
     timeouts: 'Time out now',
     connections: 'Connections',

@@ -24,6 +24,7 @@ export const palette = {
   onThing: (label: string, thing: string) => `${thing}: ${label}`,
   goToEvent: (step: number) => `Go to event ${step}`,
   goToTime: (ms: string) => `Go to ${ms} ms`,
+  replayWith: (servers: number) => fillTemplate('Replay this run with {servers} {servers:server|servers}', { servers }),
   speed: (rate: string) => `Speed ${rate}`,
   speedAlso: 'slower faster tempo',
 };

@@ -79,5 +79,5 @@ export const actionTargets = {
 
 export const actionGroups = {
   crashAndRestartAll: '使所有服务器崩溃并重启',
-  bothWays: { cut: '切断 {from} ↔ {to}', heal: '修复 {from} ↔ {to}' },
+  bothWays: { cut: '切断 {from} ↔ {to}', heal: '修复 {from} ↔ {to}', setLink: '更改链路 {from} ↔ {to}' },
 } as const;

@@ -35,6 +35,8 @@ export const branches: Texts['branches'] = {
     customRule: (rule) => `自定义的 ${rule} 规则`,
     raftCode: 'Raft 自己的代码',
     customRules: '自定义规则（取消勾选即使用 Raft 自己的规则）',
+    settingsLeftOut: (hosts) => `${hosts.join('、')} 的设置已被去掉。`,
+    startDoesNotFit: (servers) => `这次运行的初始状态不适用于 ${servers} 台服务器的集群。请改为新建集群。`,
     lacks: {
       event: (action) => `“${action}”没有发生：它仍在等待其事件。`,
       hosts: (action) => `“${action}”已被去掉：它不适用于这些服务器和客户端。`,

@@ -47,6 +47,8 @@ export const menus: Texts['menus'] = {
   cutIncoming: '单向隔离：它收不到',
   cutOutgoing: '单向隔离：它发不出',
   healServer: '重新连接',
+  slowLinks: '让它的链路变慢',
+  resetLinkSpeed: '恢复它的链路速度',
 
   cutBoth: '切断',
   cutOneWay: (from, to) => `只切断 ${from} → ${to}`,
@@ -151,6 +153,8 @@ export const menus: Texts['menus'] = {
     noClient: '这个集群没有客户端',
     cutAlready: '已经切断',
     notCut: '没有切断任何链路',
+    slowAlready: '链路已经很慢',
+    usualSpeed: '链路的速度没有改变',
     questionIsOpen: '问题尚未揭晓',
     noBreakpoint: '没有启用断点',
     arrived: '它已不在途中',
@@ -180,6 +184,7 @@ export const menus: Texts['menus'] = {
   },
   groups: {
     tell: '让它做一件事',
+    copyLog: '把它的日志复制给…',
     freezing: '冻结服务器',
     timeouts: '立即超时',
     connections: '链路',

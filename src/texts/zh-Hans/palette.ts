@@ -21,6 +21,7 @@ export const palette: Texts['palette'] = {
   variant: (scene, variant) => `${scene}：${variant}`,
   onThing: (label, thing) => `${thing}：${label}`,
   goToEvent: (step) => `转到事件 ${step}`,
+  replayWith: (servers) => `用 ${servers} 台服务器重新推演`,
   speed: (rate) => `速度 ${rate}`,
   speedAlso: '慢、快、speed',
   goToTime: (ms) => `转到 ${ms} ms`,

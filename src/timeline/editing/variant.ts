@@ -1,11 +1,13 @@
 import { at } from '#base/assert.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import { parseAddress } from '#engine/cluster/names.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { checkCode } from '#scenario/checks/check-code.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '#scenario/json/action-json.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { type Scenario, serverCount } from '#scenario/types.ts';
+import { clientCount, type Scenario, serverCount } from '#scenario/types.ts';
 import { validateScenario } from '#scenario/validate.ts';
 import { Timeline } from '../timeline.ts';
 import { anchorToTime, isSameStep } from './edit.ts';
@@ -16,6 +18,8 @@ export interface Variant {
   readonly timeline: Timeline;
   /** The actions that the new scenario cannot have, such as one that names a server that it lacks. */
   readonly leftOut: readonly ClusterAction[];
+  /** The servers and clients that are gone, and whose settings have been left out. */
+  readonly settingsLeftOut?: readonly Address[];
 }
 
 /** The actions as the user placed them, and the run in which their step numbers have their meaning. */
@@ -47,7 +51,7 @@ export function createVariant(
   const kept = new Set(written);
   const removed = new Set([...own].filter(([json]) => !kept.has(json)).map(([, action]) => action));
   const added = written.filter((json) => !own.has(json));
-  const settings = withoutNarration(changed, scenario);
+  const { settings, settingsLeftOut } = withoutSettingsOfMissingHosts(withoutNarration(changed, scenario));
   const checked = checkCode(validateScenario({ ...settings, actions: added }));
   if (!checked.ok) return checked;
 
@@ -69,6 +73,7 @@ export function createVariant(
     scenario: actions.length === 0 ? parsed : { ...parsed, actions: actions.map(scheduledActionToJson) },
     timeline: variant,
     leftOut: wanted.filter((_placed, index) => !fits.has(at(adapted, index))).map(({ action }) => action),
+    settingsLeftOut,
   });
 }
 
@@ -77,6 +82,33 @@ function withoutNarration({ beats: stops, about: _, title, ...rest }: Scenario, 
   const rulesOf = ({ broken = [], rules = {}, code }: Scenario): string => JSON.stringify([broken, rules, code]);
   const isOutdated = title === before.title && (stops !== undefined || rulesOf(rest) !== rulesOf(before));
   return title === undefined || isOutdated ? rest : { title, ...rest };
+}
+
+/** Leaves out the timeouts, disks, clocks, links and starting messages of the hosts that the scenario lacks. */
+function withoutSettingsOfMissingHosts(scenario: Scenario): { settings: Scenario; settingsLeftOut: Address[] } {
+  const missing = new Set<Address>();
+  const exists = (name: string): boolean => {
+    const count = name.startsWith('C') ? clientCount(scenario) : serverCount(scenario);
+    const address = parseAddress(name);
+    if (address === null || Number(name.slice(1)) <= count) return true;
+    missing.add(address);
+    return false;
+  };
+  const hasBothEnds = ({ from, to }: { readonly from: string; readonly to: string }): boolean =>
+    exists(from) && exists(to);
+  const filterByHost = <T>(byHost: Readonly<Record<string, T>>): Record<string, T> =>
+    Object.fromEntries(Object.entries(byHost).filter(([name]) => exists(name)));
+
+  const { timers, disks, clocks, network, messages } = scenario;
+  const settings: Scenario = {
+    ...scenario,
+    ...(timers?.scriptMs && { timers: { ...timers, scriptMs: filterByHost(timers.scriptMs) } }),
+    ...(disks?.servers && { disks: { ...disks, servers: filterByHost(disks.servers) } }),
+    ...(clocks && { clocks: filterByHost(clocks) }),
+    ...(network?.links && { network: { ...network, links: network.links.filter(hasBothEnds) } }),
+    ...(messages && { messages: messages.filter(hasBothEnds) }),
+  };
+  return { settings, settingsLeftOut: [...missing].sort((a, b) => a - b) };
 }
 
 /** In a smaller cluster, a partition applies to the servers that remain, if it still separates any. */

@@ -4,6 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import PlaylistWay from '#features/learn/playlists.tsx';
 import { getPlaylistPosition, openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
@@ -37,6 +38,8 @@ it('is assembled in the library, reordered and persisted', async () => {
     await userEvent.click(screen.getByRole('button', { name: en.playlistCards.addThis(title) }));
   }
   expect(screen.getByRole('button', { name: `${en.playlistCards.isIn}: Vector clocks` })).toBeDisabled();
+  const minutes = buildPlaylistSchedule(persistedUserPlaylist.get()).reduce((sum, { from, to }) => sum + to - from, 0);
+  expect(screen.getAllByText(en.playlistCards.total(en.playlistCards.about(3, minutes)))).toHaveLength(3);
   cleanup();
   await openTeachPage();
   expect(getListedScenes()).toEqual(['Vector clocks', 'Clocks drift', 'The bully algorithm']);

@@ -139,6 +139,16 @@ async function follow(hash: string): Promise<string | null | undefined> {
 describe('a task on the page', () => {
   beforeEach(() => bestMoveCountByTask.update(() => ({})));
 
+  it('points to “Let time pass” while a move waits for the run to play', async () => {
+    act(() => openTask(task('two-leaders')));
+    render(<LivePicture />);
+    applyActions({ do: 'crash', server: 1 });
+    expect(await screen.findByText(words.leftWhilePaused(2))).toHaveTextContent(words.wait);
+
+    await userEvent.click(await screen.findByRole('button', { name: words.wait }));
+    expect(await screen.findByText(words.left(2))).toBeInTheDocument();
+  });
+
   it('stops when solved, persists the result, and has a link that replays it', async () => {
     act(() => openTask(task('two-leaders')));
     render(<LivePicture />);

@@ -167,6 +167,9 @@ it.each([
   ['add server', startingWith(en.menus.newServer)],
   ['speed', startingWith(en.palette.speed('1/{any}'))],
   ['figure 8', /old-term trap/],
+  ['4 servers', startingWith(en.palette.replayWith(4))],
+  ['four servers', startingWith(en.palette.replayWith(4))],
+  ['slow follower', startingWith(en.palette.onThing(en.menus.slowLinks, 'S2'))],
   ['shortcuts', startingWith(en.menus.help)],
 ])('finds by the words that people type: %s', async (words, found) => {
   expect(await getFirstPaletteResult(words)).toMatch(found);

@@ -2,6 +2,7 @@ import { LIBRARY } from 'virtual:library';
 import { expect, it } from 'vitest';
 import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import { labels as steeringLabels } from '#features/steering/texts/en/labels.ts';
 import { listCommands } from '#page/commands/commands.ts';
 import { listServerAddresses } from '#page/commands/topology.ts';
 import { buildMenuEntries, type MenuEntry } from '#page/menus/menu-entries.ts';
@@ -14,6 +15,7 @@ import { en } from '#texts/en/index.ts';
 import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToMs, world } from '../page.tsx';
 
 const { menus } = en;
+const { makeLeader } = steeringLabels;
 const context = () => createCommandContext(world(), app());
 const small = (target: MenuTarget) => buildMenuEntries(target, context(), { isSmall: true });
 const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
@@ -36,14 +38,14 @@ function expectShortAndComplete(): void {
     { kind: 'event', step: app().cursor.step, i: 0 },
   ];
   for (const target of targets) {
-    const ids = collectIds(buildMenuEntries(target, context(), { hasPlaces: true }));
+    const ids = collectIds(buildMenuEntries(target, context()));
     if (isSelection(target) || target.kind === 'cluster')
-      expect(small(target).length).toBeLessThanOrEqual(target.kind === 'event' ? 8 : 5);
+      expect(small(target).length).toBeLessThanOrEqual({ event: 8, server: 6 }[target.kind as string] ?? 5);
     if (isSelection(target)) for (const { id } of listCommands(target, context())) expect(ids).toContain(id);
   }
 }
 
-it('has at most fourteen entries in a menu and five in a small one (eight for an event), and loses no command, with all extensions on', () => {
+it('has at most fourteen entries in a menu and five in a small one (six for a server, eight for an event), and loses no command, with all extensions on', () => {
   const raft = {
     membership: 'joint',
     leadershipTransfer: true,
@@ -71,11 +73,12 @@ it('keeps those limits for the processes of every small protocol', async () => {
 });
 
 const MORE = { kind: 'actions', menu: 'improvise' } as const;
-const listIds = (target: MenuTarget) => collectIds(buildMenuEntries(target, context()));
+const listIds = (target: MenuTarget, inTopBar = ['tools']) =>
+  collectIds(buildMenuEntries(target, context(), { inTopBar }));
 
 it('has no command in more than one of More, Menu and Tools', () => {
   openDefaultRun({}, 500);
-  const ids = ([MORE, { kind: 'page' }, { kind: 'page', menu: 'tools' }] as const).flatMap(listIds);
+  const ids = ([MORE, { kind: 'page' }, { kind: 'page', menu: 'tools' }] as const).flatMap((target) => listIds(target));
   expect(ids).toEqual([...new Set(ids)]);
   expect(listIds(MORE)).toContain('settings');
 });
@@ -100,31 +103,31 @@ it('keeps the released keys of More, and offers its commands on the background t
 
 it('has in Menu what has no button on the screen', async () => {
   const listStandIns = () =>
-    listIds({ kind: 'page' }).filter((id) => ['improvise', 'settings', 'script', 'newCluster'].includes(id));
+    listIds({ kind: 'page' }).filter((id) => ['improvise', 'settings', 'newCluster'].includes(id));
   openDefaultRun({}, 500);
   expect(listStandIns()).toEqual([]);
 
   for (const screen of ['phone', 'sideways'] as const) {
     resizeViewport({ ...app().viewport, screen });
-    expect(listStandIns()).toEqual(['improvise', 'script']);
+    expect(listStandIns()).toEqual(['improvise']);
   }
 
   resizeViewport({ ...app().viewport, screen: 'laptop' });
   openRoute('experiment');
-  expect(listStandIns()).toEqual(['settings', 'script']);
+  expect(listStandIns()).toEqual(['settings']);
 
   await openSceneAt('bully');
-  expect(listStandIns()).toEqual(['script', 'newCluster']);
+  expect(listStandIns()).toEqual(['newCluster']);
 });
 
 it('replaces a command with its opposite in the same position', () => {
   openDefaultRun({}, 300);
   const server = { kind: 'server', id: 3 } as const;
   const link = { kind: 'link', from: 1, to: 3 } as const;
-  expect(labels(server)).toEqual([menus.crash, menus.pause, menus.cutOff, menus.timeOut, menus.more]);
+  expect(labels(server)).toEqual([menus.crash, menus.pause, menus.cutOff, menus.timeOut, makeLeader, menus.more]);
   expect(labels(link)).toEqual([menus.cutBoth, menus.groups.oneWay, menus.editLink, menus.more]);
   applyActions({ do: 'crash', server: 3 }, { do: 'partition', groups: [[3], [1, 2, 4, 5]] });
-  expect(labels(server)).toEqual([menus.restart, menus.pause, menus.healServer, menus.timeOut, menus.more]);
+  expect(labels(server)).toEqual([menus.restart, menus.pause, menus.healServer, menus.timeOut, makeLeader, menus.more]);
   expect(labels(link).slice(0, 2)).toEqual([menus.healBoth, menus.healAll]);
 });
 

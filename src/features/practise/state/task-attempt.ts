@@ -225,8 +225,11 @@ export const getTaskHeadline: NonNullable<Feature['headline']> = (state, default
     ...(task.without ?? []).map((kind) => tasks.without[kind]),
     ...(task.allows ?? []).map((kind) => tasks.allows[kind]),
   ];
+  // A move has no visible effect until the run plays.
+  const waitsForPlay = acts.length > 0 && !state.playing;
+  const movesLeft = (waitsForPlay ? tasks.leftWhilePaused : tasks.left)(task.acts - acts.length);
   const above = {
-    open: given > 0 ? [tasks.watching(given)] : [tasks.left(task.acts - acts.length), ...rules],
+    open: given > 0 ? [tasks.watching(given)] : [movesLeft, ...rules],
     tooMany: [tasks.tooMany(acts.length, task.acts)],
     forbidden: [tasks.forbidden],
     usedUp: [tasks.usedUp],

@@ -1,5 +1,6 @@
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { findOriginalSceneBranch } from '../current-run.ts';
@@ -11,8 +12,8 @@ import { compareWith } from './comparison.ts';
 type ScenarioChange = (scenario: Scenario) => Scenario;
 
 /**
- * Opens a what-if with other settings or rules and the same actions, at the same moment. A notice lists the actions that
- * do not apply there. Returns the problems of the changed scenario; with any, nothing opens.
+ * Opens a what-if with other settings or rules and the same actions, at the same moment. A notice lists what does not
+ * apply there. Returns the problems of the changed scenario; with any, nothing opens.
  */
 export function openVariant(change: ScenarioChange, name: string): readonly ScenarioProblem[] {
   const { scenario, playing, openVariantBranch, play } = appStore.getState();
@@ -23,13 +24,16 @@ export function openVariant(change: ScenarioChange, name: string): readonly Scen
   openVariantBranch(variant.value, name);
   if (playing && appStore.getState().progress === null) play();
 
-  const { timeline, leftOut } = variant.value;
+  const { timeline, leftOut, settingsLeftOut = [] } = variant.value;
   void describeLapses(original.timeline, timeline, 0, leftOut).then((lapses) => {
     const state = appStore.getState();
     if (currentTimeline(state) !== timeline) return;
     const isCompared = state.besideId === original.id;
     const { branches, betweenSentences } = getTexts(state.language);
-    const sentences = [...(isCompared ? [] : [branches.variant.opened(original.name)]), ...lapses];
+    const sentences = isCompared ? [] : [branches.variant.opened(original.name)];
+    if (settingsLeftOut.length > 0)
+      sentences.push(branches.variant.settingsLeftOut(settingsLeftOut.map(getHostNamer(scenario))));
+    sentences.push(...lapses);
     if (sentences.length === 0) return;
     const action = { label: branches.compare, run: () => compareWith(original.id) };
     // Any other what-if has this button beside its way back.

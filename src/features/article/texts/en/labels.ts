@@ -1,6 +1,7 @@
 /** The links to the article and the manual. They are in English only, and translations say so. */
 export const labels = {
   invitation: 'New to Raft? Read the article',
+  shortInvitation: 'Article',
   read: 'Read the article',
   manual: 'Manual',
   /** By their paths below `manual/`. */

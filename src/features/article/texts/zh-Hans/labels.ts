@@ -2,6 +2,7 @@ import type { labels as english } from '../en/labels.ts';
 
 export const labels: typeof english = {
   invitation: '初次接触 Raft？阅读文章（英文）',
+  shortInvitation: '文章',
   read: '阅读文章（英文）',
   manual: '手册（英文）',
   manualPages: { 'tutorial/': '教程', 'scripts/': '脚本', 'debugging/': '调试', 'lecturing/': '授课' },

@@ -3,9 +3,7 @@ export const labels = {
   aboutSafetyRules:
     'A safety rule is something that must always hold in Raft. The page checks these rules at every step. The legend explains each symbol.',
   symptoms: 'Find a bug from its symptom',
-  aboutSymptoms: 'See a demonstration of each broken rule',
   typeLogs: 'Check logs from an exam',
-  aboutTypeLogs: 'See who can win, and which entries are safe',
   writeExercise: 'Write your own homework',
   toSequel: 'Continue to the next question',
   toTask: 'Continue to the task',

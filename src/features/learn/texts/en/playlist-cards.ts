@@ -45,6 +45,7 @@ export const playlistCards = {
   addThis: (title: string) => `Add ${title} to your playlist`,
   full: (most: number) => `A playlist can hold up to ${most} scenes.`,
   isIn: 'In your playlist',
+  total: (length: string) => `So far: ${length}`,
   remove: (title: string) => `Remove ${title}`,
   earlier: (title: string) => `${title} earlier`,
   later: (title: string) => `${title} later`,

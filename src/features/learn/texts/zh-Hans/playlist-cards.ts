@@ -42,6 +42,7 @@ export const playlistCards: typeof english = {
   addThis: (title) => `将“${title}”加入您的播放列表`,
   full: (most) => `一个播放列表最多包含 ${most} 个场景。`,
   isIn: '已在您的播放列表中',
+  total: (length) => `目前共 ${length}`,
   remove: (title) => `移除“${title}”`,
   earlier: (title) => `将“${title}”前移`,
   later: (title) => `将“${title}”后移`,

@@ -15,6 +15,7 @@ export const tasks = {
   acts,
   youHave: (most: number) => `You have ${acts(most)}.`,
   left: (left: number) => `${acts(left)} left. Waiting is not a move.`,
+  leftWhilePaused: (left: number) => `${acts(left)} left. Choose “Let time pass”.`,
   begin: 'Start',
   region: 'Your moves',
   firstAct: 'Pick a server, a client or a message, and choose an action.',

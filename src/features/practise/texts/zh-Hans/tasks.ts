@@ -11,6 +11,7 @@ export const tasks: typeof english = {
   yours: '您的任务',
   youHave: (most) => `您可以操作 ${most} 次。`,
   left: (left) => `还剩 ${left} 次操作。等待不算操作。`,
+  leftWhilePaused: (left) => `还剩 ${left} 次操作。请选择“让时间流逝”。`,
   begin: '开始',
   region: '您的操作',
   firstAct: '点击一台服务器、一个客户端或一条消息，然后选择一个操作。',

@@ -1,0 +1,45 @@
+import type { Instruction } from '#analysis/questions/instructions.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import type { ClusterAction, ClusterEnvelope } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
+import type { ScriptDriver } from '#languages/driver/model/driver.ts';
+import { InstructionError } from '#languages/driver/model/instruction-error.ts';
+import { playAction } from '#languages/driver/model/procedures/actions.ts';
+import type { Remark } from '#languages/driver/model/remarks.ts';
+import { type DriverStart, startDriver } from '#languages/driver/model/start.ts';
+
+export type SteeringGoal = Instruction<'elect' | 'replicate'>;
+
+/** A command goes to a follower, is redirected, and reaches the leader. */
+const MAX_CLIENT_HOPS = 3;
+
+/** Returns the actions that reach the goal from this moment, or the reasons why Raft refuses it. */
+export function planSteering(
+  start: DriverStart,
+  goal: SteeringGoal,
+): Result<readonly ClusterAction[], readonly Remark[]> {
+  const driver = startDriver(start);
+  // The driver drops the messages in flight, except delayed ones. Those that the user holds must stay held.
+  if (!start.spec.holdMessages) driver.delayed.push(...start.world.held);
+
+  try {
+    deliverClientMessages(driver);
+    const refusal = playAction(driver, goal);
+    if (refusal !== null) return fail(refusal);
+
+    // The picture accents the first of these servers.
+    for (const server of [goal.server, ...driver.servers]) driver.unfreeze(server);
+    return ok(driver.actions);
+  } catch (error) {
+    if (error instanceof InstructionError) return fail([{ key: 'notDone' }]);
+    throw error;
+  }
+}
+
+function deliverClientMessages(driver: ScriptDriver): void {
+  const isPending = ({ from, to, doomed }: ClusterEnvelope): boolean => (isClient(from) || isClient(to)) && !doomed;
+
+  for (let hop = 0; hop < MAX_CLIENT_HOPS; hop++) {
+    for (const envelope of driver.listDeliverable().filter(isPending)) driver.deliver(envelope);
+  }
+}

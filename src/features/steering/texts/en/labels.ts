@@ -1,0 +1,9 @@
+export const labels = {
+  makeLeader: 'Make it the leader',
+  copyTo: (server: string) => `Copy its log to ${server}`,
+  copyToAll: 'Copy its log to all that it can reach',
+  refusals: {
+    elect: (server: string) => `${server} did not win in a trial run, so nothing was changed.`,
+    replicate: (server: string) => `${server} could not copy its log in a trial run, so nothing was changed.`,
+  },
+};

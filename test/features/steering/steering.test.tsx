@@ -1,0 +1,162 @@
+import { fireEvent, render, screen } from '@testing-library/react';
+import { assert, beforeEach, expect, it } from 'vitest';
+import { stateHash } from '#engine/cluster/encode.ts';
+import { ELECTION_TIMER } from '#engine/cluster/types.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import { labels } from '#features/steering/texts/en/labels.ts';
+import { listCommands } from '#page/commands/commands.ts';
+import { buildHeadline } from '#page/headline/headline-content.ts';
+import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { buildShareUrl } from '#page/sharing/share.ts';
+import { createCommandContext } from '#page/store/command.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
+import { openMenu } from '#page/store/view/open-menu.ts';
+import { parseLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import { en } from '#texts/en/index.ts';
+import { app, applyActions, getRaftState, seekToMs, timeline, world } from '../../page/page.tsx';
+import { Tab } from '../../page/tab.ts';
+import { runTimeline } from '../../run-timeline.ts';
+
+let tab: Tab;
+beforeEach(() => {
+  tab = new Tab();
+  return () => tab.close();
+});
+
+const listServerCommands = (id: number) => listCommands({ kind: 'server', id }, createCommandContext(world(), app()));
+
+async function choose(server: number, id: string): Promise<void> {
+  const command = listServerCommands(server).find((other) => other.id === id);
+  assert(command !== undefined && command.reasonIfNot === null, `S${server} offers ${id}`);
+  command.run();
+  await tab.settle();
+}
+
+function listLogTerms(): string[] {
+  return [1, 2, 3, 4, 5].map((id) => {
+    const { log } = getRaftState(id);
+    return Array.from({ length: log.lastIndex }, (_, index) => log.termAt(index + 1)).join('');
+  });
+}
+
+it('builds Figure 8, and its link gives the same run', async () => {
+  await tab.load('#/run?servers=5&at=3ms');
+  await choose(2, 'makeLeader');
+  await choose(2, 'send');
+  await choose(2, 'copyLog');
+
+  await choose(1, 'makeLeader');
+  await choose(1, 'send');
+  await choose(1, 'copyLog.2');
+  expect(listLogTerms(), '(a)').toEqual(['12', '12', '1', '1', '1']);
+
+  await choose(1, 'crash');
+  await choose(5, 'makeLeader');
+  await choose(5, 'send');
+  await choose(1, 'restart');
+  await choose(1, 'makeLeader');
+  await choose(5, 'crash');
+  await choose(1, 'copyLog.3');
+  expect(listLogTerms(), '(c)').toEqual(['12', '12', '12', '1', '13']);
+
+  await choose(1, 'crash');
+  await choose(5, 'restart');
+  await choose(5, 'makeLeader');
+  await choose(1, 'restart');
+  await choose(5, 'copyLog');
+  expect(listLogTerms(), '(d)').toEqual(['13', '13', '13', '13', '13']);
+  expect([getRaftState(5).currentTerm, timeline().violations, app().branches.length]).toEqual([5, [], 1]);
+
+  const [{ url }] = await Promise.all([buildShareUrl(''), tab.settle()]);
+  const link = await parseLink(url, deflateCompression);
+  assert(link.ok && link.value.kind === 'run');
+  const { step } = link.value.position;
+  expect(stateHash(runTimeline(link.value.scenario, { steps: step }).worldAt(step))).toBe(stateHash(world()));
+});
+
+it('is in the small menu, leaves a playing run paused, and is one undo step', async () => {
+  await tab.load('#/run?servers=5&at=403ms');
+  const before = stateHash(world());
+  app().play();
+  openMenu({ kind: 'server', id: 3 }, { x: 0, y: 0 }, true);
+  render(<ContextMenu />);
+
+  fireEvent.click(screen.getByRole('menuitem', { name: labels.makeLeader }));
+  await tab.settle();
+  expect([getRaftState(3).role, app().playing]).toEqual(['leader', false]);
+  expect(world().hosts.filter(({ frozen }) => frozen[ELECTION_TIMER])).toEqual([]);
+
+  app().undo();
+  expect([stateHash(world()), app().cursor.atUs, timeline().spec.actions]).toEqual([before, 403_000, []]);
+});
+
+it('changes nothing if Raft refuses, and says why', async () => {
+  await tab.load('#/run?servers=3&at=0ms');
+  await choose(1, 'makeLeader');
+  await choose(1, 'send');
+  await choose(1, 'copyLog.2');
+  const { editId } = app();
+
+  await choose(3, 'makeLeader');
+  expect(app().editId).toBe(editId);
+  expect(app().notice?.text).toMatch(`${labels.refusals.elect('S3')} S1 refuses`);
+});
+
+it('keeps the messages that the user holds, and the timers that the user has frozen', async () => {
+  await tab.load('#/run?servers=5&at=0ms');
+  await choose(1, 'makeLeader');
+  await choose(1, 'timeOut');
+  const [heartbeat] = messagesInFlight(world());
+  assert(heartbeat !== undefined);
+  applyActions({ do: 'hold', message: toMessageRef(heartbeat) }, { do: 'freezeTimer', server: 4, timer: 0 });
+
+  await choose(3, 'makeLeader');
+  expect(world().held.map(toMessageRef)).toEqual([toMessageRef(heartbeat)]);
+  expect(world().hosts.filter(({ frozen }) => frozen[ELECTION_TIMER])).toMatchObject([{ address: 4 }]);
+});
+
+it('lets a steady load go on', async () => {
+  await tab.load('#/run?servers=5&at=400ms');
+  const order = { operation: { kind: 'set', key: 'x', value: 1 }, server: null } as const;
+  app().repeat({ do: 'tell', address: 101, order }, { everyUs: 100_000, forUs: 5_000_000 });
+
+  await choose(3, 'makeLeader');
+  const { role, log } = getRaftState(3);
+  seekToMs(2000);
+  expect(role).toBe('leader');
+  expect(getRaftState(3).log.lastIndex).toBeGreaterThan(log.lastIndex + 5);
+});
+
+it.each(['#/scene/first-election?stop=1', '#/scene/first-election?stop=1&m=stage'])(
+  'starts a what-if in %s',
+  async (address) => {
+    await tab.load(address);
+    await choose(4, 'makeLeader');
+    expect([getRaftState(4).role, getCurrentRun(app()).kind]).toEqual(['leader', 'whatIf']);
+
+    const context = { ...createCommandContext(world(), app()), localize: String };
+    const { above, main } = buildHeadline(app(), context, { timeline: timeline(), step: app().cursor.step });
+    expect(above).toContain('fire S4’s election timer?');
+    expect(main).toMatch(/^S4 .*(leader|wins)/);
+  },
+);
+
+it('gives the reason for a crashed server or receiver', async () => {
+  await tab.load('#/run?servers=3&at=0ms');
+  await choose(1, 'makeLeader');
+  await choose(2, 'crash');
+  expect(listServerCommands(2)).toContainEqual(
+    expect.objectContaining({ id: 'makeLeader', reasonIfNot: en.menus.why.down }),
+  );
+  expect(listServerCommands(1)).toContainEqual(
+    expect.objectContaining({ id: 'copyLog.2', reasonIfNot: en.menus.why.down }),
+  );
+});
+
+it.each(['#/task/1', '#/scene/bully'])('is not offered in %s', async (address) => {
+  await tab.load(address);
+  const ids = [1, 2, 3].flatMap(listServerCommands).map(({ id }) => id);
+  expect(ids).toContain('crash');
+  expect(ids.filter((id) => /makeLeader|copyLog/.test(id))).toEqual([]);
+});
