@@ -1,5 +1,5 @@
 import { SWITCHES } from '#raft/switches.ts';
-import { formatScenarioProblem } from '#scenario/problem.ts';
+import { formatScenarioProblem, type ScenarioProblem } from '#scenario/problem.ts';
 import { type Scenario, serverCount } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
 import { withScriptRuntime } from '../script/open.ts';
@@ -33,11 +33,7 @@ export function applySettings(
   const changed = change(scenario);
   const finish = (needsWhatIf: boolean): void => {
     const problems = needsWhatIf ? openVariant(change, name) : [];
-    const concernsStart = problems.some(({ path }) => /^(servers|configuration)/.test(path));
-    const isResized = serverCount(changed) !== serverCount(scenario);
-    const { startDoesNotFit } = getTexts(state.language).branches.variant;
-    const advice = isResized && concernsStart ? [startDoesNotFit(serverCount(changed))] : [];
-    onDone([...advice, ...problems.slice(0, advice.length > 0 ? 1 : undefined).map(formatScenarioProblem)]);
+    onDone(describeProblems(problems, scenario, changed));
   };
   if (!doSettingsWriteLines(state)) return finish(true);
 
@@ -46,6 +42,15 @@ export function applySettings(
     writeSettingsAsLines(changed);
     finish(!listChangedSettings(scenario, changed).every(hasLine));
   });
+}
+
+/** A starting state that does not fit another number of servers has many problems, of which one is enough. */
+function describeProblems(problems: readonly ScenarioProblem[], before: Scenario, after: Scenario): string[] {
+  const misfit = problems.find(({ path }) => /^(servers|configuration)/.test(path));
+  if (misfit === undefined || serverCount(after) === serverCount(before)) return problems.map(formatScenarioProblem);
+
+  const { startDoesNotFit } = getTexts(appStore.getState().language).branches.variant;
+  return [startDoesNotFit(serverCount(after)), formatScenarioProblem(misfit)];
 }
 
 function reportProblems(problems: readonly string[]): void {

@@ -231,7 +231,7 @@ function buildSlowLinkActions(world: World, from: Address, to: Address): Cluster
 function buildLatencyResetActions({ world, store }: CommandContext, from: Address, to: Address): ClusterAction[] {
   const { lowUs, highUs } = getSpecLink(currentTimeline(store).spec, from, to);
   const link = findLink(world, from, to);
-  const isChanged = link?.lowUs !== lowUs || link?.highUs !== highUs;
+  const isChanged = link?.lowUs !== lowUs || link.highUs !== highUs;
   return isChanged ? [{ do: 'setLink', from, to, change: { lowUs, highUs } }] : [];
 }
 

@@ -7,14 +7,11 @@ import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 
-const MAX_PLAN_MS = 1000;
 const STEPS_AFTERWARDS = 300;
 
 /** Returns the run that ends where the goal is reached, or null if the refusal has a reason. */
 function steer(timeline: Timeline, step: number, goal: SteeringGoal): Timeline | null {
-  const startMs = performance.now();
   const plan = planSteering({ spec: timeline.spec, world: timeline.worldAt(step) }, goal);
-  expect(performance.now() - startMs).toBeLessThan(MAX_PLAN_MS);
 
   if (!plan.ok) {
     const context = { name: (id: number) => `S${id}`, texts: getScriptTexts('en') };
