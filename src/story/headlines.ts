@@ -3,6 +3,7 @@ import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { followersOf } from '#raft/server.ts';
+import { findDrivenEnd } from '#timeline/driven-steps.ts';
 import { listScriptLines } from '#timeline/source-map.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -87,9 +88,14 @@ function listFollowers(step: StoryStep, leader: Address | null): Record<'all' | 
 
 type CopyFact = Extract<StoryFact, { kind: 'stores' }>;
 
-/** Lists the servers that have the entries at the end of the script's line. It leaves the timeline unextended. */
-function listHoldersAfterLine({ entries, steps: [step] }: CopyFact, timeline: Timeline): Address[] {
-  const lastStep = listScriptLines(timeline.spec).find(({ line }) => line === step.scriptLine)?.lastStep ?? step.step;
+/** Returns the last step of the script's line or the driven sequence that a step belongs to, if any. */
+function findInstructionEnd({ step, scriptLine }: StoryStep, timeline: Timeline): number | undefined {
+  if (scriptLine === null) return findDrivenEnd(timeline, step);
+  return listScriptLines(timeline.spec).find(({ line }) => line === scriptLine)?.lastStep;
+}
+
+/** Lists the servers that have the entries after `lastStep`. It leaves the timeline unextended. */
+function listHolders({ entries, steps: [step] }: CopyFact, timeline: Timeline, lastStep: number): Address[] {
   const lookahead = timeline.branchWithActionList(step.step, timeline.spec.actions);
   lookahead.extendTo({ steps: lastStep });
   return listRaftStates(lookahead.worldAt(lookahead.steps))
@@ -111,10 +117,11 @@ export function getCopyReceivers(fact: CopyFact, timeline: Timeline): readonly A
   const { leader, entries } = fact;
   const [step] = fact.steps;
   const { all, reached } = listFollowers(step, leader);
-  const listTargets = step.scriptLine === null ? listActivePeers : listHoldersAfterLine;
-  const targets = cacheCopyTargets(fact, [timeline.spec], () =>
-    listTargets(fact, timeline).filter((target) => reached.includes(target)),
-  );
+  const lastStep = findInstructionEnd(step, timeline);
+  const targets = cacheCopyTargets(fact, [timeline.spec, lastStep], () => {
+    const peers = lastStep === undefined ? listActivePeers(fact, timeline) : listHolders(fact, timeline, lastStep);
+    return peers.filter((peer) => reached.includes(peer));
+  });
 
   const receivers = step.hosts.filter((host) => {
     const lacksEntries = (getRaftState(host)?.log.lastIndex ?? 0) < entries.last;

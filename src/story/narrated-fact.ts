@@ -1,4 +1,5 @@
 import { createWeakCache } from '#base/memoize.ts';
+import { skipDriverCleanup } from '#timeline/driven-steps.ts';
 import { isWithinScript, listScriptLines } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findMainFact } from './facts/row-facts.ts';
@@ -30,10 +31,13 @@ function findSkippedFact(timeline: Timeline, step: number, headline: Headline | 
 }
 
 function searchNarratedFact(timeline: Timeline, step: number, isStepping: boolean): NarratedFact | null {
-  const headline = findHeadline(timeline, step);
-  if (!isWithinScript(timeline.spec, step))
-    return (isStepping && findSkippedFact(timeline, step, headline)) || headline;
+  if (!isWithinScript(timeline.spec, step)) {
+    const toldStep = skipDriverCleanup(timeline, step);
+    const headline = findHeadline(timeline, toldStep);
+    return (isStepping && findSkippedFact(timeline, toldStep, headline)) || headline;
+  }
 
+  const headline = findHeadline(timeline, step);
   const ends = listScriptLines(timeline.spec).map(({ lastStep }) => lastStep);
   const lineEnd = ends.findLast((end) => end <= step) ?? 0;
   const lineStart = (ends.findLast((end) => end < lineEnd) ?? 0) + 1;

@@ -1,5 +1,4 @@
 import type { ClusterAction } from '#engine/cluster/types.ts';
-import { isWithinScript } from './source-map.ts';
 import type { AppliedAction, Timeline } from './timeline.ts';
 
 /** Outside a script, the driver's steps have no source map. They are recognised by the timers frozen around them. */
@@ -25,10 +24,14 @@ export function listDrivenSequences(actions: readonly AppliedAction[]): AppliedA
   return sequences.filter((sequence) => isUnfreeze(sequence.at(-1)) && sequence.some(isDelivery));
 }
 
-/** At the end of a driven sequence, returns its last delivery. Returns any other step unchanged. */
-export function skipDriverCleanup({ appliedActions, spec }: Timeline, step: number): number {
-  if (isWithinScript(spec, step)) return step;
+/** Returns the last step of the driven sequence that has this step, if there is one. */
+export function findDrivenEnd({ appliedActions }: Timeline, step: number): number | undefined {
+  const sequence = listDrivenSequences(appliedActions).find((other) => other.some((applied) => applied.step === step));
+  return sequence?.at(-1)?.step;
+}
 
+/** At the end of a driven sequence, returns its last delivery. Returns any other step unchanged. */
+export function skipDriverCleanup({ appliedActions }: Timeline, step: number): number {
   const sequence = listDrivenSequences(appliedActions).find((other) => other.at(-1)?.step === step);
   return sequence?.findLast(isDelivery)?.step ?? step;
 }

@@ -7,7 +7,6 @@ import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
 import { describeHeadline, type HeadlineText } from '#texts/describe/story/headline.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
-import { skipDriverCleanup } from '#timeline/driven-steps.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
 
@@ -37,7 +36,7 @@ export function describeCurrentFact(
   sinceUs: number,
   isStepping = false,
 ): FactText | null {
-  const headline = findNarratedFact(timeline, skipDriverCleanup(timeline, step), isStepping);
+  const headline = findNarratedFact(timeline, step, isStepping);
   if (headline === null || headline.atUs <= sinceUs) return null;
 
   // A headline outlasts its event, and a log may gain an entry with the same command meanwhile.

@@ -33,6 +33,11 @@ async function choose(server: number, id: string): Promise<void> {
   await tab.settle();
 }
 
+function getHeadline(): ReturnType<typeof buildHeadline> {
+  const context = { ...createCommandContext(world(), app()), localize: String };
+  return buildHeadline(app(), context, { timeline: timeline(), step: app().cursor.step });
+}
+
 function listLogTerms(): string[] {
   return [1, 2, 3, 4, 5].map((id) => {
     const { log } = getRaftState(id);
@@ -91,6 +96,14 @@ it('is in the small menu, leaves a playing run paused, and is one undo step', as
   expect([stateHash(world()), app().cursor.atUs, timeline().spec.actions]).toEqual([before, 403_000, []]);
 });
 
+it('names only the follower that has got the copy', async () => {
+  await tab.load('#/run?servers=5&at=0ms');
+  await choose(1, 'makeLeader');
+  await choose(1, 'send');
+  await choose(1, 'copyLog.2');
+  expect(getHeadline().main).toMatch(/^S1 copies \S+ to S2\.$/);
+});
+
 it('changes nothing if Raft refuses, and says why', async () => {
   await tab.load('#/run?servers=3&at=0ms');
   await choose(1, 'makeLeader');
@@ -135,8 +148,7 @@ it.each(['#/scene/first-election?stop=1', '#/scene/first-election?stop=1&m=stage
     await choose(4, 'makeLeader');
     expect([getRaftState(4).role, getCurrentRun(app()).kind]).toEqual(['leader', 'whatIf']);
 
-    const context = { ...createCommandContext(world(), app()), localize: String };
-    const { above, main } = buildHeadline(app(), context, { timeline: timeline(), step: app().cursor.step });
+    const { above, main } = getHeadline();
     expect(above).toContain('fire S4’s election timer?');
     expect(main).toMatch(/^S4 .*(leader|wins)/);
   },

@@ -27,8 +27,7 @@ export function planSteering(
     const refusal = playAction(driver, goal);
     if (refusal !== null) return fail(refusal);
 
-    // The picture accents the first of these servers.
-    for (const server of [goal.server, ...driver.servers]) driver.unfreeze(server);
+    for (const server of driver.servers) driver.unfreeze(server);
     return ok(driver.actions);
   } catch (error) {
     if (error instanceof InstructionError) return fail([{ key: 'notDone' }]);
