@@ -16,6 +16,7 @@ import { EventDetails, EventHeader, EventPanel, EventSentence } from '../event/e
 import FollowBar from '../story/follow-bar.tsx';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { CodeContext, useCodeView } from './code-context.ts';
+import { CodeSearchField } from './code-search-field.tsx';
 import { copySelectedLines } from './copy-lines.ts';
 import { openCodeEditor } from './editing/edit-actions.ts';
 import { EditStatus } from './editing/edit-status.tsx';
@@ -162,14 +163,7 @@ function RaftCode() {
       </p>
       {canEdit && <Verdict />}
       <div className="text-buttons code-tools">
-        <input
-          type="search"
-          className="text-input"
-          aria-label={labels.search}
-          placeholder={labels.search}
-          value={query}
-          onChange={({ target }) => search(target.value)}
-        />
+        <CodeSearchField value={query} onChange={({ target }) => search(target.value)} />
         {canEdit && (
           <Button className="code-mode" onClick={edit}>
             {labels.editing.edit}

@@ -19,6 +19,7 @@ import { EventSentence } from '../event/event-panel.tsx';
 import { findDecidingStep } from '../model/deciding-lines.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { CodeContext } from './code-context.ts';
+import { CodeSearchField } from './code-search-field.tsx';
 import { DECIDING_ROW_PREFIX, DecidingLines } from './deciding-lines.tsx';
 import { EditStatus } from './editing/edit-status.tsx';
 import { allowsEditing, editStore } from './editing/edit-store.ts';
@@ -87,11 +88,7 @@ function LargeCode() {
       {paths.length > 0 && canEdit && allowsRuleChanges(timeline.spec) && <OppositeDecisionButton />}
       {canEdit && <FeatureSlot at="codeVerdict" />}
       <div className="text-buttons code-tools">
-        <input
-          type="search"
-          className="text-input"
-          aria-label={labels.search}
-          placeholder={labels.search}
+        <CodeSearchField
           value={query}
           onChange={({ target }) => search(target.value)}
           onKeyDown={({ key, currentTarget }) => key === 'Escape' && currentTarget.blur()}

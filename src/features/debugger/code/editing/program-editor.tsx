@@ -15,6 +15,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import { setCodeEditorOpen } from '#page/store/view/view-actions.ts';
 import { useCurrentEvent } from '../../event/current-event.ts';
 import { listEditedRows } from '../../model/text-edits.ts';
+import { CodeSearchField } from '../code-search-field.tsx';
 import { closeCodeEditor, moveDraftToBasicRaft } from './edit-actions.ts';
 import { editStore, findDraft, setWantsFocus, useDraft } from './edit-store.ts';
 import {
@@ -153,15 +154,11 @@ function Problem({ view, problem, onSolved }: ProblemProps) {
 }
 
 function EditorTools({ view, provided }: { readonly view: EditorView; readonly provided: readonly ProvidedNames[] }) {
-  const { editing, search } = useFeatureTexts(getListingTexts).listing;
+  const { editing } = useFeatureTexts(getListingTexts).listing;
 
   return (
     <div className="text-buttons code-tools">
-      <input
-        type="search"
-        className="text-input"
-        aria-label={search}
-        placeholder={search}
+      <CodeSearchField
         onChange={({ target }) => selectMatch(view, target.value, view.state.selection.main.from)}
         onKeyDown={({ key, currentTarget }) => {
           if (key === 'Enter') selectMatch(view, currentTarget.value, view.state.selection.main.to);
