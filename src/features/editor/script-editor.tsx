@@ -1,9 +1,4 @@
-import {
-  autocompletion,
-  type Completion,
-  type CompletionContext,
-  type CompletionResult,
-} from '@codemirror/autocomplete';
+import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { history, historyKeymap, insertNewline, isolateHistory } from '@codemirror/commands';
 import { type Annotation, type EditorState, type Extension, Transaction } from '@codemirror/state';
 import { BlockType, EditorView, keymap, lineNumbers, placeholder, type ViewUpdate } from '@codemirror/view';
@@ -14,6 +9,7 @@ import {
   EDITING_KEYS,
   HASH_COMMENTS,
   leaveEditor,
+  offerCompletions,
   translatePhrases,
 } from '#features/debugger/code/editing/editor-setup.ts';
 import { searchRuleLines } from '#languages/script/describe/rule-search.ts';
@@ -127,13 +123,7 @@ function createExtensions(texts: EditorTexts, onTyping: TypingListener): Extensi
     // The editor must count lines as the parser does, or verdicts would stand beside the wrong ones.
     EditorView.clipboardInputFilter.of(normalizeLineBreaks),
     placeholder(scriptEditor.placeholder),
-    // Nothing is selected at first, so that Enter ends the line as it was typed.
-    autocompletion({
-      override: [(context) => complete(context, texts)],
-      selectOnOpen: false,
-      icons: false,
-      interactionDelay: 0,
-    }),
+    offerCompletions((context) => complete(context, texts)),
     keymap.of([
       { key: 'Enter', run: insertNewline },
       { key: 'Tab', run: acceptFirstCompletion },

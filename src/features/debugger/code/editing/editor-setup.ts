@@ -1,4 +1,9 @@
-import { acceptCompletion, moveCompletionSelection } from '@codemirror/autocomplete';
+import {
+  acceptCompletion,
+  autocompletion,
+  type CompletionSource,
+  moveCompletionSelection,
+} from '@codemirror/autocomplete';
 import { defaultKeymap } from '@codemirror/commands';
 import { EditorState, type Extension } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
@@ -11,6 +16,11 @@ export const EDITING_KEYS = defaultKeymap.filter(({ mac }) => mac !== 'Ctrl-k');
 
 /** Tells the key that toggles a comment how one begins. */
 export const HASH_COMMENTS: Extension = EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]);
+
+/** Nothing is selected at first, so that Enter ends the line as it was typed. */
+export function offerCompletions(source: CompletionSource): Extension {
+  return autocompletion({ override: [source], selectOnOpen: false, icons: false, interactionDelay: 0 });
+}
 
 export function acceptFirstCompletion(view: EditorView): boolean {
   return acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));

@@ -1,4 +1,4 @@
-import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
+import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { history, historyKeymap } from '@codemirror/commands';
 import type { Diagnostic } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
@@ -16,7 +16,14 @@ import type { Position } from '#languages/code/model/language/problems.ts';
 import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#languages/code/model/runtime/builtins.ts';
 import type { ListingTexts } from '#languages/code/texts/listing.ts';
 import { KEYWORD } from '../code-text.tsx';
-import { acceptFirstCompletion, EDITING_KEYS, HASH_COMMENTS, leaveEditor, translatePhrases } from './editor-setup.ts';
+import {
+  acceptFirstCompletion,
+  EDITING_KEYS,
+  HASH_COMMENTS,
+  leaveEditor,
+  offerCompletions,
+  translatePhrases,
+} from './editor-setup.ts';
 import { pythonIndentation } from './indentation.ts';
 import type { ProvidedNames } from './provided-names.ts';
 import { runMarks } from './run-marks.ts';
@@ -108,13 +115,7 @@ export function createProgramExtensions(provided: readonly ProvidedNames[], text
     EditorView.lineWrapping,
     highlightWords(provided),
     history(),
-    // Nothing is selected at first, so that Enter ends the line as it was typed.
-    autocompletion({
-      override: [(context) => completeName(context, provided)],
-      selectOnOpen: false,
-      icons: false,
-      interactionDelay: 0,
-    }),
+    offerCompletions((context) => completeName(context, provided)),
     keymap.of([
       { key: 'Tab', run: acceptFirstCompletion },
       { key: 'Escape', run: leaveAndReleaseTab },
