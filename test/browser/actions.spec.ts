@@ -52,7 +52,7 @@ for (const [where, view, leastPx] of [
     );
     await page.keyboard.press('Escape');
     await input.select(serverTarget(5));
-    await expect(menu.locator('.menu-item')).toHaveCount(5);
+    await expect(menu.locator('.menu-item')).toHaveCount(6);
     expect(await menu.evaluate((element) => parseFloat(getComputedStyle(element).fontSize))).toBeGreaterThanOrEqual(
       leastPx,
     );
