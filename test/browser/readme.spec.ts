@@ -137,7 +137,7 @@ test.describe('a removed line', { tag: '@release' }, () => {
 });
 
 test('the lab shows a second vote at its line', { tag: '@release' }, async ({ page }) => {
-  expect(readFileSync('README.md', 'utf8')).toContain(LAB_PICTURE);
+  expect(readFileSync('docs/guides/writing-code.md', 'utf8')).toContain(basename(LAB_PICTURE));
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('./#/build/2');
   await page.getByLabel(en.listing.editing.editor).press('Control+a');
