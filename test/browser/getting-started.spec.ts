@@ -75,7 +75,7 @@ test('the tutorial works as documented', { tag: '@release' }, async ({ page, con
 
   await test.step('crash', async () => {
     await expect(committedAt(3)).toHaveCount(5, WHILE_PLAYING);
-    await clickAction(page, actionBar.crash('S1'));
+    await page.getByRole('button', { name: `${quoted('Bet on')} S3` }).click();
     await expect(leaders).toHaveCount(0);
     await expect(leaders).toHaveCount(1, WHILE_PLAYING);
     await savePicture(page, 'tutorial-crash');
