@@ -1,16 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { groupBy } from '#base/arrays.ts';
 import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { FACT_FIELDS } from '#engine/cluster/fact-fields.ts';
 import { INVARIANTS } from '#engine/safety/invariants.ts';
 import { LINES } from '#languages/script/model/grammar/lines.ts';
 import { SETUP_LINES } from '#languages/script/model/setup/lines.ts';
 import { NARRATION_LINES } from '#languages/script/model/source-lines.ts';
-import { getRuleCode, getRuleSources, type RuleName } from '#raft/rules/catalog.ts';
+import { getPrimaryRuleSource, getRuleCode, getRuleSources, type RuleName } from '#raft/rules/catalog.ts';
 import { SWITCH_NAMES, SWITCHES } from '#raft/switches.ts';
 import { PRESETS } from '#scenario/presets.ts';
+import { brokenRules } from '#texts/en/rules.ts';
 import LAYERS from '../layers.json' with { type: 'json' };
 import { listLegendSections } from './legend.ts';
 import { formatListing, formatSwitchLines } from './listing.ts';
+import { RESTATED_RULES } from './restated-rules.ts';
 
 /**
  * The manual's tables that are generated from the code. Each is between `<!-- table: name -->` and `<!-- end of table
@@ -107,29 +110,34 @@ function parseMembers(file: string, object: string): Member[] {
   return members;
 }
 
-/** Renders one table per heading. */
-function tablesByHeading(
-  members: readonly Member[],
-  head: readonly string[],
-  row: (member: Member) => string[],
-): string {
-  const headings = [...new Set(members.map(({ heading }) => heading))];
-  const groups = headings.map((title) => members.filter(({ heading }) => heading === title));
-  return groups.map((group, index) => `### ${headings[index] ?? ''}\n\n${table(head, group.map(row))}`).join('\n\n');
+/** Renders one section per heading. */
+function sectionsByHeading(members: readonly Member[], render: (group: readonly Member[]) => string): string {
+  return groupBy(members, ({ heading }) => heading)
+    .map((group) => `### ${group[0].heading}\n\n${render(group)}`)
+    .join('\n\n');
 }
 
 function rulesTable(): string {
-  return tablesByHeading(
-    [
-      ...parseMembers('src/raft/rules/catalog.ts', 'BASIC_RULES'),
-      ...parseMembers('src/raft/rules/catalog-extensions.ts', 'EXTENSION_RULES'),
-    ],
-    ['Rule', 'What it requires', 'Paper', 'Dissertation and others'],
-    ({ name, comment }) => {
-      const rule = name as RuleName;
-      return [`\`${name}\` (${getRuleCode(rule)})`, comment, ...splitSources(getRuleSources(rule))];
-    },
-  );
+  const members = [
+    ...parseMembers('src/raft/rules/catalog.ts', 'BASIC_RULES'),
+    ...parseMembers('src/raft/rules/catalog-extensions.ts', 'EXTENSION_RULES'),
+  ];
+  return sectionsByHeading(members, rulesSection);
+}
+
+/** Renders a row for each rule, except that the restated ones are only named below the table. */
+function rulesSection(members: readonly Member[]): string {
+  const rows: string[][] = [];
+  const restated: string[] = [];
+  for (const { name, comment } of members) {
+    const rule = name as RuleName;
+    const code = getRuleCode(rule);
+    if (RESTATED_RULES.has(rule)) restated.push(`\`${name}\` (${code}, ${getPrimaryRuleSource(rule)})`);
+    else rows.push([`\`${name}\` (${code})`, comment, ...splitSources(getRuleSources(rule))]);
+  }
+
+  const described = table(['Rule', 'What it requires', 'Paper', 'Dissertation and others'], rows);
+  return restated.length === 0 ? described : `${described}\n\nAlso: ${restated.join(', ')}.`;
 }
 
 /** Splits `§5.2; dissertation §3.4, etcd` into the paper's sections and the rest: `§5.2` and `§3.4, etcd`. */
@@ -153,7 +161,10 @@ function invariantTitle(invariant: string): string {
   return found.title;
 }
 
-/** Renders one table per group of broken rules. The one-line doc comment above each group is its heading. */
+/**
+ * Renders one table per group of broken rules, with the sentence by which the page offers each. The one-line doc
+ * comment above each group is its heading.
+ */
 function brokenTable(): string {
   const folder = 'src/engine/broken-rules';
   const groups = readFileSync(`${folder}/broken-rules.ts`, 'utf8').matchAll(/^ {2}\.\.\.(\w+),/gm);
@@ -166,12 +177,13 @@ function brokenTable(): string {
       const heading = new RegExp(`/\\*\\* (.+)\\. \\*/\nexport const ${group} `);
       const found = files.find(({ source }) => heading.test(source));
       if (found === undefined) throw new Error(`no file of ${folder} says what "${group}" is about`);
-      const rows = parseMembers(found.file, group).map(({ name, comment }) => {
-        const { breaks, falls = [] } = getBrokenRule(name as BrokenRuleName);
-        return [`\`${name}\``, comment, `\`${breaks}\``, falls.map(invariantTitle).join(', ')];
+      const rows = parseMembers(found.file, group).map(({ name }) => {
+        const rule = name as BrokenRuleName;
+        const { falls = [] } = getBrokenRule(rule);
+        return [`\`${name}\``, `${brokenRules[rule]}.`, falls.map(invariantTitle).join(', ')];
       });
       const [, title = group] = heading.exec(found.source) ?? [];
-      return `### ${title}\n\n${table(['Broken rule', 'What happens instead', 'Rule', 'Safety rules violated'], rows)}`;
+      return `### ${title}\n\n${table(['Broken rule', 'What happens instead', 'Safety rules violated'], rows)}`;
     })
     .join('\n\n');
 }
@@ -202,20 +214,15 @@ function presetsTable(): string {
 }
 
 function eventsTable(): string {
-  return tablesByHeading(
-    [
-      ...parseMembers('src/engine/simulation/events.ts', 'SIM_FACTS'),
-      ...parseMembers('src/raft/notes.ts', 'RAFT_NOTES'),
-      ...parseMembers('src/engine/cluster/types.ts', 'CLUSTER_NOTES'),
-      ...parseMembers('src/engine/cluster/sessions.ts', 'SESSION_NOTES'),
-    ],
-    ['Event', 'Fields', 'Meaning'],
-    ({ name, comment }) => [
-      `\`${name}\``,
-      Object.keys(FACT_FIELDS[name] ?? {})
-        .map((field) => `\`${field}\``)
-        .join(', '),
-      comment,
-    ],
-  );
+  const members = [
+    ...parseMembers('src/engine/simulation/events.ts', 'SIM_FACTS'),
+    ...parseMembers('src/raft/notes.ts', 'RAFT_NOTES'),
+    ...parseMembers('src/engine/cluster/types.ts', 'CLUSTER_NOTES'),
+    ...parseMembers('src/engine/cluster/sessions.ts', 'SESSION_NOTES'),
+  ];
+  const toRow = ({ name, comment }: Member): string[] => {
+    const fields = Object.keys(FACT_FIELDS[name] ?? {}).map((field) => `\`${field}\``);
+    return [`\`${name}\``, fields.join(', '), comment];
+  };
+  return sectionsByHeading(members, (group) => table(['Event', 'Fields', 'Meaning'], group.map(toRow)));
 }
