@@ -2,7 +2,7 @@ import type { RuleName } from '#raft/rules/catalog.ts';
 
 /**
  * The rules that the manual only names, because it states their content elsewhere. A rule that decides an event, or
- * that records a choice or a limit, does not belong here.
+ * that alone records a choice or a limit, does not belong here.
  */
 export const RESTATED_RULES: ReadonlySet<RuleName> = new Set<RuleName>([
   // The listing in docs/reference/code.md states these.
@@ -23,6 +23,23 @@ export const RESTATED_RULES: ReadonlySet<RuleName> = new Set<RuleName>([
   'snapshotAsPreviousEntry',
   'installSnapshot',
   'restartFromSnapshot',
+  'volatileState',
+  'knownLeader',
+  'newLeaderHeartbeat',
+  'conflictHint',
+  'snapshotMatchesLog',
+  'replicationAfterSnapshot',
+  'preVoteLogCheck',
+  'preVoteChangesNothing',
+  'repeatPreVoteRequests',
+  'preVoteIsNoVote',
+
+  // src/raft/README.md states these, with their reasons.
+  'mixedPreVote',
+  'latestConfiguration',
+  'serversOutsideConfiguration',
+  'snapshotBeforeDiscard',
+  'clientRetry',
 
   // These follow from other rules, switches or safety rules.
   'termWithoutLeader',
@@ -47,4 +64,6 @@ export const RESTATED_RULES: ReadonlySet<RuleName> = new Set<RuleName>([
   'disruptiveServers',
   'commandRunsTwice',
   'readByLog',
+  'staleAppendRequest',
+  'localRead',
 ]);

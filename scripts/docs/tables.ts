@@ -179,11 +179,11 @@ function brokenTable(): string {
       if (found === undefined) throw new Error(`no file of ${folder} says what "${group}" is about`);
       const rows = parseMembers(found.file, group).map(({ name }) => {
         const rule = name as BrokenRuleName;
-        const { falls = [] } = getBrokenRule(rule);
-        return [`\`${name}\``, `${brokenRules[rule]}.`, falls.map(invariantTitle).join(', ')];
+        const firstViolated = getBrokenRule(rule).falls?.[0];
+        return [`\`${name}\``, `${brokenRules[rule]}.`, firstViolated ? invariantTitle(firstViolated) : ''];
       });
       const [, title = group] = heading.exec(found.source) ?? [];
-      return `### ${title}\n\n${table(['Broken rule', 'What happens instead', 'Safety rules violated'], rows)}`;
+      return `### ${title}\n\n${table(['Broken rule', 'What happens instead', 'First safety rule violated'], rows)}`;
     })
     .join('\n\n');
 }
