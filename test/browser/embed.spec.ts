@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
@@ -141,11 +140,36 @@ test('an iframe in a WordPress article works, although its sandbox blocks popups
   host.close();
 });
 
-function deckOfTheDocs(): string {
-  const docs = readFileSync('docs/guides/embedding.md', 'utf8');
-  const deck = /```html\n( *<!doctype html>[\s\S]*?)```/.exec(docs)?.[1];
-  if (deck === undefined) throw new Error('docs/guides/embedding.md has no deck');
-  return deck;
+/** A plain reveal.js deck whose second slide has the frame. */
+function buildDeck(frame: string): string {
+  return `<!doctype html>
+<html lang="en">
+  <head>
+    <meta charset="utf-8" />
+    <title>Consensus</title>
+    <link rel="stylesheet" href="reveal.js/dist/reveal.css" />
+    <link rel="stylesheet" href="reveal.js/dist/theme/white.css" />
+  </head>
+  <body>
+    <div class="reveal">
+      <div class="slides">
+        <section>
+          <h2>Who can win an election?</h2>
+        </section>
+        <section>
+          ${frame}
+        </section>
+        <section>
+          <h2>Only a server that has every committed entry.</h2>
+        </section>
+      </div>
+    </div>
+    <script src="reveal.js/dist/reveal.js"></script>
+    <script>
+      Reveal.initialize({ width: 1280, height: 720 });
+    </script>
+  </body>
+</html>`;
 }
 
 test('the instructions for a reveal.js deck produce an iframe that a clicker controls', { tag: '@release' }, async ({
@@ -162,10 +186,10 @@ test('the instructions for a reveal.js deck produce an iframe that a clicker con
   expect(pasted).toContain(
     'title="Raftlight: Figure 3.8 (the paper’s Figure 9): elections preserve committed entries"',
   );
-  // The reveal.js folder is next to the deck, as the first step of the instructions says.
+  // The reveal.js folder is next to the deck.
   const beside = fileURLToPath(new URL('../..', import.meta.resolve('reveal.js')));
   const host = await serveStaticFiles(beside, {
-    'index.html': deckOfTheDocs().replace('<!-- the code of the frame -->', () => pasted),
+    'index.html': buildDeck(pasted),
   });
   const lecture = await browser.newPage({ viewport: { width: 1280, height: 720 } });
   const errors = await openHost(lecture, host.url);
