@@ -35,7 +35,9 @@ export const RESTATED_RULES: ReadonlySet<RuleName> = new Set<RuleName>([
   'preVoteIsNoVote',
 
   // src/raft/README.md states these, with their reasons.
+  'parallelLeaderWrite',
   'mixedPreVote',
+  'configurationChangeResponse',
   'latestConfiguration',
   'serversOutsideConfiguration',
   'snapshotBeforeDiscard',
@@ -66,4 +68,5 @@ export const RESTATED_RULES: ReadonlySet<RuleName> = new Set<RuleName>([
   'readByLog',
   'staleAppendRequest',
   'localRead',
+  'partialPartition',
 ]);
