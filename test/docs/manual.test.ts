@@ -8,6 +8,7 @@ import { drawLegendPicture, LEGEND_PICTURE } from '../../scripts/docs/legend.ts'
 import { PAGES_WITH_TABLES, regenerateTables } from '../../scripts/docs/tables.ts';
 import RARE_COMMANDS from '../../scripts/more/commands.json' with { type: 'json' };
 import { isInDeletedPlugin, listManualPages, listSourceFiles, listTestFiles } from '../project-files.ts';
+import RELEASED_ANCHORS from './released-anchors.json' with { type: 'json' };
 
 const PAGES = ['README.md', 'CHANGELOG.md', ...listSourceFiles(/README\.md$/), ...listManualPages()];
 const CODE_FILES = listTestFiles(/\.(?:tsx?|mjs|css)$/);
@@ -17,6 +18,11 @@ const isMissing = (path: string): boolean => !existsSync(path) && !isInDeletedPl
 /** The anchors of a page's headings, as GitHub makes them. */
 function listAnchors(page: string): string[] {
   return [...readFileSync(page, 'utf8').matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) => toManualAnchor(heading));
+}
+
+/** The anchors that stand in for a page's former headings. */
+function listFormerAnchors(page: string): string[] {
+  return [...readFileSync(page, 'utf8').matchAll(/<a id="([^"]+)"><\/a>/g)].map(([, anchor = '']) => anchor);
 }
 
 /** Whether a link leads to a file and, if it names one, to a heading in it. */
@@ -35,6 +41,12 @@ test.each(PAGES_WITH_TABLES)('the tables of %s match the code (npm run docs rege
 test('the README links to every page of the manual', () => {
   const readme = readFileSync('README.md', 'utf8');
   expect(PAGES.filter((page) => page.includes('docs/') && !readme.includes(`](${page}`))).toEqual([]);
+});
+
+test.each(Object.entries(RELEASED_ANCHORS))('every released anchor of %s leads somewhere', (page, released) => {
+  if (isInDeletedPlugin(page)) return;
+  const anchors = [...listAnchors(page), ...listFormerAnchors(page)];
+  expect(released.filter((anchor) => !anchors.includes(anchor))).toEqual([]);
 });
 
 test('every page of the manual that the source names exists', () => {

@@ -9,6 +9,7 @@ import { labels } from '#features/article/texts/en/labels.ts';
 import { describeDraft } from '#languages/script/describe/script-draft.ts';
 import { readDraft } from '#languages/script/model/draft.ts';
 import { en } from '#languages/script/texts/english.ts';
+import RELEASED_ANCHORS from '../../docs/released-anchors.json' with { type: 'json' };
 import { listManualPages } from '../../project-files.ts';
 
 const SITE = 'https://example.org/courses/raft/';
@@ -35,6 +36,11 @@ test.each(pages)('$path has no broken link or picture on a site in a subfolder',
   const own = links.filter((link) => !link.startsWith('https:')).map((link) => new URL(link, SITE + path).href);
   expect(own.length).toBeGreaterThan(MANUAL_PAGES.length);
   expect(own.filter((url) => !exists(url))).toEqual([]);
+});
+
+test.each(MANUAL_PAGES)('the site keeps every released anchor of $name', ({ name, file }) => {
+  const released: Readonly<Record<string, readonly string[]>> = RELEASED_ANCHORS;
+  expect(released[file]?.filter((anchor) => !exists(`${SITE}manual/${name}/#${anchor}`)) ?? []).toEqual([]);
 });
 
 test('help, the palette and a script’s messages lead to headings that exist', () => {
