@@ -78,7 +78,15 @@ export const LONG = 16_000;
 const WITHIN_LINE = LIMITS.scriptLineLength - 60;
 const WITHIN_LINK = 9600;
 
-export const READERS = [
+interface Reader {
+  readonly name: string;
+  readonly samples: readonly string[];
+  readonly length: number;
+  /** Returns a promise if the reader is asynchronous. */
+  readonly read: (text: string) => unknown;
+}
+
+export const READERS: readonly Reader[] = [
   { name: 'scripts', samples: SCRIPTS, length: LONG, read: readScript },
   { name: 'script lines within the limit', samples: SCRIPTS, length: WITHIN_LINE, read: readScript },
   { name: 'narration', samples: NARRATION, length: LONG, read: readScript },
