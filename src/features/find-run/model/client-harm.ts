@@ -1,3 +1,4 @@
+import { at } from '#base/assert.ts';
 import type { ClusterAction, ClusterRun } from '#engine/cluster/types.ts';
 import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
 import { isKeyOperation } from '#engine/safety/linearizability.ts';
@@ -76,11 +77,14 @@ export class ClientHarmSearch implements IncrementalSearch {
     const { start, foundRun } = shortest;
     if (start.spec.clients === 0 || foundRun.broken.some(isClientInvariant)) return;
 
+    // A switch that shortens the violation can hide its harm, as a no-op does for the commit of an older term's entry.
+    const [, plainStart] = at(plan.sources, 0);
     const sources: readonly RunGeneratorConfig[] = [
       [LeaderSuccessionGenerator, start],
       [CoverageGuidedExplorer, { ...start, faults: getChosenActions(foundRun) }],
       [LeaderSuccessionGenerator, start],
       [LeaderSuccessionGenerator, { ...start, faults: getChosenActions(foundRun) }],
+      [LeaderSuccessionGenerator, plainStart],
     ];
     this.second = new RandomSearch({
       ...plan,

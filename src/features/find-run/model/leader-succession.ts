@@ -1,3 +1,4 @@
+import { at } from '#base/assert.ts';
 import { findCurrentLeader, highestTerm } from '#engine/cluster/leader.ts';
 import { type ClusterAction, type ClusterEnvelope, ELECTION_TIMER, HEARTBEAT_TIMER } from '#engine/cluster/types.ts';
 import type { InvariantMonitor } from '#engine/safety/monitor.ts';
@@ -31,6 +32,15 @@ export class ScriptedRunBuilder extends RunDriver {
     return this.isStopped;
   }
 
+  leads(server: number): boolean {
+    return this.serverAt(server)?.role === 'leader';
+  }
+
+  /** Returns those voters whose latest vote went to this server. */
+  listSupporters(server: number, voters: readonly number[]): readonly number[] {
+    return voters.filter((id) => this.serverAt(id)?.votedFor === server);
+  }
+
   protected observe(): void {
     this.isStopped = this.wanted(this.run, this.monitor.observe(this.run), this.origin.spec);
   }
@@ -43,7 +53,32 @@ export class ScriptedRunBuilder extends RunDriver {
 /** Each write uses its own key, so that a read shows whether it survived. */
 const KEYS = ['x', 'y', 'z', 'u', 'v', 'w'];
 
+function getKey(write: number): string {
+  return at(KEYS, write % KEYS.length);
+}
+
 const MAX_LEADERS = 6;
+
+/**
+ * Faults that strike right after a change of state, and the percentage of runs that have each. A run has only some,
+ * because one fault can mask another.
+ */
+const STRIKE_PERCENT = {
+  /** A server restarts right after it has voted or appended. */
+  reboot: 50,
+  /** The next candidate is a server that has missed the last election or the last entry. */
+  rival: 70,
+  /** The first leaders are replaced before they have replicated their first entry. */
+  strand: 60,
+  /** A leader reaches only the servers that voted for it. */
+  isolate: 50,
+  /** A leader hands over, and does not hear of the election. */
+  transfer: 50,
+  /** A client reads from a server that has missed the last write. */
+  staleRead: 30,
+};
+type Strike = keyof typeof STRIKE_PERCENT;
+const STRIKES = Object.keys(STRIKE_PERCENT) as Strike[];
 
 /**
  * Generates random runs with a succession of leaders, each replicating to only some servers. That is how committed
@@ -59,6 +94,9 @@ export class LeaderSuccessionGenerator {
   private changePercent = 0;
   /** The percentage of followers in this run that get only a part of what they lack. */
   private shortenPercent = 0;
+  private strikes: readonly Strike[] = [];
+  /** The number of leaders in this run that are still to be stranded. */
+  private strandsLeft = 0;
   readonly states = 0;
   events = 0;
   depth = 0;
@@ -75,6 +113,9 @@ export class LeaderSuccessionGenerator {
     this.writes = 0;
     this.changePercent = this.origin.spec.raft.membership === 'off' ? 0 : this.dice.pick([0, 50, 100, 100]);
     this.shortenPercent = this.dice.pick([0, 0, 40]);
+    this.strikes = this.sampleStrikes();
+    this.strandsLeft = this.strikes.includes('strand') ? this.dice.pick([1, 2, 2]) : 0;
+
     for (const action of this.origin.faults) script.perform(action);
     for (let index = 0; index < MAX_LEADERS && !script.isFound; index++) this.simulateLeaderPeriod(script, index === 0);
     this.events += Math.max(1, script.actions.length);
@@ -82,28 +123,75 @@ export class LeaderSuccessionGenerator {
     return script.isFound ? script.actions : null;
   }
 
+  /** Edited code and custom rules get none: they are graded, and different runs could change a grade. */
+  private sampleStrikes(): readonly Strike[] {
+    const { code, rules } = this.origin.spec;
+    if (code !== undefined || rules !== undefined) return [];
+    return STRIKES.filter((strike) => this.dice.chance(STRIKE_PERCENT[strike]));
+  }
+
+  private strikesNow(strike: Strike): boolean {
+    return this.strikes.includes(strike) && this.dice.chance(90);
+  }
+
   private simulateLeaderPeriod(script: ScriptedRunBuilder, isFirst: boolean): void {
     const { dice } = this;
     const { run } = script;
     const servers = this.shuffled(run.hosts.map(({ address }) => address).filter((address) => !isClient(address)));
     const last = findCurrentLeader(run)?.raft.id;
-    const leader = isFirst && last !== undefined && dice.chance(70) ? last : servers.find((id) => id !== last);
+    const staysLeader = isFirst && last !== undefined && dice.chance(70);
+    const leader = staysLeader ? last : (this.chooseRival(script, servers) ?? servers.find((id) => id !== last));
     if (leader === undefined) return;
 
     const others = servers.filter((id) => id !== leader);
     const since = run.step;
-    if (leader !== last) this.elect(script, leader, others);
-    if (script.serverAt(leader)?.role !== 'leader') return;
+    if (leader !== last) {
+      if (last !== undefined && this.strikesNow('transfer')) this.transfer(script, last, leader, others);
+      this.elect(script, leader, others);
+    }
+    if (!script.leads(leader)) return;
+
+    if (this.strandsLeft > 0) {
+      this.strandsLeft--;
+      return this.submitRequest(script, leader);
+    }
 
     for (let rounds = dice.pick([1, 1, 2]); rounds > 0; rounds--) {
       if (dice.chance(this.changePercent > 0 ? 85 : 60)) this.submitRequest(script, leader);
-      const reached = dice.chance(40) ? [] : this.shuffled(others).slice(0, dice.between(1, others.length));
-      for (const follower of reached) {
+      for (const follower of this.chooseReached(script, leader, others)) {
         if (dice.chance(this.shortenPercent)) this.replicatePrefix(script, leader, follower);
         else this.replicate(script, leader, follower, since);
+        this.maybeReboot(script, follower);
       }
       if (this.origin.spec.clients > 0) script.exchangeMessages(leader, [SCRIPTED_CLIENT_ADDRESS], since);
     }
+    if (this.strikesNow('staleRead')) this.readAfterMissedWrite(script, leader, others);
+  }
+
+  private chooseReached(script: ScriptedRunBuilder, leader: number, others: readonly number[]): readonly number[] {
+    if (this.strikesNow('isolate')) return script.listSupporters(leader, others);
+    return this.dice.chance(40) ? [] : this.shuffled(others).slice(0, this.dice.between(1, others.length));
+  }
+
+  private chooseRival(script: ScriptedRunBuilder, servers: readonly number[]): number | undefined {
+    const leader = findCurrentLeader(script.run)?.raft;
+    if (leader === undefined || !this.strikesNow('rival')) return undefined;
+
+    const { currentTerm, log } = leader;
+    return (
+      servers.find((id) => script.serverAt(id)?.currentTerm !== currentTerm) ??
+      servers.find((id) => script.serverAt(id)?.log.termAt(log.lastIndex) !== log.lastTerm)
+    );
+  }
+
+  private transfer(script: ScriptedRunBuilder, leader: number, to: number, voters: readonly number[]): void {
+    if (!this.origin.spec.raft.leadershipTransfer) return;
+
+    const since = script.run.step;
+    script.perform({ do: 'tell', address: leader, order: { type: 'TransferLeadership', to } });
+    script.exchangeMessages(leader, [to], 0, () => script.serverAt(to)?.role === 'candidate');
+    const reached = voters.filter((id) => id !== leader);
+    script.exchangeMessages(to, reached, since);
   }
 
   /** Requests votes from one voter at a time, so that the last ones never hear of the new term. */
@@ -114,8 +202,11 @@ export class LeaderSuccessionGenerator {
     const voteRequest = listDeliverableMessages(run).find(
       ({ to, message }) => to === server && message.type === 'RequestVoteRequest' && message.term === term,
     );
-    if (voteRequest !== undefined && script.serverAt(server)?.currentTerm !== term) script.deliver(voteRequest);
-    const leads = (): boolean => script.serverAt(server)?.role === 'leader';
+    const leads = (): boolean => script.leads(server);
+    // A rival campaigns for a term that is taken. A deposed leader cannot, as it has no election timer.
+    const catchesUp = script.serverAt(server)?.currentTerm !== term && (leads() || !this.strikes.includes('rival'));
+    if (voteRequest !== undefined && catchesUp) script.deliver(voteRequest);
+
     for (let tries = 0; tries < 2 && !leads(); tries++) {
       const since = run.step;
       if (!this.fireTimer(script, server, ELECTION_TIMER)) return;
@@ -123,6 +214,35 @@ export class LeaderSuccessionGenerator {
       for (let count = 1; count <= voters.length; count++)
         script.exchangeMessages(server, voters.slice(0, count), since, leads);
     }
+    for (const voter of script.listSupporters(server, voters)) this.maybeReboot(script, voter);
+  }
+
+  private maybeReboot(script: ScriptedRunBuilder, server: number): void {
+    if (!this.strikesNow('reboot')) return;
+    script.perform({ do: 'crash', server });
+    script.perform({ do: 'restart', server });
+  }
+
+  /** Commits a write without one server, preferably a deposed leader, and then reads from that server. */
+  private readAfterMissedWrite(script: ScriptedRunBuilder, leader: number, others: readonly number[]): void {
+    const { run } = script;
+    const stale = others.find((id) => script.leads(id)) ?? others[0];
+    if (stale === undefined || this.origin.spec.clients === 0) return;
+
+    const key = this.submitWrite(script, leader);
+    script.exchangeMessages(leader, [...others.filter((id) => id !== stale), SCRIPTED_CLIENT_ADDRESS], 0);
+
+    // Let time pass: linearizability only constrains a read that begins strictly after the write was answered.
+    const later = listDeliverableMessages(run).find(
+      ({ from, to, dueAtUs }) => dueAtUs > run.nowUs && from !== stale && to !== stale,
+    );
+    if (later !== undefined) script.deliver(later);
+
+    // A follower has to ask the leader for the read index, whereas a deposed leader must not hear of its successor.
+    const contacts = script.leads(stale) ? [] : [leader];
+    const since = run.step;
+    script.submitCommand(stale, { kind: 'get', key }, this.dice.pick(['readIndex', 'lease']));
+    script.exchangeMessages(stale, [SCRIPTED_CLIENT_ADDRESS, ...contacts], since);
   }
 
   /** Sends the leader a client command or a configuration change. */
@@ -136,9 +256,16 @@ export class LeaderSuccessionGenerator {
       if (change !== null) script.perform(change);
     } else if (spec.clients > 0) {
       const reads = this.writes > 0 && dice.chance(25);
-      const key = KEYS[(reads ? dice.between(0, this.writes - 1) : this.writes++) % KEYS.length] ?? 'x';
-      script.submitCommand(leader, reads ? { kind: 'get', key } : { kind: 'set', key, value: this.writes });
+      if (reads) script.submitCommand(leader, { kind: 'get', key: getKey(dice.between(0, this.writes - 1)) });
+      else this.submitWrite(script, leader);
     }
+  }
+
+  /** Sends the leader a write of a new value, and returns its key. */
+  private submitWrite(script: ScriptedRunBuilder, leader: number): string {
+    const key = getKey(this.writes++);
+    script.submitCommand(leader, { kind: 'set', key, value: this.writes });
+    return key;
   }
 
   /** Returns an action that removes a random server or, if it is not a voter, adds it. */

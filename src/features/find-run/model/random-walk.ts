@@ -13,7 +13,7 @@ import {
 import { sampleConfigurationChange } from '#engine/safety/swarm/faults.ts';
 import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
-import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE, isClient } from '#engine/simulation/types.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
 import type { Operation, ReadMode } from '#raft/command.ts';
 import { countEntries, listDeliverableMessages } from './moves.ts';
@@ -158,8 +158,7 @@ export class RandomEventWalk {
           envelope = other;
       }
     }
-    const { from, to, ordinal, copy } = envelope;
-    return { do: what, message: { from, to, ordinal, copy } };
+    return { do: what, message: toMessageRef(envelope) };
   }
 
   private sampleShortening(run: ClusterRun): ClusterAction | null {
@@ -206,8 +205,7 @@ export class RandomEventWalk {
       return isNext ? { do: 'takeWrite', server: item.owner, write: item.ordinal } : null;
     }
     if (item.doomed || item.sentStep < this.sentFrom || !this.reaches(run, item)) return null;
-    const { from, to, ordinal, copy } = item;
-    return { do: 'takeMessage', message: { from, to, ordinal, copy } };
+    return { do: 'takeMessage', message: toMessageRef(item) };
   }
 
   private reaches(run: ClusterRun, { from, to }: ClusterEnvelope): boolean {
@@ -288,10 +286,6 @@ export class RandomEventWalk {
 
 function wasJustAnswered({ state }: ClusterHost, nowUs: number): boolean {
   return state.kind === 'client' && state.finished.get(state.finished.length - 1)?.finishedAtUs === nowUs;
-}
-
-function isClient(address: number): boolean {
-  return address > CLIENT_ADDRESS_BASE;
 }
 
 function isLeader({ up, state }: ClusterHost): boolean {

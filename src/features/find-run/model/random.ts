@@ -32,14 +32,16 @@ export function createBrokenRuleSearch(
   seed: number,
   wanted: SearchGoalPredicate = (_, violations) => violations.length > 0,
 ): RandomSearch {
-  const starts = listStartPointsForBrokenRule(broken, ordinary);
-  const sources = [
-    ...starts.map((start): RunGeneratorConfig => [CoverageGuidedExplorer, start]),
-    [LeaderSuccessionGenerator, at(starts, 0)] as const,
-  ];
+  const sources: RunGeneratorConfig[] = [];
+  for (const start of listStartPointsForBrokenRule(broken, ordinary)) {
+    if (start.spec.servers === ordinary.servers) sources.push([LeaderSuccessionGenerator, start]);
+    sources.push([CoverageGuidedExplorer, start]);
+  }
   // Spend little extra effort on shorter runs: working out which settings each found run needs takes longer than
   // finding it.
-  return new RandomSearch({ sources, wanted, seed, ordinary, more: { events: 15_000, runs: 3 } });
+  const more = { events: 15_000, runs: 3 };
+  // Most rules fail within a few runs of the right source, so no source should wait long for its turn.
+  return new RandomSearch({ sources, wanted, seed, ordinary, more, eventsPerTurn: 250 });
 }
 
 /**
@@ -95,14 +97,15 @@ interface RandomSearchPlan {
   /** The settings of a found run are reset to these wherever they do not matter. Null keeps them. */
   readonly ordinary: ClusterSpec | null;
   readonly more: ExtraEffort;
+  /** The number of events spent on one generator before switching to the next. */
+  readonly eventsPerTurn?: number;
   /** Post-processes a minimised run. Returns null to reject it. */
   readonly finish?: (found: FoundRunWithStart) => FoundRun | null;
   /** Ranks the finished runs, of which the search keeps the cheapest. By default, it is the number of events. */
   readonly cost?: (run: FoundRun) => number;
 }
 
-/** The number of events spent on one generator before switching to the next. */
-const EVENTS_PER_TURN = 2000;
+const DEFAULT_EVENTS_PER_TURN = 2000;
 
 /**
  * Generates random runs from several sources in turn, and minimises each run that reaches the goal. Minimisation only
@@ -165,7 +168,8 @@ export class RandomSearch implements IncrementalSearch {
     const index = turn % generators.length;
     const generator = at(generators, index);
     const found = generator.play();
-    if (found !== null || generator.events >= (Math.floor(turn / generators.length) + 1) * EVENTS_PER_TURN) this.turn++;
+    const rounds = Math.floor(turn / generators.length) + 1;
+    if (found !== null || generator.events >= rounds * (plan.eventsPerTurn ?? DEFAULT_EVENTS_PER_TURN)) this.turn++;
     if (found === null) return;
     const [, start] = at(plan.sources, index);
     const foundRun = buildFoundRun(new SearchStartCheckpoint(start), found);

@@ -1,6 +1,5 @@
 import type { ClientMember, ClusterHost, ClusterRun } from '#engine/cluster/types.ts';
-import { getClockRate, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '#engine/simulation/clock.ts';
-import { mayBeReplacedByOrder } from '#raft/extensions/transfer.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import type { Server } from '#raft/server.ts';
 
 /**
@@ -20,12 +19,12 @@ export const OPTIONAL_STATE_FEATURES: readonly ((host: ClusterHost, run: Cluster
 const KIND_COUNT_LIMIT = 1 << 16;
 
 /** The lowest bits of a state kind. The optional features come next, then the false beliefs. */
-const KindBit = { session: 1, staleRead: 2, deposedLease: 4, transfer: 8, laggingLeader: 16 } as const;
-const FIRST_OPTIONAL_BIT = 5;
+const KindBit = { session: 1, staleRead: 2, laggingLeader: 4 } as const;
+const FIRST_OPTIONAL_BIT = 3;
 
 /**
  * Classifies a state by the number of leaders, how many of them have committed, how many requests were answered, which
- * outdated beliefs servers hold (such as a deposed leader's lease), and the given features. A search tries all kinds
+ * outdated beliefs servers hold (such as a wrong idea of their disk), and the given features. A search tries all kinds
  * equally often, because violations mostly come from rare kinds.
  */
 export function computeCoarseStateKind(run: ClusterRun, details: typeof OPTIONAL_STATE_FEATURES): number {
@@ -34,7 +33,6 @@ export function computeCoarseStateKind(run: ClusterRun, details: typeof OPTIONAL
   let answers = 0;
   let bits = getFalseBeliefBits(run) << (FIRST_OPTIONAL_BIT + OPTIONAL_STATE_FEATURES.length);
   const acknowledgedIndex = getAcknowledgedIndex(run);
-  const newestTerm = newestTermOfLeaders(run);
 
   for (const host of run.hosts) {
     const { state, up } = host;
@@ -46,8 +44,6 @@ export function computeCoarseStateKind(run: ClusterRun, details: typeof OPTIONAL
       const { raft } = state;
       leaders++;
       if (raft.log.termAt(raft.commitIndex) === raft.currentTerm) working++;
-      if (raft.currentTerm < newestTerm && hasLease(host, run)) bits |= KindBit.deposedLease;
-      if (mayBeReplacedByOrder(raft)) bits |= KindBit.transfer;
       if (raft.lastApplied < acknowledgedIndex) bits |= KindBit.laggingLeader;
     }
     for (const [index, has] of details.entries()) if (has(host, run)) bits |= 1 << (FIRST_OPTIONAL_BIT + index);
@@ -97,23 +93,6 @@ export function computeCoverageCell(run: ClusterRun, kind: number): number {
 
 function capAtTwo(count: number): number {
   return Math.min(count, 2);
-}
-
-function hasLease({ state, clock }: ClusterHost, { nowUs }: ClusterRun): boolean {
-  return (
-    state.kind === 'server' &&
-    state.raft.role === 'leader' &&
-    state.raft.rounds.leaseUntilUs > readClockAt(clock, nowUs)
-  );
-}
-
-function newestTermOfLeaders({ hosts }: ClusterRun): number {
-  let newest = 0;
-  for (const { state, up } of hosts) {
-    if (up && state.kind === 'server' && state.raft.role === 'leader')
-      newest = Math.max(newest, state.raft.currentTerm);
-  }
-  return newest;
 }
 
 /**

@@ -45,3 +45,14 @@ test('figure 8: a client reads a committed value, the entry is overwritten, and 
   inRaft.extendTo({ steps: harm.step });
   expect(inRaft.violations).toEqual([]);
 });
+
+test('finds the harm of a broken rule even if its shortest violation needs a switch that hides the harm', () => {
+  const search = createRandomHarmSearch('commitOldTerm', 8);
+  let hadNoOps = false;
+  while (search.progress.foundRun?.harm === undefined && search.progress.events < 200_000) {
+    hadNoOps = search.progress.foundRun?.spec.raft.noOpOnElection === true;
+    search.advance(1000);
+  }
+  expect(hadNoOps).toBe(true);
+  expect(search.progress.foundRun?.harm?.kind).toBe('lostValue');
+});

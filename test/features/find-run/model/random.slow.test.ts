@@ -4,14 +4,18 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
-import type { FoundRun } from '#features/find-run/model/moves.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { LeaderSuccessionGenerator } from '#features/find-run/model/leader-succession.ts';
+import { type FoundRun, type SearchGoalPredicate, SearchStartCheckpoint } from '#features/find-run/model/moves.ts';
 import { createBrokenRuleSearch, createRandomSearch } from '#features/find-run/model/random.ts';
 import { listStartPointsForBrokenRule } from '#features/find-run/model/starts.ts';
+import { breaksGuarantee } from '#languages/driver/model/guarantees.ts';
 import { createGoalChecker } from '#scenario/conditions/goal.ts';
 import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { createTestSpec } from '../../../engine/safety/spec.ts';
-import { atLevel, sampleSize } from '../../../level.ts';
+import { withCode } from '../../../languages/code/programs.ts';
+import { sampleSize } from '../../../level.ts';
 
 function find(name: BrokenRuleName, seed: number): FoundRun {
   const search = createBrokenRuleSearch(name, createTestSpec({ servers: 3 }), seed);
@@ -48,10 +52,23 @@ test('an irrelevant fault at the start of each run is removed from the result', 
   expect(moves.filter((move) => move.do === 'act').map(({ action }) => action.do)).not.toContain('setDisk');
 });
 
-test.runIf(atLevel('release'))('quickly finds a run in which an old leader answers from its lease', () => {
-  const search = createBrokenRuleSearch('keepLeaseOnTransfer', scenarioToSpec(emptyClusterScenario(3)), 4);
-  while (search.progress.foundRun === null && search.progress.events < 100_000) search.advance(1000);
-  expect(search.progress.foundRun).not.toBeNull();
+/** Returns how many of nine seeds find a run that violates a guarantee within this many events. */
+function countSuccessfulSeeds(name: BrokenRuleName, maxEvents: number): number {
+  const seeds = Array.from({ length: 9 }, (_, index) => index + 1);
+  return seeds.filter((seed) => {
+    const search = createBrokenRuleSearch(name, scenarioToSpec(emptyClusterScenario(3)), seed, breaksGuarantee);
+    while (search.progress.foundRun === null && search.progress.events < maxEvents) search.advance(100);
+    return search.progress.foundRun !== null;
+  }).length;
+}
+
+test.each([
+  ['forgetVoteOnRestart', 10_000],
+  ['commitOldTerm', 20_000],
+  ['keepLeaseOnTransfer', 10_000],
+  ['readBeforeApplied', 15_000],
+] as const)('%s: most seeds violate a guarantee within %i events', (name, maxEvents) => {
+  expect(countSuccessfulSeeds(name, maxEvents)).toBeGreaterThanOrEqual(6);
 });
 
 test.each([
@@ -67,6 +84,20 @@ test.each([
 
 test('the same seed finds the same run', () => {
   expect(find('countStaleVotes', 7)).toEqual(find('countStaleVotes', 7));
+});
+
+const THREE_SERVERS = emptyClusterScenario(3);
+
+test.each([
+  ['Raft', true, scenarioToSpec(THREE_SERVERS)],
+  ['a custom rule', false, scenarioToSpec({ ...THREE_SERVERS, rules: { win: 'votes * 2 > servers' } })],
+  ['edited code', false, withCode(scenarioToSpec(THREE_SERVERS))],
+])('strikes crash a server in a succession of leaders under %s: %s', (_, crashes, spec) => {
+  const hasCrashed: SearchGoalPredicate = ({ hosts }) => hosts.some(({ up }) => !up);
+  const origin = new SearchStartCheckpoint({ spec, step: 0 });
+  const generator = new LeaderSuccessionGenerator(origin, hasCrashed, new RandomStream(1));
+  const runs = Array.from({ length: 10 }, () => generator.play());
+  expect(runs.some((run) => run !== null)).toBe(crashes);
 });
 
 // `npm run more -- broken-rules kept` runs the same check over ten million events.
