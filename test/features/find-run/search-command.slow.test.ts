@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
+import { createBrokenRuleSearchTask } from '#features/find-run/state/parallel-search.ts';
+import { searchJob } from '#features/find-run/state/search-job.ts';
+import type { SearchProgressReport } from '#features/find-run/state/task.ts';
 import { findRun } from '#features/find-run/texts/en/find-run.ts';
+import type { CliIo } from '#package/cli/io.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { ANY, anyOf, consecutive, inOrder, startingWith } from '../../text-patterns.ts';
@@ -37,6 +41,47 @@ test('prints the first violation before it searches on for one that a client can
   expect(first).toMatch(startingWith(en.findRun.script.found(ANY, en.invariants.termsAndVotes.title)));
   expect(rest).toMatch(consecutive(/^\n/, anyOf(/Found a /, en.findRun.noFurtherHarm)));
   expect(exit).toBe(3);
+});
+
+/** Returns the report with which a search first shows harm to a client. */
+function findFirstHarmReport(): SearchProgressReport {
+  const task = createBrokenRuleSearchTask('answerByIndex', { kind: 'anyRule' });
+  for (const buildReport of searchJob({ ...task, way: 'random' })) {
+    const report = buildReport(0);
+    if (report.found?.harm !== undefined) return report;
+  }
+  throw new Error('no client was harmed');
+}
+
+/** A random search that has its run after 10,000 events, a shorter one after 50,000, and ends after 300,000. */
+function createScriptedWorker(): NonNullable<CliIo['spawnWorker']> {
+  const { found, ...report } = findFirstHarmReport();
+  const longer = found && { ...found, length: found.length + 1 };
+
+  return (_, task, onUpdate) => {
+    let isStopped = !('way' in task && task.way === 'random');
+    queueMicrotask(() => {
+      for (let events = 10_000; !isStopped; events += 10_000)
+        onUpdate({ ...report, events, found: events < 50_000 ? longer : found, isComplete: events === 300_000 });
+    });
+    return { stop: () => (isStopped = true) };
+  };
+}
+
+test.each([
+  ['without --seconds, stops 100,000 events after the last shorter run', '', 150_000],
+  ['with --seconds, looks for a shorter run until the search ends', '--seconds 30', 300_000],
+])('%s', async (_, option, events) => {
+  const line = `search cluster.json --break answerByIndex --json ${option}`;
+  const { exit, output } = await runCliInMemory(line, THREE_SERVERS, { spawnWorker: createScriptedWorker() });
+  expect(JSON.parse(output)).toMatchObject({ tried: { events }, found: { harm: 'wrongAnswer' } });
+  expect(exit).toBe(3);
+});
+
+test('the progress line says at once that a run was found', async () => {
+  const options = { isTerminal: true, spawnWorker: createScriptedWorker() };
+  const { io } = await runCliInMemory('search cluster.json --break answerByIndex', THREE_SERVERS, options);
+  expect(io.progressLines[0]).toMatch(startingWith(findRun.foundSoFar(ANY, 0)));
 });
 
 test('finds a run that breaks a property, from a moment on', async () => {

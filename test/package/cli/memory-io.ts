@@ -20,6 +20,7 @@ class MemoryIo implements CliIo {
   readonly err = this.terminal.err;
   readonly progressLines: string[] = [];
   progress?: (text: string) => void;
+  spawnWorker?: NonNullable<CliIo['spawnWorker']>;
 
   read(path: string): Uint8Array {
     const bytes = this.binaryFiles.get(path);
@@ -60,10 +61,11 @@ class MemoryIo implements CliIo {
 export async function runCliInMemory(
   line: string | readonly string[],
   files: Record<string, unknown> = {},
-  { isTerminal = false } = {},
+  { isTerminal = false, spawnWorker }: { readonly isTerminal?: boolean } & Pick<CliIo, 'spawnWorker'> = {},
 ) {
   const io = new MemoryIo();
   if (isTerminal) io.progress = (text) => void io.progressLines.push(text);
+  if (spawnWorker !== undefined) io.spawnWorker = spawnWorker;
   for (const [path, value] of Object.entries(files)) {
     if (ArrayBuffer.isView(value)) {
       io.binaryFiles.set(path, value as Uint8Array);

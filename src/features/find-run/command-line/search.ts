@@ -72,6 +72,8 @@ interface SearchArguments extends JudgeOptions {
   readonly goal: SearchGoal;
   /** The time in the scenario at which the search begins, the end of its script, or null for its start. */
   readonly atUs: number | 'end' | null;
+  /** Whether to stop once the search for a shorter run stops paying off, even if time is left. */
+  readonly stopsEarly: boolean;
 }
 
 export const searchCliCommand: Subcommand = {
@@ -83,7 +85,8 @@ export const searchCliCommand: Subcommand = {
     --property TEXT  looks for a run that violates "always ...", or shows "sometimes ..."
     --at 2s          starts from this time in the scenario (default: the beginning)
     --at end         continues a script from its last line
-    --seconds N      ends the search after N seconds (default: 30); tests of code always finish
+    --seconds N      ends the search after N seconds (default: 30, or when runs stop
+                     getting shorter); tests of code always finish
     --seed N         tries different random runs (default: the runs that the page tries first)
     -o OUT           saves the run as a scenario
     --json           prints one JSON object instead of text`,
@@ -118,6 +121,7 @@ export const searchCliCommand: Subcommand = {
     const options = {
       breaking: values.break === undefined ? null : parseBrokenRule(values.break),
       seconds: parseCount('--seconds', seconds, 99_999),
+      stopsEarly: values.seconds === undefined,
       seed: parseCount('--seed', seed, MAX_SEED),
       triesStoredScripts: values.seed === undefined,
       atUs: values.at === 'end' ? ('end' as const) : parseTimeOption('--at', values.at, null),
@@ -272,7 +276,7 @@ async function runSearchCommand(
 
   // The cast prevents narrowing to null: TypeScript does not see the callback's assignment.
   let firstText = null as string | null;
-  const reports = await runSearch(task, args.seconds, io, (first) => {
+  const reports = await runSearch(task, args, io, (first) => {
     firstText = runText(formatFoundRun(task, first, goal));
     const text = `${firstText}\n${messages.seekingHarm}\n`;
     if (!json && out !== '-') io.out(text);
@@ -377,36 +381,61 @@ function buildTask(
     : { aim, scenario, step: run.step, breaking: null, seed, endsAtHarm: atUs === 'end' && aim.kind === 'anyRule' };
 }
 
+/** Shortening a run that harms a client stops paying off after this many random events without a shorter one. */
+const MAX_EVENTS_WITHOUT_GAIN = 100_000;
+
 /**
  * Searches until the time is up or nothing better is to be expected. If the search goes on from a violation to harm that
  * a client can see, which takes much longer, `onFirstViolation` is called once before that.
  */
 function runSearch(
   task: SearchTask,
-  seconds: number,
+  { seconds, stopsEarly }: SearchArguments,
   { spawnWorker, progress }: CliIo,
   onFirstViolation: (found: FoundScenario) => void,
 ): Promise<ReportsBySearchStrategy> {
   const startMethod: SearchStrategyLauncher = (methodTask, onReport) =>
     spawnWorker?.(searchCliCommand.name, methodTask, (message) => onReport(message as SearchProgressReport)) ??
     startJob(searchJob, methodTask, onReport);
-  let awaitsFirst = task.aim.kind === 'anyRule' && task.endsAtHarm !== true && !affectsLivenessOnly(task.breaking);
+  let awaitsFirst = seeksClientHarm(task);
+  const mayStopEarly = stopsEarly && seeksClientHarm(task);
+  let lastGain = { length: Infinity, events: 0 };
 
   return new Promise((resolve) => {
     const work = runSearchStrategiesInParallel(task, startMethod, (reports, isDone) => {
       const spentMs = getElapsedSearchMs(reports);
-      if (isDone || spentMs >= seconds * 1000) {
+      const events = countRandomSearchEvents(reports);
+      const result = findWantedRun(task, reports);
+      if (result !== null && result.length !== lastGain.length) lastGain = { length: result.length, events };
+
+      const hasStoppedGaining = result !== null && events - lastGain.events >= MAX_EVENTS_WITHOUT_GAIN;
+      if (isDone || spentMs >= seconds * 1000 || (mayStopEarly && hasStoppedGaining)) {
         work.stop();
         return resolve(reports);
       }
+
       const first = awaitsFirst ? shortestIn(reports) : undefined;
       if (first !== undefined) {
         awaitsFirst = false;
         onFirstViolation(first);
       }
-      progress?.(messages.searching(countEvents(reports), Math.floor(spentMs / 1000)));
+
+      const elapsed = Math.floor(spentMs / 1000);
+      if (result === null) progress?.(messages.searching(countEvents(reports), elapsed));
+      else progress?.(messages.foundSoFar(result.length, elapsed));
     });
   });
+}
+
+function seeksClientHarm({ aim, endsAtHarm, breaking }: SearchTask): boolean {
+  return aim.kind === 'anyRule' && endsAtHarm !== true && !affectsLivenessOnly(breaking);
+}
+
+/** Returns the best run so far, or null if the search is still looking for a more serious failure. */
+function findWantedRun(task: SearchTask, reports: ReportsBySearchStrategy): FoundScenario | null {
+  const best = findBestFoundScenario(reports);
+  if (task.endsAtHarm === true) return best?.isFinal === true ? best : null;
+  return seeksClientHarm(task) && best?.harm === undefined ? null : best;
 }
 
 /** The shortest run found so far. Undefined until both strategies have reported, which takes a fraction of a second. */

@@ -68,6 +68,8 @@ export const findRun = {
   again: 'Search again',
 
   searching: (events: number, seconds: number) => `Searching: ${number(events)} events in ${seconds} s`,
+  foundSoFar: (events: number, seconds: number) =>
+    `Found a run of ${fillTemplate('{events} {events:event|events}', { events })}. Searching for a shorter one: ${seconds} s`,
   seekingHarm:
     'Still searching for a run in which a client is affected. Press Ctrl+C to stop, or use --rule NAME to skip this search.',
   noFurtherHarm: 'No such run was found. The run above is the result.',

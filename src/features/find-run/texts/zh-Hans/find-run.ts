@@ -58,6 +58,7 @@ export const findRun: typeof english = {
   again: '再次搜索',
 
   searching: (events, seconds) => `正在搜索：${seconds} 秒内 ${number(events)} 个事件`,
+  foundSoFar: (events, seconds) => `找到一次有 ${events} 个事件的运行。正在搜索更短的运行：${seconds} 秒`,
   seekingHarm: '继续搜索客户端能看到损害的运行。按 Ctrl+C 停止；使用 --rule NAME 可跳过这一步。',
   noFurtherHarm: '没有找到这样的运行。上面的运行就是结果。',
   resting: (events, seconds) => `已暂停：${seconds} 秒内 ${number(events)} 个事件`,
