@@ -127,9 +127,14 @@ export function getPathBetweenHosts(
     const nearest = Math.min(...points.flatMap((point) => ring.places.map((server) => distance(point, server))));
     return Math.max(0, OUTER_RADIUS * ring.scale - nearest);
   };
-  const client = isClient(from) ? a : b;
+  const [client, target] = isClient(from) ? [a, b] : [b, a];
   const inwards = interpolatePoint(ring.center, client, CLIENT_PATH_BEND);
-  const via = minBy([inwards, ...listPointsThroughGap(ring, client)], (point) =>
+  // The path is trimmed at the server. With a control point inside the trimmed part, its tip would point backwards.
+  const moveClearOfTarget = (point: Point): Point => {
+    const stretch = (2 * OUTER_RADIUS * ring.scale) / (distance(point, target) || 1);
+    return stretch > 1 ? interpolatePoint(target, point, stretch) : point;
+  };
+  const via = minBy([inwards, ...listPointsThroughGap(ring, client).map(moveClearOfTarget)], (point) =>
     measureIntrusion(
       createMessagePath(a, b, {
         trimStart: getHostClearance(from, ring),

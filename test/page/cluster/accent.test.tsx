@@ -163,7 +163,12 @@ function listStopSteps({ focus, text }: StopJson, trigger: TriggerJson): number[
 }
 
 const SCENE_IDS = [
-  ...new Set(['going-back', 'who-resets-the-timer', ...sampleCases(SCENES, 8, 'release').map(({ id }) => id)]),
+  ...new Set([
+    'going-back',
+    'who-resets-the-timer',
+    'how-could-f-happen',
+    ...sampleCases(SCENES, 8, 'release').map(({ id }) => id),
+  ]),
 ];
 
 it.each(SCENE_IDS)('the accent is on the subject at each stop and answer of %s', async (id) => {
