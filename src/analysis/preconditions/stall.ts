@@ -15,7 +15,7 @@ import {
   votersOf,
 } from '#raft/configuration.ts';
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
-import type { Server } from '#raft/server.ts';
+import { isReplicationTarget, type Server } from '#raft/server.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
@@ -83,7 +83,7 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
   const servers = listServerHosts(world)
     .filter(({ up }) => up)
     .map(({ state }) => state.raft);
-  const leading = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);
+  const leading = servers.filter((server) => server.role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);
 
   const classifyLeader = (leader: Server, answers: readonly ServerId[]): LeaderStatus['state'] => {
     const { id, currentTerm } = leader;
@@ -97,8 +97,7 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
     return isQuorum(configuration, [id, ...willing]) ? 'followed' : 'replaced';
   };
   const leaders = leading.map((leader) => {
-    const members = membersOf(view.configurationOf(leader));
-    const answers = listResponders(leader.id).filter((id) => members.includes(id));
+    const answers = listResponders(leader.id).filter((id) => isReplicationTarget(leader, id));
     return { server: leader.id, term: leader.currentTerm, answers, state: classifyLeader(leader, answers) };
   });
 

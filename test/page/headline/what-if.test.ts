@@ -48,6 +48,14 @@ const leads = (id: number, term: number) => leaders().includes(id) && getRaftSta
 const near = (id: number) =>
   all().filter((peer) => peer !== id && works(peer) && !isLinkCut(world(), id, peer) && !isLinkCut(world(), peer, id));
 
+/** A leader sends requests only to its members and to servers that catch up, so no other can reply. */
+function replying(id: number): number[] {
+  const raft = getRaftState(id);
+  const { voters, learners, old } = raft.configuration;
+  const newcomers = raft.role === 'leader' ? (raft.change?.catchUp?.servers ?? []) : [];
+  return near(id).filter((peer) => [...voters, ...learners, ...(old ?? []), ...newcomers].includes(peer));
+}
+
 function isMajorityFor(id: number, group = [id, ...near(id)]): boolean {
   const { voters, old } = getRaftState(id).configuration;
   return [voters, old ?? voters].every((set) => 2 * set.filter((voter) => group.includes(voter)).length > set.length);
@@ -99,7 +107,7 @@ const CLAIMS: readonly (readonly [messages: readonly string[], Check])[] = [
   ],
   [
     [leaderStates.minority, leaderStates.alone],
-    (id, others, term) => leads(id, term) && !isMajorityFor(id) && others.join() === near(id).join(),
+    (id, others, term) => leads(id, term) && !isMajorityFor(id) && others.join() === replying(id).join(),
   ],
   [
     [leaderStates.replaced],

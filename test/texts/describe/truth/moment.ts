@@ -67,10 +67,12 @@ export class Moment {
     return others.filter((other) => this.works(other) && this.reaches(id, other) && this.reaches(other, id));
   }
 
-  /** A leader sends requests only to the members of its configuration, so no other server can reply to it. */
+  /** A leader sends requests only to its members and to servers that catch up, so no other can reply to it. */
   listReplyingMembers(leader: number): number[] {
-    const { voters = [], learners = [], old } = this.servers[leader - 1]?.configuration ?? {};
-    const members = [...voters, ...learners, ...(old ?? [])];
+    const server = this.servers[leader - 1];
+    const { voters = [], learners = [], old } = server?.configuration ?? {};
+    const newcomers = server?.role === 'leader' ? (server.change?.catchUp?.servers ?? []) : [];
+    const members = [...voters, ...learners, ...(old ?? []), ...newcomers];
     return this.listAnswering(leader).filter((other) => members.includes(other));
   }
 
