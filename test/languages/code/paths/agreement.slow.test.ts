@@ -77,6 +77,7 @@ const PINNED_SEEDS: { [Name in BrokenRuleName]?: number } = {
   ignoreTermInAnswers: 35,
   installOldSnapshot: 38,
   keepConflictingLog: 35,
+  keepVoteInNewTerm: 18,
   longerLogWins: 38,
   refuseCoveredPrefix: 34,
   replayCoveredEntries: 63,

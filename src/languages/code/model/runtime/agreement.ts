@@ -22,7 +22,10 @@ import { toVariables } from './variables.ts';
 export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expected: ServerOutcome): string | null {
   const me = toHost(turn.raft.id);
   for (const [name, value] of toVariables(expected.state, turn.listing)) {
-    const agrees = hasType(value, 'log') ? hasSameLog(turn, value.log) : isSame(turn.get(name), value, me);
+    const normalize = (given: Value): Value => (name === 'answered' ? withoutRepeats(given) : given);
+    const agrees = hasType(value, 'log')
+      ? hasSameLog(turn, value.log)
+      : isSame(normalize(turn.get(name)), normalize(value), me);
     if (!agrees) return name;
   }
 
@@ -30,6 +33,11 @@ export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expe
   if (!hasSameMessages(turn, expected)) return 'messages';
   if (![ELECTION_TIMER, HEARTBEAT_TIMER].every((timer) => hasSameTimer(turn, expected, timer))) return 'timers';
   return hasSameWrite(turn, disk, expected) ? null : 'disk';
+}
+
+/** The listing adds a voter to `answered` twice if its vote follows its refusal, whereas the engine has it once. */
+function withoutRepeats(value: Value): Value {
+  return isList(value) ? [...new Set(value)] : value;
 }
 
 /** Lists of servers are compared in any order, and tables without the server's own element. */
