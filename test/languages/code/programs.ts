@@ -60,7 +60,9 @@ export function listSmallEdits(switches?: ListingSwitches) {
 
     for (const [pattern, replacement] of SLIPS) {
       const changed = code.replace(pattern, replacement);
-      if (changed !== code) edits.push({ id, name: `${id}: ${changed}`, text: editCode({ [id]: changed }, switches) });
+      const isBalanced = changed.split('(').length === changed.split(')').length;
+      if (changed !== code && isBalanced)
+        edits.push({ id, name: `${id}: ${changed}`, text: editCode({ [id]: changed }, switches) });
     }
   }
   return edits;
