@@ -27,6 +27,8 @@ export interface SceneSurvey {
   readonly entries: number;
   /** The moment for which the table reserves its columns. */
   readonly fullestWorld: World;
+  /** The last moment with the longest log, which may have more entries than the table reserves. */
+  readonly longestWorld: World;
   /** The moments of all stops and answers. */
   readonly worlds: readonly World[];
   readonly idleClients: readonly Address[];
@@ -70,9 +72,11 @@ function surveyScene(timeline: Timeline, stops: readonly RunStop[]): SceneSurvey
   const entries = Math.max(...lengths);
   const reserved = Math.max(...lengths.filter((length) => length <= MAX_RESERVED_ENTRIES));
   const fullestWorld = worlds[lengths.lastIndexOf(reserved)] ?? at(worlds, 0);
+  const longestWorld = at(worlds, lengths.lastIndexOf(entries));
 
   const subject = chooseSubject(stops, listRaftStates(lastWorld).length, lengths);
-  return { run, stops, positions, subject, entries, fullestWorld, worlds, idleClients: listIdleClients(lastWorld) };
+  const idleClients = listIdleClients(lastWorld);
+  return { run, stops, positions, subject, entries, fullestWorld, longestWorld, worlds, idleClients };
 }
 
 /** Returns the state with the scene or script that a what-if has left. Any other state is returned as it is. */

@@ -69,6 +69,11 @@ async function observe(): Promise<Moment> {
     ...document.querySelectorAll('[data-one-frame] :is(.region, .log-answer, .file-systems, .heading-nextIndex)'),
   ];
   const shown = parts.length > 0 ? parts.map(({ classList }) => classList.value) : [view, table];
+  const dividers = [...document.querySelectorAll('.row-rules [stroke-dasharray]')];
+  const listRowsAbove = (divider: Element): string[] =>
+    Object.entries(places)
+      .filter(([name, [, top = 0]]) => name.startsWith('row-label') && top < divider.getBoundingClientRect().y)
+      .map(([name]) => name);
   const isAsking = document.documentElement.hasAttribute('data-asking');
   const hasQuestion = isAsking || document.querySelector('.answers, .asked-question, [data-answers]') !== null;
   return {
@@ -77,7 +82,7 @@ async function observe(): Promise<Moment> {
       shown,
       document.querySelector('.region-figure') !== null,
       servers.map(({ dataset }) => dataset['server']),
-      [...document.querySelectorAll('.row-rules [stroke-dasharray]')].map((line) => line.getAttribute('d')),
+      dividers.map((divider) => [divider.getAttribute('d'), listRowsAbove(divider)]),
     ].join(),
     hasQuestion,
     places,
@@ -196,7 +201,7 @@ function findControlAt({ x, y }: Point): 'continue' | 'other' | 'none' {
 
 const QUIZ_SCENES = LIBRARY.filter(({ questions }) => questions.length > 0).map(({ id }) => id);
 const ONE_FRAME_STAGES = [
-  { size: 'tallLaptop', sample: ['leader-leaves', 'log-consistency'] },
+  { size: 'tallLaptop', sample: ['leader-leaves', 'log-consistency', 'lagging-commit'] },
   { size: 'desktop', sample: ['asked-twice'] },
 ] as const;
 
