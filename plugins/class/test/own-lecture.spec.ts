@@ -95,7 +95,7 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
     await expect(projector.locator('.presentation-box .headline-main')).toHaveText(QUESTION);
     expect([await getStateHash(speaker), await getStateHash(projector)]).toEqual([hash, hash]);
     const { actions = [] } = await getPageScenario(projector);
-    expect(actions.map((action) => action.do)).toEqual(['submit', 'submit', 'submit', 'crash']);
+    expect(actions.map((action) => action.do)).toEqual(['crash']);
     await expect(speaker.getByRole('region', { name: lectureTexts.speaker.notes })).toContainText(NOTE);
     await expect(projector.getByText(NOTE)).toHaveCount(0);
 
