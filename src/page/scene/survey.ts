@@ -27,7 +27,7 @@ export interface SceneSurvey {
   readonly entries: number;
   /** The moment for which the table reserves its columns. */
   readonly fullestWorld: World;
-  /** The last moment with the longest log, which may have more entries than the table reserves. */
+  /** The last of `worlds` in which a log has `entries` entries. Unlike `fullestWorld`, its length is not capped. */
   readonly longestWorld: World;
   /** The moments of all stops and answers. */
   readonly worlds: readonly World[];

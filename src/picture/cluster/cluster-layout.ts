@@ -129,7 +129,7 @@ export function getPathBetweenHosts(
   };
   const [client, target] = isClient(from) ? [a, b] : [b, a];
   const inwards = interpolatePoint(ring.center, client, CLIENT_PATH_BEND);
-  // The path is trimmed at the server. With a control point inside the trimmed part, its tip would point backwards.
+  // The path ends short of the server. A control point closer to the server than that would reverse the arrowhead.
   const moveClearOfTarget = (point: Point): Point => {
     const stretch = (2 * OUTER_RADIUS * ring.scale) / (distance(point, target) || 1);
     return stretch > 1 ? interpolatePoint(target, point, stretch) : point;

@@ -35,7 +35,7 @@ export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expe
   return hasSameWrite(turn, disk, expected) ? null : 'disk';
 }
 
-/** The listing adds a voter to `answered` twice if its vote follows its refusal, whereas the engine has it once. */
+/** If a voter refuses and later grants its vote, the listing's `answered` contains it twice and the engine's once. */
 function withoutRepeats(value: Value): Value {
   return isList(value) ? [...new Set(value)] : value;
 }
