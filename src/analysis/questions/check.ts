@@ -10,6 +10,7 @@ export type SceneProblem =
   /** An action had no effect, with its step and the reason. */
   | { readonly kind: 'ignoredAction'; readonly step: number; readonly action: string; readonly reason: string }
   | { readonly kind: 'unreached'; readonly stopIndex: number }
+  | { readonly kind: 'momentLost'; readonly stopIndex: number }
   | ({ readonly kind: 'unreachedFrame' } & UnreachedFrame)
   | { readonly kind: 'undecided'; readonly stopIndex: number; readonly holding: number }
   | { readonly kind: 'unreadable'; readonly stopIndex: number; readonly member: string }
@@ -45,6 +46,7 @@ export function validateScene(timeline: Timeline, scenario: Scenario): SceneProb
   stops.forEach((json, stopIndex) => {
     const { asked, decided } = positions[stopIndex] ?? {};
     if (json.text.en.trim() === '' && json.question === undefined) found.push({ kind: 'silent', stopIndex });
+    if (json.momentLost === true) found.push({ kind: 'momentLost', stopIndex });
     if (asked === undefined || decided === undefined) found.push({ kind: 'unreached', stopIndex });
     else if (!unreadable.some((problem) => problem.stopIndex === stopIndex)) {
       const question = parseQuestionOfStop(json, servers);

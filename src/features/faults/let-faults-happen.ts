@@ -3,7 +3,7 @@ import { withNewBranch } from '#page/store/branches/branching.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
-import { appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
+import { appStore, currentBranch, currentTimeline, keepEditedScene } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { findAdjacentRowStep } from '#story/navigation.ts';
@@ -29,7 +29,7 @@ export function letFaultsHappen(): void {
       ...(outcome !== null && { faultOutcome: outcome }),
     };
 
-    before.reviseRun((_, now) => withNewBranch(now, whatIf, []), false);
+    before.reviseRun((_, now) => keepEditedScene(withNewBranch(now, whatIf, [])), false);
     endFirstVisit();
     before.play();
     reportLeftOutActions(before);

@@ -19,7 +19,7 @@ import { inheritsOpenRun, openTool } from '#page/scene/tools.ts';
 import { findForkStep } from '#page/scene/what-if-changes.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
-import { findOriginalSceneBranch, getCurrentRun, isStandaloneRun } from '#page/store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentRun, isSceneDraft, isStandaloneRun } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
@@ -64,6 +64,9 @@ const lastSceneEdit = pageState<{ id: number | null }>(() => ({ id: null }));
 
 export function openSceneEditor(tool: 'sceneEditor' | 'stopEditor' = 'sceneEditor'): void {
   openTool(tool);
+  // From here on, the user's actions change the scene and are no what-ifs.
+  const state = appStore.getState();
+  if (getCurrentRun(state).kind === 'scene' && !isSceneDraft(state)) changeOrigin(toEditedOrigin(state));
   updateSceneEditor({ problems: [] });
 }
 
@@ -131,7 +134,6 @@ function editSavedScript(savedText: string, unsaved: string | null, onRestored: 
   });
 }
 
-/** From here on, the user's actions change the scene and are no what-ifs. */
 function editTimedScene(unsaved: Scenario | null, onRestored: () => void): void {
   const origin = toEditedOrigin(appStore.getState());
   if (unsaved !== null) appStore.getState().openScenario(unsaved, origin);
@@ -159,7 +161,8 @@ export function startOwnRun(): void {
 /** A what-if has no stops. Writing some makes a new scene, which does not replace the one that it branched from. */
 function toEditedOrigin(state: AppState): ScenarioOrigin {
   const { source } = state;
-  if (source.kind === 'custom') return { ...source, isDraft: true };
+  if (source.kind === 'custom')
+    return { ...(findOriginalSceneBranch(state) === null ? source : omit(source, 'editOf')), isDraft: true };
   if (source.kind === 'link') return { kind: 'custom', isDraft: true, isReply: true };
   const editOf = getCurrentRun(state).kind === 'whatIf' ? null : getSourceSceneRef(source);
   return editOf === null ? { kind: 'custom', isDraft: true } : { kind: 'custom', isDraft: true, editOf };
@@ -218,12 +221,27 @@ export function moveStopToCursor(stop: StopJson, index: number): void {
   const state = appStore.getState();
   const { at = Infinity, afterStep = Infinity } = stop.reveal ?? {};
   const isPastReveal = at <= usToMs(state.cursor.atUs) || afterStep <= state.cursor.step;
-  const placed: StopJson = { ...omit(stop, 'at', 'afterStep', 'when'), ...getCursorPosition() };
+  const placed: StopJson = { ...omit(stop, 'at', 'afterStep', 'when', 'momentLost'), ...getCursorPosition() };
   const moved = isPastReveal ? omit(placed, 'reveal') : placed;
 
   const sorted = sortStops(currentTimeline(state), getStops(state.scenario).with(index, moved));
   lastSceneEdit().id = null;
   if (changeScene({ stops: sorted })) updateSceneEditor({ openStop: sorted.indexOf(moved) });
+}
+
+export function deleteStop(index: number): void {
+  const before = appStore.getState();
+  updateSceneEditor({ openStop: null });
+  if (!changeScene({ stops: getStops(before.scenario).toSpliced(index, 1) })) return;
+
+  const { editId, language, setNotice, undo } = appStore.getState();
+  const { author } = getLectureTexts(language);
+  setNotice({
+    kind: 'info',
+    text: author.removed(toRunStopIndex(before, index) + 1),
+    action: { label: author.undo, run: undo },
+    holds: () => appStore.getState().editId === editId,
+  });
 }
 
 /** Sorts the stops that the run has reached in run order, followed by the rest. */
@@ -233,9 +251,18 @@ function sortStops(timeline: Timeline, stops: readonly StopJson[]): readonly Sto
   return [...reached, ...later].map((stopIndex) => stops[stopIndex]).filter((stop) => stop !== undefined);
 }
 
-/** Adding, moving or removing a stop begins an undo step, which the typing in its fields continues. */
+/** Whether `after` still has every member and item of `before`, at any depth. */
+function keepsEveryField(before: unknown, after: unknown): boolean {
+  if (after === undefined) return false;
+  if (typeof before !== 'object' || before === null) return true;
+  return Object.entries(before).every(([key, value]) => keepsEveryField(value, Reflect.get(Object(after), key)));
+}
+
+/** Adding or moving a stop, or deleting any part of one, begins an undo step, which the typing in its fields continues. */
 function applySceneEdit(state: AppState, scenario: Scenario): void {
-  const amends = state.editId === lastSceneEdit().id && getStops(scenario).length === getStops(state.scenario).length;
+  const [before, after] = [getStops(state.scenario), getStops(scenario)];
+  const amends =
+    state.editId === lastSceneEdit().id && after.length === before.length && keepsEveryField(before, after);
   // The guesses may belong to stops that have changed.
   const edit = { scenario, source: toEditedOrigin(state), guesses: {}, firstGuesses: {}, dismissedStop: null };
   appStore.getState().reviseRun((_, now) => ({ ...now, ...edit }), amends);

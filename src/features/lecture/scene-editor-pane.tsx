@@ -14,7 +14,15 @@ import { appStore } from '#page/store/store.ts';
 import { getScenarioTitle, useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { getStops, type Scenario, type StopJson } from '#scenario/types.ts';
-import { addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist, toRunStopIndex } from './editing.ts';
+import {
+  addStopAtCursor,
+  changeScene,
+  checkScene,
+  deleteStop,
+  findSaveTarget,
+  saveToPlaylist,
+  toRunStopIndex,
+} from './editing.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { StopEditor, usePositionFormatter } from './stop-editor.tsx';
 import { getLectureTexts } from './texts/index.ts';
@@ -66,10 +74,6 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
     updateSceneEditor({ openStop: openStop === index ? null : index, focusRequests: 0 });
     if (openStop !== index) seekToStop(toRunStopIndex(appStore.getState(), index));
   };
-  const remove = (index: number): void => {
-    updateSceneEditor({ openStop: null });
-    changeScene({ stops: stops.toSpliced(index, 1) });
-  };
 
   return (
     <ol className="author-stops" aria-label={author.stops}>
@@ -80,12 +84,13 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
           <div className="author-head">
             <Button aria-expanded={openStop === index} onClick={() => toggle(index)}>
               <b>{author.stop(runStops.indexOf(stop) + 1)}</b>{' '}
+              {stop.momentLost === true && <mark>{author.momentLost}</mark>}{' '}
               <span>
                 {openStop === index ? formatPosition(stop) : localize(stop.question ?? '') || localize(stop.text)}
               </span>
             </Button>
             {openStop === index && (
-              <Button variant="quiet" onClick={() => remove(index)}>
+              <Button variant="quiet" onClick={() => deleteStop(index)}>
                 {author.remove}
               </Button>
             )}

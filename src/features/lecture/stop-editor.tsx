@@ -54,6 +54,14 @@ export function StopEditor({ stop, index, onChange }: Props & { readonly index: 
 
   return (
     <div className="author-fields">
+      {stop.momentLost === true && (
+        <p className="author-row">
+          <span>{author.aboutMomentLost}</span>
+          <Button variant="quiet" onClick={() => onChange(omit(stop, 'momentLost'))}>
+            {author.keepHere}
+          </Button>
+        </p>
+      )}
       <Button
         variant="quiet"
         disabled={isAtAnyStop}

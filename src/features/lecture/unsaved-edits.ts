@@ -1,6 +1,6 @@
 import { getPlaylistPosition, getSourceSceneRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
-import { isSceneDraft } from '#page/store/current-run.ts';
+import { findOriginalSceneBranch, isSceneDraft } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { persistedValue } from '#page/store/persisted.ts';
 import { savedScenes, savePiece } from '#page/store/saved-work.ts';
@@ -67,7 +67,9 @@ function recordEdit(state: AppState, before: AppState): void {
 
   const savedText = getSavedScriptText(scene);
   if (savedText !== null && isRetyped) setUnsavedEdit(scene, scriptDraft.trimEnd() === savedText ? null : scriptDraft);
-  if (savedText === null && source.kind === 'custom' && source.isDraft === true)
+  // A what-if that is tried while the draft is presented has no stops, and is no edit.
+  const isWhatIf = findOriginalSceneBranch(state) !== null;
+  if (savedText === null && source.kind === 'custom' && source.isDraft === true && !isWhatIf)
     setUnsavedEdit(scene, JSON.stringify(toScenarioWithActions(scenario, currentTimeline(state))));
 }
 

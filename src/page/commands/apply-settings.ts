@@ -46,10 +46,16 @@ export function applySettings(
 
 /** A starting state that does not fit another number of servers has many problems, of which one is enough. */
 function describeProblems(problems: readonly ScenarioProblem[], before: Scenario, after: Scenario): string[] {
+  const { startDoesNotFit, stopDoesNotFit } = getTexts(appStore.getState().language).branches.variant;
+  const misfitStops = problems.flatMap(({ path, message }) => {
+    const stopIndex = /^beats\[(\d+)\]/.exec(path)?.[1];
+    return stopIndex === undefined ? [] : stopDoesNotFit(Number(stopIndex) + 1, message);
+  });
+  if (misfitStops.length > 0) return [...new Set(misfitStops)];
+
   const misfit = problems.find(({ path }) => /^(servers|configuration)/.test(path));
   if (misfit === undefined || serverCount(after) === serverCount(before)) return problems.map(formatScenarioProblem);
 
-  const { startDoesNotFit } = getTexts(appStore.getState().language).branches.variant;
   return [startDoesNotFit(serverCount(after)), formatScenarioProblem(misfit)];
 }
 

@@ -23,7 +23,6 @@ import { getRunAhead } from '#timeline/playback/look-ahead.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { withScriptRuntime } from '../script/open.ts';
 import { editActions } from '../store/branches/action-edit.ts';
-import { listStopsKept } from '../store/branches/branching.ts';
 import { findCodeRefusal } from '../store/code-refusals.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
 import { findMovableLine } from '../store/script/script.ts';
@@ -125,7 +124,7 @@ function openFlippedBranch(step: number, check: StepDecision, isLasting: boolean
   const { rule, outcome } = check.decision;
   const answer = outcome ? texts.common.no : texts.common.yes;
   const title = texts.workbench.flipped(name(check.server), texts.ruleTitle(rule), answer);
-  store.openBranch(flipped, step - 1, title, listStopsKept(store, step - 1));
+  store.openBranch(flipped, step - 1, title, []);
   // The order itself takes a step.
   store.seekStep(step + 1);
 }

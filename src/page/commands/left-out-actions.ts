@@ -1,20 +1,21 @@
 import { getTexts } from '#texts/index.ts';
 import { canReplayAfter } from '#timeline/editing/edit.ts';
 import { editActions } from '../store/branches/action-edit.ts';
-import { getCurrentRun } from '../store/current-run.ts';
+import { getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
 import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
 /**
  * Call this after acting in the past. Says that the new what-if lacks the later actions of the run `before`, and offers to
- * keep them. The rest of a scene or a script is not the user's, and has a way back of its own.
+ * keep them. The rest of a finished scene or a script is not the user's, and has a way back of its own.
  */
 export function reportLeftOutActions(before: AppState): void {
   const state = appStore.getState();
   const earlier = currentTimeline(before);
   const { name, parent, forkStep, timeline } = currentBranch(state);
   const isOwnRun = ['free', 'whatIf'].includes(getCurrentRun(before).kind) && !before.firstVisit;
-  if (!isOwnRun || parent !== before.branchId) return;
+  const isEditedScene = isSceneDraft(before) && getRunRules(before).action === 'join';
+  if (!(isOwnRun || isEditedScene) || parent !== before.branchId) return;
 
   const kept = new Set(timeline.spec.actions.map(({ action }) => action));
   const leftOut = earlier.spec.actions.filter(({ action, off }) => off !== true && !kept.has(action));

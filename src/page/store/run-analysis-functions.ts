@@ -6,5 +6,6 @@ import type { Timeline } from '#timeline/timeline.ts';
 
 export { evaluateStop } from '#analysis/questions/answer.ts';
 export { scenarioToSpec } from '#scenario/spec.ts';
+export { withEditedScene } from './scene/edited-scene.ts';
 
 export const getPacer = weakMemoize((timeline: Timeline) => new Pacer(timeline));

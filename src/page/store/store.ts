@@ -17,7 +17,6 @@ import { type SceneStop, toCursor } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import {
   applyActionsAtCursor,
-  listStopsKept,
   withCurrentBranch,
   withNewBranch,
   withoutBranch,
@@ -500,6 +499,11 @@ function redo(): void {
   });
 }
 
+/** Gives an edited run the texts and stops of the scene that the user is writing, if any. */
+export function keepEditedScene(next: UndoSnapshot): UndoSnapshot {
+  return runAnalysis.peek()?.withEditedScene(appStore.getState(), next) ?? next;
+}
+
 /** Shows another run at the cursor's time, and simulates it as far as the current one. */
 function showEditedRun(
   timeline: Timeline,
@@ -512,7 +516,7 @@ function showEditedRun(
   timeline.extendTo({ atUs: endUs, maxSteps: MAX_SYNC_SEEK_STEPS });
 
   const cursor = clampCursorToRun(timeline, { step: timeline.index.stepAt(atUs), atUs });
-  apply(toSnapshot(now, cursor), PAUSE_AND_DESELECT);
+  apply(keepEditedScene(toSnapshot(now, cursor)), PAUSE_AND_DESELECT);
   if (timeline.nextAtUs <= atUs && !timeline.isFull) appStore.playhead.playTo({ step: Infinity, atUs }, 0, atUs);
 }
 
@@ -541,10 +545,9 @@ function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<Ap
     repeat,
     isInsertion: repeat === undefined && now.cursor === state.insertionPoint,
     mayJoin: (action === 'join' && !isRunUnderDiscussion(state)) || action === 'move',
-    stops: listStopsKept(state, now.cursor.step),
   };
   const cursor = isSceneDraft(state) ? moveBehindTimedStop(state, now.cursor) : now.cursor;
-  commit(applyActionsAtCursor({ ...now, cursor }, actions, shellTexts().branchName, options));
+  commit(keepEditedScene(applyActionsAtCursor({ ...now, cursor }, actions, shellTexts().branchName, options)));
 }
 
 /** A stop at a time shows the crashes and cuts of that time. What the author does after recording it must come later. */

@@ -228,6 +228,7 @@ const stopSchema = objectSchema({
   answerFocus: optionalSchema(objectSchema(emphasisFields)),
   /** Speaker notes, shown only in the presenter's window. */
   notes: optionalSchema(translated),
+  momentLost: optionalSchema(booleanSchema, false),
 });
 
 export const LIMITS = {

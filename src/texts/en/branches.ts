@@ -36,6 +36,8 @@ export const branches = {
     settingsLeftOut: (hosts: readonly string[]) => `The settings for ${hosts.join(', ')} were left out.`,
     startDoesNotFit: (servers: number) =>
       `This run’s starting state does not work with a cluster of ${servers}. Start a new cluster instead.`,
+    stopDoesNotFit: (stop: number, reason: string) =>
+      `Stop ${stop} does not fit these settings: ${reason}. Change or delete that stop first.`,
     lacks: {
       event: (action: string) => `“${action}” has not happened: it is still waiting for its event.`,
       hosts: (action: string) => `“${action}” was skipped: it does not apply to these servers and clients.`,

@@ -20,6 +20,7 @@ export const playlists = {
 export const sceneProblems = {
   ignoredAction: 'Event {step}: “{action}” does nothing there: {reason}. Move it to a different time or remove it.',
   unreached: 'The run never reaches stop {stop}, or never reaches the point where its answer is revealed.',
+  momentLost: 'Stop {stop} has lost its moment, because the run has changed. Open the stop, and move it or keep it.',
   unreachedFrame:
     'Stop {stop}: the run has not reached frame {frame} of its figure by then. Choose an earlier moment in the scene’s file.',
   noChoiceHolds: 'Stop {stop}: none of the choices turns out to be correct.',

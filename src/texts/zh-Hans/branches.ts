@@ -37,6 +37,7 @@ export const branches: Texts['branches'] = {
     customRules: '自定义规则（取消勾选即使用 Raft 自己的规则）',
     settingsLeftOut: (hosts) => `${hosts.join('、')} 的设置已被去掉。`,
     startDoesNotFit: (servers) => `这次运行的初始状态不适用于 ${servers} 台服务器的集群。请改为新建集群。`,
+    stopDoesNotFit: (stop, reason) => `第 ${stop} 站不适用于这些设置：${reason}。请先修改或删除这一站。`,
     lacks: {
       event: (action) => `“${action}”没有发生：它仍在等待其事件。`,
       hosts: (action) => `“${action}”已被去掉：它不适用于这些服务器和客户端。`,

@@ -20,6 +20,7 @@ export const playlists: Texts['playlists'] = {
 export const sceneProblems = {
   ignoredAction: '事件 {step}：“{action}”在那里不起作用：{reason}。请换个时间做，或去掉它。',
   unreached: '运行到不了第 {stop} 站，或到不了其问题的揭晓之处。',
+  momentLost: '运行已经改变，第 {stop} 站原来的时刻不存在了。请打开这一站，移动它或保留它。',
   unreachedFrame: '第 {stop} 站：运行到这里时还没有到达图中的第 {frame} 幅画面。请在场景文件中选一个更早的时刻。',
   noChoiceHolds: '第 {stop} 站：揭晓时没有选项正确。',
   undecided: '第 {stop} 站：揭晓时有 {holding} 个选项同时正确。',

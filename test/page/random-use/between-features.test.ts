@@ -182,7 +182,7 @@ it('lets → pass a question whose answer comes before it, because the author ha
   await play({ kind: 'drag', pick: 0 }, { kind: 'present' });
 
   await finishPresentation(tab);
-  expect(app().playing).toBe(true);
+  expect(app().cursor.atUs).toBeGreaterThanOrEqual((app().scenario.beats?.at(-1)?.at ?? Infinity) * 1000);
 });
 
 it('keeps the warning at a later line after a reload, in a scene that was made from a script', async () => {

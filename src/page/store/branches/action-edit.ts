@@ -7,7 +7,6 @@ import { type ActionReplacements, replaceActionsInRun } from '#timeline/editing/
 import { findLapsedActions, toLeftOutLapse } from '#timeline/editing/lapsed-actions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { appStore, currentBranch, currentTimeline } from '../store.ts';
-import { listStopsKept } from './branching.ts';
 
 /** The notice names this many lapsed actions. The pins mark all of them. */
 const MAX_NAMED_LAPSES = 3;
@@ -29,7 +28,7 @@ export class ActionEdit {
   apply(replacements: ActionReplacements, name: string, added: readonly ClusterPlacedAction[] = []): void {
     const state = appStore.getState();
     const { timeline, sharedStep } = replaceActionsInRun(this.original, replacements, added);
-    if (this.shown === this.original) state.openBranch(timeline, sharedStep, name, listStopsKept(state, sharedStep));
+    if (this.shown === this.original) state.openBranch(timeline, sharedStep, name, []);
     else state.reviseBranch(timeline, sharedStep, name);
     this.shown = timeline;
   }

@@ -5,9 +5,9 @@ import { canReplayAfter, insertActions } from '#timeline/editing/edit.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
 import { findScriptEnd, listScriptReleases } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { getCurrentRun, getRunRules, getSnapshotBranch } from '../current-run.ts';
-import { findStopList, withStopsOrNone } from '../scene/stop-list.ts';
-import type { AppState, Branch, RunCursor, UndoSnapshot } from '../types.ts';
+import { getCurrentRun, getSnapshotBranch } from '../current-run.ts';
+import { withStopsOrNone } from '../scene/stop-list.ts';
+import type { Branch, RunCursor, UndoSnapshot } from '../types.ts';
 
 /** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
 export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnapshot | null {
@@ -57,19 +57,17 @@ interface ActionOptions {
   readonly isInsertion?: boolean;
   /** Whether the actions may continue the current branch. */
   readonly mayJoin?: boolean;
-  /** The stops of a new branch. */
-  readonly stops?: readonly StopJson[] | undefined;
 }
 
 /**
  * Inserts actions right after the cursor's step or, if the cursor is between two steps, at its time. If later steps
- * were already simulated or scripted, they stay on the current branch and the actions start a new one.
+ * were already simulated or scripted, they stay on the current branch and the actions start a new one, without stops.
  */
 export function applyActionsAtCursor(
   snapshot: UndoSnapshot,
   actions: readonly ClusterAction[],
   getBranchName: (count: number) => string,
-  { repeat, isInsertion = false, mayJoin = false, stops }: ActionOptions = {},
+  { repeat, isInsertion = false, mayJoin = false }: ActionOptions = {},
 ): UndoSnapshot {
   const branch = getSnapshotBranch(snapshot);
   const { timeline } = branch;
@@ -98,7 +96,7 @@ export function applyActionsAtCursor(
   }
 
   const name = getBranchName(snapshot.branches.length + 1);
-  return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, stops);
+  return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, []);
 }
 
 /**
@@ -108,12 +106,6 @@ export function applyActionsAtCursor(
 function getActionTime(timeline: Timeline, { step, atUs }: RunCursor): number {
   const stepUs = timeline.index.atUs(step);
   return atUs > stepUs && timeline.branch(step, []).nextAtUs < atUs ? stepUs : atUs;
-}
-
-/** Returns the stops that still hold in a run that changes after a step. Later step numbers mean other events there. */
-export function listStopsKept(state: AppState, step: number): readonly StopJson[] | undefined {
-  if (getRunRules(state).action === 'whatIf') return [];
-  return findStopList(state.scenario)?.filter(({ afterStep = 0 }) => afterStep <= step);
 }
 
 /** Returns the version of a script that came before the current one or, for the first, the latest. */

@@ -4,6 +4,7 @@ import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { findOriginalSceneBranch } from '../current-run.ts';
+import { listMisfitStops } from '../scene/edited-scene.ts';
 import { appStore, currentBranch, currentTimeline } from '../store.ts';
 import type { ScenarioOrigin } from '../types.ts';
 import { describeLapses } from './action-edit.ts';
@@ -20,6 +21,8 @@ export function openVariant(change: ScenarioChange, name: string): readonly Scen
   const original = currentBranch(appStore.getState());
   const variant = createVariant(scenario, original.timeline, change);
   if (!variant.ok) return variant.error;
+  const misfits = listMisfitStops(appStore.getState(), variant.value.scenario);
+  if (misfits.length > 0) return misfits;
 
   openVariantBranch(variant.value, name);
   if (playing && appStore.getState().progress === null) play();

@@ -14,6 +14,7 @@ import {
   currentBranch,
   currentTimeline,
   isPresentationMode,
+  keepEditedScene,
   MAX_SYNC_SEEK_STEPS,
 } from '#page/store/store.ts';
 import type { AppState, Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
@@ -169,8 +170,8 @@ function showRun(
   const amends = isTyped && editId === latest().typedEditId;
 
   endFirstVisit();
-  if (isCatchingUp) state.amendRun(revise);
-  else state.reviseRun((_, now) => revise(now), amends);
+  if (isCatchingUp) state.amendRun((now) => keepEditedScene(revise(now)));
+  else state.reviseRun((_, now) => keepEditedScene(revise(now)), amends);
 
   const timeline = currentTimeline(appStore.getState());
   const before = amends ? runsBeforeEdit.get(currentTimeline(state)) : currentTimeline(state);

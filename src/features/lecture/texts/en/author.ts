@@ -10,6 +10,12 @@ export const author = {
   moveHere: 'Move this stop to the current moment',
   moveHelp: 'First go to a moment that has no stop.',
   remove: 'Delete this stop',
+  removed: (stop: number) => `Stop ${stop} is deleted.`,
+  undo: 'Undo',
+  momentLost: 'Moment lost',
+  aboutMomentLost:
+    'The run has changed, and the event of this stop or its answer does not happen. The stop has kept its time.',
+  keepHere: 'Keep it at this time',
   text: 'Narration',
   question: 'Question',
   addQuestion: 'Add a question to this stop',

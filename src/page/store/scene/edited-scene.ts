@@ -1,0 +1,34 @@
+import type { ScenarioProblem } from '#scenario/problem.ts';
+import { getStops, type Scenario, withStops } from '#scenario/types.ts';
+import { validateScenario } from '#scenario/validate.ts';
+import { carryStops, sortTimedStops } from '#timeline/editing/carry-stops.ts';
+import { getSnapshotBranch, isSceneDraft, isShownToOthers } from '../current-run.ts';
+import type { AppState, UndoSnapshot } from '../types.ts';
+
+/** A what-if leaves a scene's texts behind, because they tell of the old run. A scene that is being edited keeps them. */
+
+function isSceneEdited(state: AppState): boolean {
+  return isSceneDraft(state) && !isShownToOthers(state);
+}
+
+/** Every edit of the run, its settings or its code passes through here. `next` is what the edit makes of `state`. */
+export function withEditedScene(state: AppState, next: UndoSnapshot): UndoSnapshot {
+  if (!isSceneEdited(state)) return next;
+
+  const { title, about } = state.scenario;
+  const own = getStops(state.scenario);
+  const carried = carryStops(own, getSnapshotBranch(state).timeline, getSnapshotBranch(next).timeline);
+  // A new branch may bring stops, as a run from the search does.
+  const isNewBranch = state.branches.every(({ id }) => id !== next.branchId);
+  const added = isNewBranch ? getStops(next.scenario).filter((stop) => !own.includes(stop)) : [];
+
+  const scenario = { ...next.scenario, ...(title !== undefined && { title }), ...(about !== undefined && { about }) };
+  return { ...next, scenario: withStops(scenario, sortTimedStops([...carried, ...added])) };
+}
+
+/** Lists what keeps the edited scene's stops from fitting other settings, such as a server that these lack. */
+export function listMisfitStops(state: AppState, changed: Scenario): readonly ScenarioProblem[] {
+  if (!isSceneEdited(state)) return [];
+  const checked = validateScenario(withStops(changed, getStops(state.scenario)));
+  return checked.ok ? [] : checked.error;
+}

@@ -1,0 +1,148 @@
+import { act, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, expect, it } from 'vitest';
+import { at } from '#base/assert.ts';
+import { letFaultsHappen } from '#features/faults/let-faults-happen.ts';
+import {
+  addStopAtCursor,
+  changeScene,
+  checkScene,
+  deleteStop,
+  editPlaylistScene,
+  openSceneEditor,
+  saveToPlaylist,
+} from '#features/lecture/editing.ts';
+import SceneEditorPane from '#features/lecture/scene-editor-pane.tsx';
+import { author } from '#features/lecture/texts/en/author.ts';
+import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { applySettings } from '#page/commands/apply-settings.ts';
+import { openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { seekToStop, togglePresentationMode } from '#page/scene/presenting.ts';
+import { editActions } from '#page/store/branches/action-edit.ts';
+import { appStore } from '#page/store/store.ts';
+import { parseScenario } from '#scenario/parse.ts';
+import { getStops, type StopJson } from '#scenario/types.ts';
+import { en } from '#texts/en/index.ts';
+import { fillTemplate } from '#texts/template.ts';
+import { app, applyActions, factTypesAtCursor, openDefaultRun, seekToMs, timeline } from '../../page/page.tsx';
+
+const QUESTION = { question: { en: 'Who leads?' }, choices: [{ en: 'S1' }, { en: 'Nobody' }], answer: 1 };
+
+const stops = () => getStops(app().scenario);
+const listTexts = (list = stops()) => list.map(({ text }) => text.en);
+const getSaved = () => at(persistedUserPlaylist.get(), 0);
+const setThreeServers = () => applySettings((scenario) => ({ ...scenario, servers: 3 }), 'three');
+
+function addStop(fields: StopJson): void {
+  addStopAtCursor(false);
+  changeScene({ stops: stops().with(-1, { ...at(stops(), stops().length - 1), ...fields }) });
+}
+
+/** The first stop is at a time, and the second after the step in which S1 crashes. */
+beforeEach(async () => {
+  openDefaultRun({}, 400);
+  addStop({ text: { en: 'first' } });
+  seekToMs(600);
+  applyActions({ do: 'crash', server: 1 });
+  addStop({ text: { en: 'second' }, ...QUESTION });
+  changeScene({ title: 'Mine' });
+  saveToPlaylist();
+  await editPlaylistScene(persistedUserPlaylist.get(), 0);
+  seekToStop(0);
+});
+
+it.each<[string, () => void]>([
+  ['an action', () => applyActions({ do: 'crash', server: 2 })],
+  ['deleting a pin', () => editActions(new Map([[at(timeline().spec.actions, 0), []]]), 'without')],
+  ['other settings', setThreeServers],
+  ['a broken rule', () => applySettings((scenario) => ({ ...scenario, broken: ['voteTwice'] }), 'broken')],
+  ['random faults', letFaultsHappen],
+])('keeps the title, the stops and the question through %s, also in the saved scene', (_, edit) => {
+  edit();
+  while (app().progress !== null) appStore.playhead.frame(50);
+  expect(app().branches).toHaveLength(2);
+  saveToPlaylist();
+
+  const scenario = getSaved().own?.scenario;
+  expect(persistedUserPlaylist.get()).toHaveLength(1);
+  expect(scenario).toMatchObject({ title: 'Mine', beats: [{ text: { en: 'first' } }, QUESTION] });
+  expect(parseScenario(scenario).ok).toBe(true);
+});
+
+it('marks a stop whose event is gone, and names it in the check until the author keeps it', async () => {
+  applyActions({ do: 'crash', server: 2 });
+  expect(stops()).toMatchObject([{ at: 400 }, { at: 600.001, momentLost: true }]);
+  checkScene();
+  expect(app().sceneEditor?.problems).toEqual([fillTemplate(en.sceneProblems.momentLost, { stop: 2 })]);
+
+  render(<SceneEditorPane />);
+  await userEvent.click(screen.getByText(author.momentLost));
+  await userEvent.click(screen.getByRole('button', { name: author.keepHere }));
+  expect(screen.queryByText(author.momentLost)).toBeNull();
+  act(() => void checkScene());
+  expect(app().sceneEditor?.problems).toEqual([]);
+});
+
+it('offers to keep the later actions, and the stop then follows its event', async () => {
+  performActions({ do: 'crash', server: 2 });
+  await expect.poll(() => app().notice?.text).toBe(en.dialogs.leftOutActions.notice(1));
+  app().notice?.action?.run();
+
+  seekToStop(1);
+  expect(stops()[1]).not.toHaveProperty('momentLost');
+  expect(timeline().appliedActions.at(-1)).toMatchObject({ step: app().cursor.step, action: { server: 1 } });
+});
+
+it('marks a stop that waits for an event only if that event does not happen', () => {
+  const when = { type: 'RoleChanged', to: 'leader', nth: 2 } as const;
+  changeScene({ stops: [at(stops(), 0), { when, text: { en: 'elected' } }] });
+  applySettings((scenario) => ({ ...scenario, raft: { ...scenario.raft, preVote: true } }), 'pre-vote');
+  expect(stops()[1]).toEqual({ when, text: { en: 'elected' } });
+  app().undo();
+  applyActions({ do: 'crash', server: 1 }, { do: 'crash', server: 2 }, { do: 'crash', server: 3 });
+  expect(stops()[1]).toMatchObject({ momentLost: true });
+
+  app().undo();
+  seekToStop(1);
+  expect(factTypesAtCursor()).toContain(when.type);
+});
+
+it('has three servers after the settings, also if the editor was opened from the menu', async () => {
+  await openPlaylist(persistedUserPlaylist.get());
+  openSceneEditor();
+  setThreeServers();
+  saveToPlaylist();
+
+  const scenario = getSaved().own?.scenario;
+  expect([scenario?.servers, listTexts(scenario?.beats ?? [])]).toEqual([3, ['first', 'second']]);
+});
+
+it('refuses settings without a server that a stop names', () => {
+  changeScene({ stops: stops().with(0, { ...at(stops(), 0), focus: { light: 'S5' } }) });
+  setThreeServers();
+  expect(app().notice?.text).toMatch(/^Stop 1 does not fit these settings: there is no server S5/);
+  expect([app().branches.length, listTexts()]).toEqual([1, ['first', 'second']]);
+});
+
+it('does not take a what-if in a presentation for an edit', () => {
+  changeScene({ title: 'Changed' });
+  const edit = findUnsavedEdit(getSaved());
+  togglePresentationMode();
+  applyActions({ do: 'crash', server: 2 });
+  expect([stops(), findUnsavedEdit(getSaved())]).toEqual([[], edit]);
+});
+
+it('undoes the deletion of a question or a stop, but not the typing before it', () => {
+  const typed = stops().with(0, { ...at(stops(), 0), ...QUESTION });
+  const withoutQuestion = stops();
+  changeScene({ stops: typed });
+  changeScene({ stops: withoutQuestion });
+  app().undo();
+  expect(stops()).toEqual(typed);
+
+  deleteStop(0);
+  expect(app().notice?.text).toBe(author.removed(1));
+  app().notice?.action?.run();
+  expect([stops(), app().notice]).toEqual([typed, null]);
+});
