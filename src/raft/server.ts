@@ -115,15 +115,12 @@ export class MutableCandidate extends MutableServerBase {
   votesRefused: readonly ServerId[];
   /** The leader told it to start this election. Its vote requests say so. */
   byTransfer: boolean;
-  /** `overlapVoteWrite` was turned off while its own vote was being written, so votes can still arrive before it. */
-  askedEarly: boolean;
 
   constructor(from: Readonly<MutableServerBase>, fields: RoleFields<MutableCandidate>) {
     super(from);
     this.votesGranted = fields.votesGranted;
     this.votesRefused = fields.votesRefused;
     this.byTransfer = fields.byTransfer;
-    this.askedEarly = fields.askedEarly;
   }
 }
 

@@ -147,7 +147,6 @@ export function candidate(options: ServerOptions = {}): Candidate {
     votesGranted: votes,
     votesRefused: [],
     byTransfer: false,
-    askedEarly: false,
   });
 }
 

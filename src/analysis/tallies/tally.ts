@@ -132,7 +132,6 @@ export function decidePoll(view: ClusterView, server: Server, { of, granted }: P
     votesGranted: granted,
     votesRefused: [],
     byTransfer: false,
-    askedEarly: false,
   });
   return view.decide(candidate, 'electionRule', countVotes(configuration, granted));
 }

@@ -161,7 +161,6 @@ function withRole(raft: Server, role: Role, localUs: number): Server {
         votesGranted: [raft.id],
         votesRefused: [],
         byTransfer: false,
-        askedEarly: false,
       });
     case 'leader':
       return asLeader(follower, [raft.id], localUs);

@@ -307,7 +307,6 @@ export function encodeVolatileState(server: Server): LazyRecord {
         votesGranted: omitIfEmpty(server.votesGranted.map(formatAddress)),
         votesRefused,
         byTransfer: server.byTransfer || undefined,
-        askedEarly: server.askedEarly || undefined,
       };
     }
     case 'leader':

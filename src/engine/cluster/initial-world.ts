@@ -119,7 +119,7 @@ function withInitialRole(follower: Follower, initial: InitialServer): Server {
     case 'pre-candidate':
       return new MutablePreCandidate(follower, { preVotesGranted: votesGranted, preVotesRefused: [] });
     case 'candidate':
-      return new MutableCandidate(follower, { votesGranted, votesRefused: [], byTransfer: false, askedEarly: false });
+      return new MutableCandidate(follower, { votesGranted, votesRefused: [], byTransfer: false });
     case 'leader':
       return initialLeader(follower, initial);
   }

@@ -58,7 +58,6 @@ export function asCandidate(server: Server, edge: RoleTransition): MutableCandid
     votesGranted: [],
     votesRefused: [],
     byTransfer: edge === 'toldToStand',
-    askedEarly: false,
   });
   candidate.currentTerm = server.currentTerm + 1;
   candidate.votedFor = server.id;
@@ -113,16 +112,15 @@ export function becomeLeaderWithMajority(
   const configuration = turn.protocol.configurationOf(candidate);
   const decision = decideBy(turn, 'electionRule', countVotes(configuration, candidate.votesGranted));
   if (toNote !== undefined) note(turn, () => toNote(decision));
-  if (decision.outcome && mayLead(turn, candidate)) becomeLeader(turn, candidate, decision);
+  if (decision.outcome && mayLead(candidate)) becomeLeader(turn, candidate, decision);
 }
 
 /**
  * A server must not lead a term that is not on its own disk yet. After a crash it could be elected in that term again,
- * with a different log.
+ * with a different log. Votes can arrive that early with `overlapVoteWrite`, or in reply to requests from before a crash.
  */
-function mayLead({ config }: Turn, { id, votesGranted, askedEarly }: Candidate): boolean {
-  const mayHaveAskedEarly = config.overlapVoteWrite || askedEarly;
-  return !mayHaveAskedEarly || votesGranted.includes(id);
+function mayLead({ id, votesGranted }: Candidate): boolean {
+  return votesGranted.includes(id);
 }
 
 /** Counts the voters among `servers`. In a joint configuration, the old and new voters are counted separately. */

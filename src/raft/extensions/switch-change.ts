@@ -10,13 +10,5 @@ export function adjustForSwitchChange(server: Server, before: RaftConfig, config
     return leader;
   }
 
-  // Vote requests may already be in flight, so the candidate must still wait until its own vote is durable.
-  const endsOverlap = before.overlapVoteWrite && !config.overlapVoteWrite;
-  if (server.role === 'candidate' && endsOverlap && !server.votesGranted.includes(server.id)) {
-    const candidate = cloneServer(server);
-    candidate.askedEarly = true;
-    return candidate;
-  }
-
   return server;
 }

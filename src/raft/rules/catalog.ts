@@ -54,8 +54,9 @@ const BASIC_RULES = {
    */
   groupCommit: ['P137', '§10.2.2'],
   /**
-   * A candidate counts its own vote only when the vote is durable. With `overlapVoteWrite` it asks the other servers in
-   * the meantime, unless it is the target of a transfer in a cluster with leases.
+   * A candidate counts its own vote only when the vote is durable, and does not lead before then. With
+   * `overlapVoteWrite` it asks the other servers in the meantime, unless it is the target of a transfer in a cluster with
+   * leases.
    */
   durableOwnVote: ['P8', '§9.3, etcd'],
   /**

@@ -247,6 +247,24 @@ describe('a candidate that asks while its vote is being written', () => {
     expect(stage.raft(1)).toMatchObject({ role: 'candidate', votesGranted: [2, 3] });
     expect(stage.until(400).raft(1)).toMatchObject({ role: 'leader', votesGranted: [2, 3, 1] });
   });
+
+  test('durableOwnVote: votes for requests from before a crash do not elect a candidate early', () => {
+    const stage = new TestCluster({
+      timeouts: [[], [], []],
+      election: [9000, 9000],
+      latency: [5, 5],
+      writes: [[100, 100]],
+      raft: { overlapVoteWrite: true },
+    });
+    stage.timeOut(1).until(1).crash(1).restart(1);
+    stage.act({ do: 'setSwitches', server: 1, switches: { overlapVoteWrite: false } });
+    stage.timeOut(1).until(50);
+    expect(stage.raft(1)).toMatchObject({ role: 'candidate', currentTerm: 1, votesGranted: [2, 3] });
+
+    stage.crash(1).restart(1).timeOut(1).until(300);
+    expect(stage.of('RoleChanged').filter(({ fact }) => fact.to === 'leader')).toHaveLength(1);
+    expect(stage.broken).toEqual([]);
+  });
 });
 
 describe('a write that was overtaken', () => {

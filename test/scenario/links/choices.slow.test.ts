@@ -86,7 +86,7 @@ describe('a run with manually chosen steps', () => {
         const link = await encodeRunLink(momentOf(run), deflateCompression);
         expect(link).toMatch(/^#\/run\/v2\./);
         const opened = await parseLink(link, deflateCompression);
-        expect(opened).toEqual({ ok: true, value: { kind: 'run', engine: 3, ...momentOf(run) } });
+        expect(opened).toEqual({ ok: true, value: { kind: 'run', engine: 4, ...momentOf(run) } });
 
         // Commands are stored unpacked, so both runs have the same ones.
         const others = (run.scenario.actions ?? []).filter((action) => !action.do.startsWith('take'));

@@ -61,7 +61,7 @@ describe('run links', () => {
       fc.asyncProperty(anyScenario, fc.nat(1_000_000), async (scenario, step) => {
         const hash = await encodeRunLink({ ...moment, scenario, position: { step, offsetUs: 0 } }, deflateCompression);
         expect(hash).toMatch(/^#\/run\/v1\.[A-Za-z0-9_-]+\.[0-9a-f]{8}$/);
-        const expected = { ...moment, kind: 'run', engine: 3, position: { step, offsetUs: 0 } };
+        const expected = { ...moment, kind: 'run', engine: 4, position: { step, offsetUs: 0 } };
         expect(await parseLink(hash, deflateCompression)).toEqual({
           ok: true,
           value: { ...expected, scenario: canonicalScenario(scenario) },

@@ -89,7 +89,6 @@ const FIELD_READERS: Readonly<Record<Field, FieldReader | null>> = {
   configurationIndex: null,
   baseConfiguration: null,
   byTransfer: null,
-  askedEarly: null,
   heardLeaderUs: null,
   heardUs: null,
   awaiting: null,

@@ -122,7 +122,6 @@ const RAFT: { readonly [field: string]: readonly ChangeExplanation[] } = {
   preVotesGranted: [by('PreVoteCounted', ({ granted }) => granted), newRole],
   preVotesRefused: [by('PreVoteCounted', ({ granted }) => !granted), newRole],
   byTransfer: [newRole],
-  askedEarly: [newRole],
   nextIndex: [
     by(
       'MatchAdvanced',

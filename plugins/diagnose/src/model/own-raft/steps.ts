@@ -110,7 +110,6 @@ export function withServerRole(
       votesGranted: votes,
       votesRefused: [],
       byTransfer: false,
-      askedEarly: false,
     });
   if (role === 'pre-candidate')
     return new MutablePreCandidate(server, { preVotesGranted: preVotes, preVotesRefused: [] });

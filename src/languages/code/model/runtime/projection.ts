@@ -84,7 +84,6 @@ function withRole(turn: ServerTurn, common: Follower): Server {
       votesGranted: granted,
       votesRefused: refused,
       byTransfer: false,
-      askedEarly: false,
     });
 
   const asker = new MutablePreCandidate(common, { preVotesGranted: granted, preVotesRefused: refused });
