@@ -270,6 +270,8 @@ export function logLost(turn: Turn, from: ServerId, { term, prevLogIndex }: Appe
   if (server.role !== 'leader' || term !== server.currentTerm || !isReplicationTarget(server, from)) return;
   const matchIndex = server.matchIndex[from] ?? 0;
   if (matchIndex === 0) return;
-  turn.server = withNewFollowers(turn, server, [from], prevLogIndex + 1);
+  // The reply may answer a request from an earlier term, when this server's log was longer.
+  const nextIndex = Math.min(prevLogIndex, server.log.lastIndex) + 1;
+  turn.server = withNewFollowers(turn, server, [from], nextIndex);
   note(turn, () => ({ type: 'FollowerLostLog', follower: from, matchIndex }));
 }

@@ -3,6 +3,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { sampleWriteLatencyUs } from '#engine/simulation/disk.ts';
 import {
   append,
+  appendFailure,
   appendSuccess,
   baseSettings,
   command,
@@ -375,4 +376,15 @@ describe('heartbeatWhileWriting', () => {
     expect(stage.servers.map(({ currentTerm }) => currentTerm)).toEqual([1, 1, 1]);
     expect(stage.terms(3)).toEqual([1, 1]);
   });
+});
+
+test('emptiedServerRule: a report of a lost log never puts nextIndex past the leader’s log', () => {
+  const stage = ledByS1({ raft: { catchUpBeforeVote: true } }).until(400).ask(1).until(600);
+  const leader = stage.raft(1);
+  const oldReply = { ...appendFailure(leader.currentTerm, 5), logLost: true } as const;
+
+  const { server } = receive(leader, 3, oldReply, { ...baseSettings, catchUpBeforeVote: true });
+
+  expect(leader.log.lastIndex).toBe(1);
+  expect(server).toMatchObject({ nextIndex: [1, 1, 2, 2], matchIndex: [0, 0, 1, 0] });
 });
