@@ -166,6 +166,16 @@ describe('leaseRule: the settings get the blame for a stale read', () => {
     expect(stage.violations).toEqual([]);
   });
 
+  test('for longer if that clock is then slowed within the allowed drift', () => {
+    const stage = leasedToS1();
+    stage.act({ do: 'setClock', server: 1, jumpUs: -5_000_000 }, { do: 'setClock', server: 1, ratePpm: 920_000 });
+    stage.until(3000).ask(2, set('x', 9));
+    stage.until(5900).read(1).until(6000);
+
+    expect(listExcuses(stage)).toEqual(['leaseByWrongClocks']);
+    expect(stage.violations).toEqual([]);
+  });
+
   test('if an election timer is fired early', () => {
     const stage = leasedToS1().timeOut(2).until(625);
     stage.ask(2, set('x', 9)).until(670).read(1).until(700);

@@ -8,7 +8,7 @@ import type { ObservedAnswers } from './answers.ts';
 import { ElectedLeaders, VoteHistory } from './elections.ts';
 import { RequiredEntries, SeenEntries } from './entries.ts';
 import { RewindableList, RewindableMap } from './journal.ts';
-import type { LeaseExcuse } from './leases.ts';
+import type { LeaseExcuse, UnsafePeriod } from './leases.ts';
 import { LogReplay, ReferenceMachines } from './replay.ts';
 
 /** An entry that a leader committed, and the configuration whose majority had to store it. */
@@ -49,7 +49,7 @@ const KINDS = [
   'replay',
   'answers',
   'disputes',
-  'leasesUnsafeUntilUs',
+  'unsafeLeases',
 ] as const;
 
 /** The history that the invariant checks accumulate during a run. */
@@ -83,7 +83,7 @@ export class MonitorFacts {
   /** The keys for which clients got an answer that the log order does not explain. */
   readonly disputes = new RewindableMap<string, LinearizabilityDispute>();
   /** Until when a lease may be wrong, by the assumption that the run has broken. */
-  readonly leasesUnsafeUntilUs = new RewindableMap<LeaseExcuse, number>();
+  readonly unsafeLeases = new RewindableMap<LeaseExcuse, UnsafePeriod>();
 
   constructor(spec: ClusterSpec, first: readonly ClusterHost[], machines: ReferenceMachines) {
     this.spec = spec;

@@ -8,10 +8,18 @@ import type { RewindableMap } from './journal.ts';
 
 export type LeaseExcuse = 'leaseWithoutStickiness' | 'leaseByWrongClocks' | 'leaseWithEarlyElection';
 
+/** Until when a lease may be wrong, provided that no clock runs more slowly than `slowestPpm`. */
+export interface UnsafePeriod {
+  readonly untilUs: number;
+  readonly slowestPpm: number;
+}
+
+const LEASE_EXCUSES: readonly LeaseExcuse[] = ['leaseWithoutStickiness', 'leaseByWrongClocks', 'leaseWithEarlyElection'];
+
 interface LeaseFacts {
   readonly spec: ClusterSpec;
-  /** For each assumption that a run has broken, the virtual time until which a lease may be wrong because of that. */
-  readonly leasesUnsafeUntilUs: RewindableMap<LeaseExcuse, number>;
+  /** For each assumption that a run has broken, how long a lease may be wrong because of that. */
+  readonly unsafeLeases: RewindableMap<LeaseExcuse, UnsafePeriod>;
 }
 
 /** Records the assumptions that were broken up to or in a step that delivered no message. */
@@ -19,7 +27,7 @@ export function recordLeaseAssumptions(
   before: ClusterHost,
   after: ClusterHost,
   run: ClusterRun,
-  { spec, leasesUnsafeUntilUs }: LeaseFacts,
+  { spec, unsafeLeases }: LeaseFacts,
 ): void {
   const { hosts, nowUs } = run;
 
@@ -27,11 +35,18 @@ export function recordLeaseAssumptions(
   const extend = (excuse: LeaseExcuse, setBackUs = 0): void => {
     const slowestPpm = Math.min(...listClockRates(hosts));
     const toVirtualUs = (localUs: number): number => Math.ceil((localUs * NOMINAL_CLOCK_RATE_PPM) / slowestPpm);
-    const endUs = Math.max(leasesUnsafeUntilUs.at(excuse) ?? 0, nowUs + toVirtualUs(spec.electionTimeout.lowUs));
-    leasesUnsafeUntilUs.set(excuse, endUs + toVirtualUs(setBackUs));
+    const earlierUs = getEndAtRate(unsafeLeases.at(excuse), nowUs, slowestPpm);
+    const endUs = Math.max(earlierUs, nowUs + toVirtualUs(spec.electionTimeout.lowUs));
+    unsafeLeases.set(excuse, { untilUs: endUs + toVirtualUs(setBackUs), slowestPpm });
   };
 
   if (before.clock !== after.clock) {
+    const slowestPpm = Math.min(...listClockRates(hosts));
+    for (const excuse of LEASE_EXCUSES) {
+      const untilUs = getEndAtRate(unsafeLeases.at(excuse), nowUs, slowestPpm);
+      if (untilUs > nowUs) unsafeLeases.set(excuse, { untilUs, slowestPpm });
+    }
+
     const setBackUs = Math.max(0, readClockAt(before.clock, nowUs) - readClockAt(after.clock, nowUs));
     const hostsBefore = hosts.map((host) => (host === after ? before : host));
     if (setBackUs > 0 || driftTooFar(spec, hostsBefore)) extend('leaseByWrongClocks', setBackUs);
@@ -40,13 +55,19 @@ export function recordLeaseAssumptions(
   if (timesOutEarly(spec, before, after, run)) extend('leaseWithEarlyElection');
 }
 
+/** A lease is measured on its holder's clock, so the rest of the period stretches or shrinks with the slowest rate. */
+function getEndAtRate(period: UnsafePeriod | undefined, nowUs: number, slowestPpm: number): number {
+  if (period === undefined || period.untilUs <= nowUs) return 0;
+  return nowUs + Math.ceil((period.untilUs - nowUs) * (period.slowestPpm / slowestPpm));
+}
+
 /** Returns the broken assumption that permits a stale read under a lease, if the read began at `startedAtUs`. */
 export function findLeaseExcuse(
   hosts: readonly ClusterHost[],
   startedAtUs: number,
-  { spec, leasesUnsafeUntilUs }: LeaseFacts,
+  { spec, unsafeLeases }: LeaseFacts,
 ): LeaseExcuse | null {
-  const lingers = (excuse: LeaseExcuse): boolean => (leasesUnsafeUntilUs.at(excuse) ?? -1) >= startedAtUs;
+  const lingers = (excuse: LeaseExcuse): boolean => (unsafeLeases.at(excuse)?.untilUs ?? -1) >= startedAtUs;
 
   if (hosts.some((host) => lacksStickiness(spec, host)) || lingers('leaseWithoutStickiness'))
     return 'leaseWithoutStickiness';
