@@ -71,9 +71,10 @@ const BASIC_RULES = {
   wipedDisk: ['P10', '§3.8'],
   /**
    * With `catchUpBeforeVote`, a server that loses its disk while the switch is on tells the leader that its log is
-   * gone. It does not vote, even for itself, until it has all of a leader's committed entries. It can then vote from
-   * the next term onwards. This is still unsafe: the server has also forgotten its term, so it can help a deposed
-   * leader commit. The safe way is to rejoin under a new identity.
+   * gone. It does not vote, even for itself, until it has all of a leader's committed entries, including one from
+   * that leader's own term: before that, a leader may not know what is committed. It can then vote from the next term
+   * onwards. This is still unsafe: the server has also forgotten its term, so it can help a deposed leader commit. The
+   * safe way is to rejoin under a new identity.
    */
   emptiedServerRule: ['P136', 'Raftlight; departs from dissertation §3.8'],
 

@@ -47,7 +47,7 @@ const whys = {
   wouldVote:
     '{who} has not heard from a leader for a full election timeout, and {candidateId}’s log is at least as up to date as its own. So it would vote for {candidateId}. Granting a pre-vote does not change {who}’s state.',
   votesAreForgotten:
-    '{who} lost its disk. It may have voted in any term, and may have held committed entries, so it does not vote until it has caught up with a leader.',
+    '{who} lost its disk. It may have voted in any term, and may have held committed entries, so it does not vote until it has caught up with a leader that has committed an entry in its own term.',
   voteMayBeForgotten:
     '{who} lost its disk, and may already have voted in this term. It can vote again in the next term.',
   candidateDisturbs:

@@ -39,7 +39,7 @@ const whys = {
   wouldVote:
     '{who} 已有一个选举超时没有听到领导者，而 {candidateId} 的日志至少和自己的一样新。所以它愿意投票给 {candidateId}。这样说不会改变 {who} 的任何状态。',
   votesAreForgotten:
-    '{who} 丢失了磁盘。它可能在任何任期投过票，也可能有过已提交的条目，所以在追上领导者之前不投票给任何人。',
+    '{who} 丢失了磁盘。它可能在任何任期投过票，也可能有过已提交的条目，所以要先追上一个在自己任期内提交过条目的领导者，才会投票。',
   voteMayBeForgotten: '{who} 丢失了磁盘，也许就在这个任期投过票。它从下一任期起重新投票。',
   candidateDisturbs:
     '{who} 在[[ {sinceContactUs} ||不到一个选举超时]]之前听到过领导者，或在那时重启[[。这短于选举超时 ({electionTimeoutUs})]]，所以可能仍有领导者。{who} 不理会这个候选人，也不理会它的任期。',

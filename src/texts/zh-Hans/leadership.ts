@@ -7,7 +7,7 @@ const causes = {
   frozen: '{names} 被冻结。',
   neverStarted: '{names} 从未启动。',
   hanging: '{names} 的磁盘卡住了，而服务器要等磁盘写完才应答。',
-  emptied: '{names} 丢失了磁盘，要追上某个领导者之后才投票。',
+  emptied: '{names} 丢失了磁盘，要追上某个在自己任期内提交过条目的领导者之后才投票。',
   split: '没有服务器能得到多数派的应答。',
   reaches: '{server} 只能得到 {others} 的应答。',
   reachesNobody: '{server} 得不到任何服务器的应答。',

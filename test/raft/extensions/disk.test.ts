@@ -388,3 +388,12 @@ test('emptiedServerRule: a report of a lost log never puts nextIndex past the le
   expect(leader.log.lastIndex).toBe(1);
   expect(server).toMatchObject({ nextIndex: [1, 1, 2, 2], matchIndex: [0, 0, 1, 0] });
 });
+
+test('emptiedServerRule: having every entry is not enough until the leader has committed in its own term', () => {
+  const stage = ledByS1({ raft: { catchUpBeforeVote: true } }).until(400).ask(1).until(600);
+  stage.timeOut(2).until(700).wipe(3).restart(3).until(1200);
+  expect([stage.leaders, stage.terms(3), stage.raft(3).commitIndex]).toEqual([[2], [1], 1]);
+  expect(stage.raft(3).mayVote).toBe('onceCaughtUp');
+
+  expect(stage.ask(2).until(1500).raft(3).mayVote).toEqual({ afterTerm: 2 });
+});

@@ -155,7 +155,7 @@ const scriptTexts = {
     notPaused: '{server} 没有冻结。',
     diskLost: '{server} 崩溃，并丢失日志、任期和投票。',
     lostAcknowledged: '{others} 丢失了已确认的条目，而 {server} 在本任期内不会重发它们。',
-    mustCatchUp: '{server} 丢失了磁盘，追上进度之前不能投票。',
+    mustCatchUp: '{server} 丢失了磁盘。它要先追上一个在自己任期内提交过条目的领导者，才能投票。',
     isLearner: '{server} 是学习者，没有投票权。',
     notLearner: '{server} 不是学习者。',
     notVoter: '{server} 不在最新的投票成员之列，所以不能接任。',
