@@ -70,7 +70,7 @@ export const SWITCHES = {
   groupCommit: flag('groupCommit'),
   /** A leader that knows where a follower's log ends sends further entries without waiting for answers. */
   pipelining: flag('pipelineRollbackRule'),
-  /** With `pipelining`, the maximum number of requests with entries in flight to each follower. */
+  /** With `pipelining`, the maximum number of requests with entries that a leader awaits from each follower. */
   maxInFlight: whole('pipelineWindowRule', 10, 1, 1000),
   /** A candidate asks for votes while its own vote is still being written. */
   overlapVoteWrite: flag('durableOwnVote'),

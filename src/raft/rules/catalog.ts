@@ -235,7 +235,8 @@ const BASIC_RULES = {
   pipelineRollbackRule: ['P47', '§10.2.2, etcd'],
   /**
    * Without `pipelining`, or until it knows where a follower's log ends, a leader sends one request with entries at a
-   * time. Otherwise at most `maxInFlight` requests can be in flight.
+   * time. Otherwise it waits for at most `maxInFlight` requests. After a rejection it stops waiting for those that it
+   * has sent, so the network can hold more, especially if it reorders messages.
    */
   pipelineWindowRule: ['P48', 'etcd'],
 

@@ -139,3 +139,22 @@ test('a leader whose pipelining is switched off goes on with one request at a ti
   expect(stage.servers.map(({ commitIndex }) => commitIndex)).toEqual([13, 13, 13]);
   expect([2, 3].map((id) => flowOf(stage.raft(1) as Leader, id))).toEqual(['probe', 'probe']);
 });
+
+test('pipelineWindowRule: the window limits the awaited requests, and not those that a rollback has given up', () => {
+  const stage = ledByS1({
+    servers: 2,
+    latency: [5, 15],
+    raft: { pipelining: true, maxEntriesPerAppend: 1, maxInFlight: 10 },
+  });
+
+  const most = { awaited: 0, inNetwork: 0 };
+  for (let ms = 400; ms < 700; ms++) {
+    const leader = stage.until(ms).ask(1).raft(1);
+    const awaited = leader.role === 'leader' ? (leader.inFlight[2]?.length ?? 0) : 0;
+    most.awaited = Math.max(most.awaited, awaited);
+    most.inNetwork = Math.max(most.inNetwork, stage.between(1, 2).length);
+  }
+
+  expect(most.awaited).toBe(10);
+  expect(most.inNetwork).toBeGreaterThan(10);
+});
