@@ -160,3 +160,14 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
     expect(hops(stage).filter((hop) => hop.startsWith('ask'))).toHaveLength(11);
   });
 });
+
+test('clientRetry: a client does not find a server that joined, once no first server knows the leader', () => {
+  const stage = new TestCluster({ servers: 1, raft: { membership: 'joint', noOpOnElection: true, clientRetries: 5 } });
+  stage.timeOut(1).until(10).act({ do: 'join', server: 2 });
+  stage.change(1, { kind: 'setVoters', voters: [2] }).until(2000);
+  expect(stage.raft(2).role).toBe('leader');
+
+  stage.ask(1).until(4000).ask(2).until(4100);
+
+  expect(stage.of('OperationFinished').map(({ fact }) => fact.operation.outcome)).toEqual(['failed', 'ok']);
+});

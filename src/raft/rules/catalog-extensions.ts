@@ -272,7 +272,8 @@ export const EXTENSION_RULES = {
   noFalseFailure: ['P121', '§6.2'],
   /**
    * If no answer arrives in time, the client cannot know whether the command took effect. With `clientRetries` it asks
-   * another server.
+   * another server. A client knows only the servers that the scenario starts with, and reaches a later one through a
+   * redirect. So one of the first servers must still know the leader.
    */
   clientRetry: ['P122', '§6.2'],
   /**
