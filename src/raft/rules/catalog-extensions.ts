@@ -104,7 +104,11 @@ export const EXTENSION_RULES = {
    * target stores a newer entry, because the target could still take over.
    */
   staleTimeoutNowRule: ['P85', '§6.4.1'],
-  /** A leader accepts no commands during a transfer, so that the target can catch up. */
+  /**
+   * A leader accepts no commands during a transfer, so that the target can catch up. It still completes a joint change.
+   * If that appends the new configuration after TimeoutNow has left, the target can lose, and another election
+   * follows.
+   */
   transferPauseRule: ['P86', '§3.10'],
 
   // Membership

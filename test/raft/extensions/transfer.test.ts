@@ -433,3 +433,13 @@ test('staleTimeoutNow is not blamed for the election of a target with leftover e
   expect(stage.raft(2).role).toBe('candidate');
   expect(stage.of('RoleChanged').at(-1)?.fact.decision).not.toHaveProperty('brokenBy');
 });
+
+test('transferPauseRule: a joint change that completes during a transfer can cost the target its election', () => {
+  const raft = { membership: 'joint', noOpOnElection: true, leadershipTransfer: true } as const;
+  const stage = ledByS1({ servers: 4, latency: [5, 5], raft }).until(400);
+
+  stage.change(1, { kind: 'setVoters', voters: [1, 2, 3] }).until(401).transfer(1, 3).until(440);
+  expect([stage.raft(3).role, stage.leaders]).toEqual(['candidate', []]);
+
+  expect(stage.untilTrue(() => stage.leaders.length > 0).broken).toEqual([]);
+});
