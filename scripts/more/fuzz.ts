@@ -92,16 +92,27 @@ function shouldStop(): boolean {
   return readProcessorSeconds() >= maxSeconds || (values.bail && tallies.size > 0);
 }
 
+/** For each check, the runs and steps that it did not judge. */
+const skipped = new Map<string, { runs: number; steps: number }>();
+
+function recordSkip(name: string, skippedSteps: number): void {
+  const before = skipped.get(name) ?? { runs: 0, steps: 0 };
+  skipped.set(name, { runs: before.runs + 1, steps: before.steps + skippedSteps });
+}
+
 let seed = first;
 let steps = 0;
 for (; seed <= last && !shouldStop(); seed++) {
   for (const [family, play] of families) {
-    const { spec, findings, finalWorld } = play(seed);
+    const { spec, findings, finalWorld, skippedFrom } = play(seed);
     steps += finalWorld.step;
+    for (const [check, step] of skippedFrom) recordSkip(`${family}.${check}`, finalWorld.step - step);
     for (const finding of findings) recordFailure(`${family}.${finding.check}`, { seed, spec, finding });
   }
 }
 
+for (const [name, count] of skipped)
+  console.log(`${name} was skipped in ${count.runs} of ${seed - first} runs, for ${count.steps} steps`);
 for (const [name, { seeds, shortest }] of tallies) {
   console.log(`${name} fails in ${seeds.length} runs, such as ${seeds.slice(0, MAX_LISTED_SEEDS).join(', ')}`);
   if (values.save !== undefined) save(values.save, name, shortest);

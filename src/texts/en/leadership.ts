@@ -9,7 +9,8 @@ const causes = {
   neverStarted: '{names} {count:was|were} never started.',
   hanging:
     'The {count:disk|disks} on {names} {count:has|have} stalled, and a server replies only after its write completes.',
-  emptied: '{names} lost {count:its disk|their disks}, and cannot vote before catching up with a leader that has committed in its term.',
+  emptied:
+    '{names} lost {count:its disk|their disks}, and cannot vote before catching up with a leader that has committed in its term.',
   split: 'No server is getting replies from a majority.',
   reaches: '{server} can get replies only from {others}.',
   reachesNobody: '{server} is not getting replies from any server.',

@@ -18,6 +18,8 @@ interface CheckContext {
   readonly broken: ReadonlySet<Assumption>;
   /** Reports a failure in the current step. A check with several properties names the one that failed as `clause`. */
   readonly report: (detail: string, clause?: string) => void;
+  /** Records that the check does not judge the run from this step on, although it keeps running. */
+  readonly skip: () => void;
 }
 
 export interface Observer {

@@ -10,9 +10,12 @@ export interface FuzzResult {
   readonly spec: ClusterSpec;
   readonly finalWorld: World;
   readonly findings: readonly Finding[];
+  /** The checks that a broken assumption has ended, each with the first step that it did not judge. */
+  readonly skippedFrom: ReadonlyMap<string, number>;
 }
 
 interface ActiveCheck extends Observer {
+  readonly name: string;
   readonly assumes: readonly Assumption[];
 }
 
@@ -23,6 +26,7 @@ export class CheckedRun {
   private readonly broken = new Set<Assumption>();
   private readonly actions: ClusterPlacedAction[] = [];
   private readonly findings = new Map<string, Finding>();
+  private readonly skippedFrom = new Map<string, number>();
   private readonly reader: ServerStepReader;
   private active: readonly ActiveCheck[];
 
@@ -35,8 +39,14 @@ export class CheckedRun {
     this.active = checks.map((check) => {
       const report = (detail: string, clause?: string): void =>
         this.report(clause === undefined ? check.name : `${check.name}.${clause}`, detail);
-      const { onStep, onServerStep } = check.start({ spec, run: this.run, broken: this.broken, report });
-      return { assumes: check.assumes, ...(onStep && { onStep }), ...(onServerStep && { onServerStep }) };
+      const skip = (): void => this.skip(check.name);
+      const { onStep, onServerStep } = check.start({ spec, run: this.run, broken: this.broken, report, skip });
+      return {
+        name: check.name,
+        assumes: check.assumes,
+        ...(onStep && { onStep }),
+        ...(onServerStep && { onServerStep }),
+      };
     });
     this.markBroken(listBrokenBySettings(spec, this.run));
   }
@@ -50,12 +60,12 @@ export class CheckedRun {
     }
 
     const spec = { ...this.spec, actions: this.actions };
-    return { spec, finalWorld: this.run.world(), findings: [...this.findings.values()] };
+    return { spec, finalWorld: this.run.world(), findings: [...this.findings.values()], skippedFrom: this.skippedFrom };
   }
 
   /** Adds an observer that judges nothing, and so needs no assumption. */
   watch(observer: Observer): void {
-    this.active = [...this.active, { ...observer, assumes: [] }];
+    this.active = [...this.active, { ...observer, name: 'watcher', assumes: [] }];
   }
 
   /** Takes the next step, unless none is due by `limitUs`. */
@@ -82,9 +92,14 @@ export class CheckedRun {
     this.findings.set(check, { check, detail, step: this.run.step, atUs: this.run.nowUs });
   }
 
+  skip(check: string): void {
+    if (!this.skippedFrom.has(check)) this.skippedFrom.set(check, this.run.step);
+  }
+
   private markBroken(assumptions: readonly Assumption[]): void {
     if (assumptions.length === 0) return;
     for (const assumption of assumptions) this.broken.add(assumption);
+    for (const { name, assumes } of this.active) if (!this.holds(assumes)) this.skip(name);
     this.active = this.active.filter(({ assumes }) => this.holds(assumes));
   }
 

@@ -60,6 +60,14 @@ describe('the pinned Raft runs', () => {
     expect(results.flatMap(describeFindings)).toEqual([]);
   });
 
+  test('are judged to the end by each check in at least a third of the cases', () => {
+    const skips = results.flatMap(({ skippedFrom }) => [...skippedFrom.keys()]);
+    const counts = [...new Set(skips)].map((name) => skips.filter((other) => other === name).length);
+
+    expect(skips).toEqual(expect.arrayContaining(['invariants', 'followerProgress', 'recovery']));
+    expect(Math.max(...counts)).toBeLessThan((PINNED_RUNS * 2) / 3);
+  });
+
   test('take every kind of action', () => {
     expect(new Set(actions.map(getActionKind))).toEqual(new Set(Object.keys(ACTION_MOVES)));
   });

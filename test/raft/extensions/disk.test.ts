@@ -379,7 +379,7 @@ describe('heartbeatWhileWriting', () => {
 });
 
 test('emptiedServerRule: a report of a lost log never puts nextIndex past the leader’s log', () => {
-  const stage = ledByS1({ raft: { catchUpBeforeVote: true } }).until(400).ask(1).until(600);
+  const stage = ledByS1({ raft: { catchUpBeforeVote: true } }).until(600);
   const leader = stage.raft(1);
   const oldReply = { ...appendFailure(leader.currentTerm, 5), logLost: true } as const;
 
@@ -390,7 +390,9 @@ test('emptiedServerRule: a report of a lost log never puts nextIndex past the le
 });
 
 test('emptiedServerRule: having every entry is not enough until the leader has committed in its own term', () => {
-  const stage = ledByS1({ raft: { catchUpBeforeVote: true } }).until(400).ask(1).until(600);
+  const stage = ledByS1({ raft: { catchUpBeforeVote: true, noOpOnElection: false } })
+    .ask(1)
+    .until(600);
   stage.timeOut(2).until(700).wipe(3).restart(3).until(1200);
   expect([stage.leaders, stage.terms(3), stage.raft(3).commitIndex]).toEqual([[2], [1], 1]);
   expect(stage.raft(3).mayVote).toBe('onceCaughtUp');

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { haveDisjointQuorums } from '#engine/safety/invariants/configurations.ts';
 import { type Configuration, isQuorum, majority } from '#raft/configuration.ts';
-import { follower, receive, removedS1, timeOut, vote } from '../support.ts';
+import { completeWrite, follower, receive, removedS1, timeOut, vote } from '../support.ts';
 import { manualCluster, type TestCluster } from '../test-cluster.ts';
 import {
   changeStatuses,
@@ -63,7 +63,7 @@ describe('leaving', () => {
     stage.timeOut(2);
     expect(stage.raft(2)).toMatchObject({ role: 'leader' });
     expect(stage.broken).toEqual([]);
-    const alone = receive(timeOut(removedS1()).server, 2, vote(2));
+    const alone = receive(completeWrite(timeOut(removedS1()).server).server, 2, vote(2));
     expect(alone.server.role).toBe('candidate');
     expect(receive(alone.server, 3, vote(2)).server.role).toBe('leader');
   });

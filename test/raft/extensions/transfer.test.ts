@@ -438,7 +438,11 @@ test('transferPauseRule: a joint change that completes during a transfer can cos
   const raft = { membership: 'joint', noOpOnElection: true, leadershipTransfer: true } as const;
   const stage = ledByS1({ servers: 4, latency: [5, 5], raft }).until(400);
 
-  stage.change(1, { kind: 'setVoters', voters: [1, 2, 3] }).until(401).transfer(1, 3).until(440);
+  stage
+    .change(1, { kind: 'setVoters', voters: [1, 2, 3] })
+    .until(401)
+    .transfer(1, 3)
+    .until(440);
   expect([stage.raft(3).role, stage.leaders]).toEqual(['candidate', []]);
 
   expect(stage.untilTrue(() => stage.leaders.length > 0).broken).toEqual([]);

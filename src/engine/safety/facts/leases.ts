@@ -14,7 +14,11 @@ export interface UnsafePeriod {
   readonly slowestPpm: number;
 }
 
-const LEASE_EXCUSES: readonly LeaseExcuse[] = ['leaseWithoutStickiness', 'leaseByWrongClocks', 'leaseWithEarlyElection'];
+const LEASE_EXCUSES: readonly LeaseExcuse[] = [
+  'leaseWithoutStickiness',
+  'leaseByWrongClocks',
+  'leaseWithEarlyElection',
+];
 
 interface LeaseFacts {
   readonly spec: ClusterSpec;

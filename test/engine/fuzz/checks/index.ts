@@ -2,6 +2,7 @@ import type { Check } from '../check.ts';
 import { catchUp } from './catch-up.ts';
 import { checkQuorum } from './check-quorum.ts';
 import { diskWrites } from './disk-writes.ts';
+import { followerProgress } from './follower-progress.ts';
 import { heartbeats } from './heartbeats.ts';
 import { invariants } from './invariants.ts';
 import { leaseIsExclusive, leasePromise, leaseYieldsToTransfer } from './leases.ts';
@@ -33,6 +34,7 @@ export const RAFT_CHECKS: readonly Check[] = [
   noFalseFailure,
   checkQuorum,
   heartbeats,
+  followerProgress,
   retransmission,
   catchUp,
 ];

@@ -10,12 +10,16 @@ import type { Check } from '../check.ts';
 export const invariants: Check = {
   name: 'invariants',
   assumes: [],
-  start({ spec, run, broken, report }) {
+  start({ spec, run, broken, report, skip }) {
     const monitor = createInvariantMonitor(spec, run.world());
     let excusedCount = 0;
 
+    function breaksRaftAssumption(): boolean {
+      return RAFT_ASSUMPTIONS.some((assumption) => broken.has(assumption));
+    }
+
     function isExpected({ invariant }: Violation): boolean {
-      if (RAFT_ASSUMPTIONS.some((assumption) => broken.has(assumption))) return true;
+      if (breaksRaftAssumption()) return true;
       return broken.has('scannedLogIsComplete') && (invariant === 'exactlyOnce' || invariant === 'linearizability');
     }
 
@@ -32,6 +36,7 @@ export const invariants: Check = {
 
     return {
       onStep() {
+        if (breaksRaftAssumption()) skip();
         for (const violation of monitor.observe(run)) checkViolation(violation);
 
         const excused = monitor.staleReads;

@@ -21,5 +21,6 @@ export function fuzzRaftCluster(seed: number): FuzzResult {
   return checked.play(() => {
     new Adversary(checked, focus, random).injectFaults();
     if (checked.holds(RAFT_ASSUMPTIONS)) checkRecovery(checked);
+    else checked.skip('recovery');
   });
 }

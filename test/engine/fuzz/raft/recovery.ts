@@ -43,6 +43,7 @@ export function checkRecovery(checked: CheckedRun): void {
     // A cluster that applies new entries more slowly than they arrive is overloaded, and has not stalled.
     const isOverloaded = goal.isLoad === true && everyMember(run, ({ raft }) => raft.lastApplied > longestLog);
     if (!isOverloaded) checked.report(goal.check, `expected that ${goal.description}; ${describeServers(run)}`);
+    else checked.skip('recovery');
     return;
   }
 }

@@ -68,7 +68,8 @@ export function fuzzProtocol(name: ProtocolName, seed: number): FuzzResult {
     findings.push({ check: `${name}.${check}`, step: trial.run.step, atUs: trial.run.nowUs, detail: String(error) });
   }
 
-  return { spec: { ...spec, actions: trial.actions }, finalWorld: trial.run.world(), findings };
+  const skippedFrom = new Map(keepsAssumptions ? [] : [[`${name}.properties`, 0]]);
+  return { spec: { ...spec, actions: trial.actions }, finalWorld: trial.run.world(), findings, skippedFrom };
 }
 
 function playActions(trial: Trial, plan: TrialPlan, faults: readonly FaultKind[], random: RandomStream): void {

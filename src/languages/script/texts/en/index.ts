@@ -164,7 +164,8 @@ const scriptTexts = {
     diskLost: '{server} has crashed and lost its log, term and vote.',
     lostAcknowledged:
       '{others} {count:has|have} lost acknowledged entries, and {server} does not send those again in this term.',
-    mustCatchUp: '{server} has lost its disk. It may not vote until it has caught up with a leader that has committed an entry in its own term.',
+    mustCatchUp:
+      '{server} has lost its disk. It may not vote until it has caught up with a leader that has committed an entry in its own term.',
     isLearner: '{server} is a learner, and has no vote.',
     notLearner: '{server} is not a learner.',
     notVoter: '{server} is not one of the latest voters, so it cannot take over.',
