@@ -3,9 +3,10 @@ import { runToCompletion } from '#base/work.ts';
 import { buildProgress } from '#features/build-raft/state/progress.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
-import { isStepDone, listCourseSteps } from '#features/learn/course.ts';
+import { listCourseSteps } from '#features/learn/course.ts';
+import { isStepDone, listAnswerResults } from '#features/learn/step-result.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
-import { labRulesFoundByUser } from '#features/practise/view/lab-card.tsx';
+import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
 import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { locateNotes } from '#page/sharing/note-moments.ts';
 import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
@@ -43,7 +44,8 @@ describe.each([
 
   it('keeps the progress in the course', () => {
     const done = listCourseSteps().filter(isStepDone);
-    expect(done.map(({ name }) => name)).toEqual(['win', 'too-far-behind', 'asked-twice', 'run-it-twice']);
+    expect(done.map(({ name }) => name)).toEqual(['win', 'too-far-behind', 'run-it-twice']);
+    expect(listAnswerResults('asked-twice')).toEqual([true, undefined]);
   });
 
   it('keeps the preferences, the panes and the recent scripts', () => {

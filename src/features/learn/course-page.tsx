@@ -11,7 +11,6 @@ import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { SYMPTOMS_PART } from '#scenario/library/demonstrations.ts';
 import {
   type CourseStep,
-  findNextOpenStep,
   getBaseKind,
   listCourseSteps,
   openCourseStep,
@@ -20,7 +19,7 @@ import {
 } from './course.ts';
 import { OTHER_PROTOCOLS_PART } from './library.tsx';
 import { askAgain, listMissedQuestions } from './missed-questions.ts';
-import { getStepResult, type StepResult } from './step-result.ts';
+import { findNextOpenStep, getStepResult, type StepResult } from './step-result.ts';
 import { getLearnTexts } from './texts/index.ts';
 import { getLearnLabels } from './texts/labels.ts';
 

@@ -1,7 +1,7 @@
 import { persistedAnswers } from '#page/scene/answers.ts';
 import { activatePlaylist, isCourseActive, openSceneByRef } from '#page/scene/playlist.ts';
 import { type Feature, getFeatures } from '#page/store/feature.ts';
-import { persistedValue } from '#page/store/persisted.ts';
+import { mergeLists, persistedWork } from '#page/store/persisted-work.ts';
 import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { openRoute } from '#page/store/view/route.ts';
@@ -29,21 +29,21 @@ export interface CourseStep {
 }
 
 /** The steps that the user has left by going on, solved or not. What is solved is stored by the feature that judges it. */
-const passedSteps = persistedValue<readonly string[]>(
-  'course',
-  (text) => [...(JSON.parse(text ?? '[]') as unknown[])].filter((key) => typeof key === 'string'),
-  JSON.stringify,
-);
+const passedSteps = persistedWork<readonly string[]>('course', {
+  read: (text) => [...(JSON.parse(text ?? '[]') as unknown[])].filter((key) => typeof key === 'string'),
+  write: JSON.stringify,
+  merge: mergeLists,
+});
 
 const toKey = ({ chapter, kind }: CourseStep): string => `${chapter.id}/${kind}`;
-const isPassed = (step: CourseStep): boolean => passedSteps.get().includes(toKey(step));
+export const isPassed = (step: CourseStep): boolean => passedSteps.get().includes(toKey(step));
 
 function markPassed(step: CourseStep): void {
   passedSteps.update((keys) => [...new Set([...keys, toKey(step)])]);
 }
 
 const listProviders = () => getFeatures().flatMap(({ getCourseSteps }) => getCourseSteps?.() ?? []);
-const findProvider = (kind: CourseStepKind) => listProviders().find((provider) => provider.kind === kind);
+export const findProvider = (kind: CourseStepKind) => listProviders().find((provider) => provider.kind === kind);
 
 /** A sequel opens as a scene, and is listed with the scenes. */
 export const getBaseKind = (kind: CourseStepKind) => (kind === 'sequel' ? 'scene' : kind);
@@ -59,34 +59,6 @@ export function listCourseSteps(): readonly CourseStep[] {
         : { part, chapter, chapterNumber: COURSE_CHAPTERS.indexOf(chapter) + 1, kind, name };
     });
   return COURSE_PARTS.flatMap((part) => part.chapters.flatMap((chapter) => listChapterSteps(part, chapter)));
-}
-
-function isSceneAnswered({ scene, pathScene = scene }: CourseChapter): boolean {
-  return [scene, pathScene].some((id) => id in persistedAnswers.get());
-}
-
-/** Returns whether a step is read, answered or solved. The answers may be wrong. */
-export function isStepDone(step: CourseStep): boolean {
-  if (step.kind === 'scene') return isSceneAnswered(step.chapter) || isPassed(step);
-  if (step.kind === 'sequel') return step.name in persistedAnswers.get() || isPassed(step);
-  const solved = findProvider(step.kind)?.solved;
-  return solved === undefined ? isPassed(step) : step.name in solved.get();
-}
-
-/** Answering a chapter's scene skips its part of the article, and getting past its task skips its sequel. */
-function isSkipped(step: CourseStep): boolean {
-  if (isPassed(step)) return true;
-  if (step.kind === 'article') return isSceneAnswered(step.chapter);
-  if (step.kind !== 'sequel') return false;
-
-  const task: CourseStep = { ...step, kind: 'task', name: step.chapter.task };
-  return isStepDone(task) || isPassed(task);
-}
-
-/** Returns the first step that is neither done nor skipped, in one part or in the whole course. */
-export function findNextOpenStep(part?: CoursePart): CourseStep | undefined {
-  const steps = listCourseSteps().filter((step) => part === undefined || step.part === part);
-  return steps.find((step) => !isStepDone(step) && !isSkipped(step));
 }
 
 export function subscribeToCourseProgress(listener: () => void): () => void {

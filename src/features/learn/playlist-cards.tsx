@@ -30,6 +30,7 @@ import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { isLinkTooLong } from '#scenario/links/link.ts';
 import { getTexts } from '#texts/index.ts';
 import { CardMenu } from './card-menu.tsx';
+import { editWithUndo } from './playlist-undo.ts';
 import { countMinutes } from './playlists.tsx';
 import { getLearnTexts } from './texts/index.ts';
 import { useReorder } from './use-reorder.ts';
@@ -77,18 +78,6 @@ export function PlaylistCards() {
       <OwnPlaylistCard name={messages.own} list={own} />
     </>
   );
-}
-
-/** Makes an edit that may delete the user's work, and offers to undo it. */
-function editWithUndo(edit: (list: Playlist) => Playlist, text: string): void {
-  const before = persistedUserPlaylist.get();
-  const { language, setNotice } = appStore.getState();
-  const undo = (): void => {
-    updateUserPlaylist(() => before);
-    setNotice(null);
-  };
-  updateUserPlaylist(edit);
-  setNotice({ kind: 'info', text, action: { label: getLearnTexts(language).playlistCards.undo, run: undo } });
 }
 
 async function copyPlaylistLink(list: Playlist): Promise<void> {

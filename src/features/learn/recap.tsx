@@ -9,10 +9,10 @@ import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { COURSE_PARTS, type CoursePart } from '#scenario/library/course.ts';
-import { findNextOpenStep, getBaseKind, isStepDone, listCourseSteps, openCourseStep } from './course.ts';
+import { getBaseKind, listCourseSteps, openCourseStep } from './course.ts';
 import { askAgain, listMissedQuestions } from './missed-questions.ts';
 import { RECAP_MOMENTS, type RecapMoment, type RecapMoments } from './recap-moments.ts';
-import { listAnswerResults } from './step-result.ts';
+import { findNextOpenStep, isStepDone, listAnswerResults } from './step-result.ts';
 import { getLearnTexts } from './texts/index.ts';
 
 /** The page at the end of each part of the course. Lists the rules, each linked to the scene stop that motivates it. */

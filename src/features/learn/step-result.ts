@@ -1,6 +1,7 @@
 import { LIBRARY } from 'virtual:library';
 import { persistedAnswers } from '#page/scene/answers.ts';
-import { type CourseStep, getBaseKind, isStepDone } from './course.ts';
+import type { CoursePart } from '#scenario/library/course.ts';
+import { type CourseStep, findProvider, getBaseKind, isPassed, listCourseSteps } from './course.ts';
 
 export type StepResult = 'open' | 'missed' | 'done';
 
@@ -19,6 +20,41 @@ export function getStepResult(step: CourseStep): StepResult {
   if (results.every(Boolean)) return 'done';
 
   const equivalent = step.kind === 'scene' ? step.chapter.pathScene : undefined;
-  const stored = equivalent === undefined ? undefined : persistedAnswers.get()[equivalent];
-  return stored !== undefined && Object.values(stored).every(Boolean) ? 'done' : 'open';
+  const isEquivalentDone = equivalent !== undefined && listAnswerResults(equivalent).every(Boolean);
+  return isEquivalentDone ? 'done' : 'open';
+}
+
+/** Whether each of the scene's questions has an answer. */
+function isSceneAnswered(sceneId: string): boolean {
+  return sceneId in persistedAnswers.get() && !listAnswerResults(sceneId).includes(undefined);
+}
+
+/** Returns whether a step is read, answered or solved. The answers may be wrong. */
+export function isStepDone(step: CourseStep): boolean {
+  if (step.kind === 'scene') {
+    const { scene, pathScene = scene } = step.chapter;
+    return [scene, pathScene].some(isSceneAnswered) || isPassed(step);
+  }
+  if (step.kind === 'sequel') return isSceneAnswered(step.name) || isPassed(step);
+  const solved = findProvider(step.kind)?.solved;
+  return solved === undefined ? isPassed(step) : step.name in solved.get();
+}
+
+/** Getting a chapter's scene right skips its part of the article, and getting past its task skips its sequel. */
+function isSkipped(step: CourseStep): boolean {
+  if (isPassed(step)) return true;
+  if (step.kind === 'article') {
+    const scene: CourseStep = { ...step, kind: 'scene', name: step.chapter.scene };
+    return isPassed(scene) || getStepResult(scene) === 'done';
+  }
+  if (step.kind !== 'sequel') return false;
+
+  const task: CourseStep = { ...step, kind: 'task', name: step.chapter.task };
+  return isStepDone(task) || isPassed(task);
+}
+
+/** Returns the first step that is neither done nor skipped, in one part or in the whole course. */
+export function findNextOpenStep(part?: CoursePart): CourseStep | undefined {
+  const steps = listCourseSteps().filter((step) => part === undefined || step.part === part);
+  return steps.find((step) => !isStepDone(step) && !isSkipped(step));
 }

@@ -390,7 +390,12 @@ function save(fullTitle = '', mode?: SaveMode): void {
     own: { minutes: planMinutes(scenario, list, index), scenario },
   };
 
-  persistedUserPlaylist.update(() => (index < 0 ? [...list, saved] : list.with(index, saved)));
+  persistedUserPlaylist.update((stored) => {
+    // If this write fails, it is repeated on whatever another tab has stored meanwhile.
+    const scenes = stored.length === 0 ? list : stored;
+    const place = replaced === undefined ? -1 : scenes.map(formatSceneRef).indexOf(formatSceneRef(replaced));
+    return place < 0 ? [...scenes, saved] : scenes.with(place, saved);
+  });
   activatePlaylist(persistedUserPlaylist.get());
   const edited = getSourceSceneRef(state.source);
   if (edited !== null) setUnsavedEdit(edited, null);

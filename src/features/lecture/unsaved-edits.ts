@@ -2,7 +2,7 @@ import { getPlaylistPosition, getSourceSceneRef, persistedUserPlaylist } from '#
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, isSceneDraft } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
-import { persistedValue } from '#page/store/persisted.ts';
+import { persistedWork } from '#page/store/persisted-work.ts';
 import { savedScenes, savePiece } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
@@ -12,12 +12,12 @@ import { getStops } from '#scenario/types.ts';
 /** Keeps the changes to the scenes of the user's playlist until they are saved or discarded, and each draft in "Your work". */
 
 /** By scene, the text of its script, or else its scenario as JSON. */
-const unsavedEdits = persistedValue<ReadonlyMap<string, string>>(
-  'playlistEdits',
-  (stored) =>
+const unsavedEdits = persistedWork<ReadonlyMap<string, string>>('playlistEdits', {
+  read: (stored) =>
     new Map(Object.entries(JSON.parse(stored ?? '{}') as object).map(([scene, edit]) => [scene, String(edit)])),
-  (edits) => JSON.stringify(Object.fromEntries(edits)),
-);
+  write: (edits) => JSON.stringify(Object.fromEntries(edits)),
+  merge: (stored, copy) => new Map([...stored, ...copy]),
+});
 
 /** Null for a scene that is written in the scene editor. */
 export function getSavedScriptText({ own }: SceneRef): string | null {

@@ -1,3 +1,5 @@
+// The file of all the user's work must have the lab's progress, also if the lab has not been opened.
+import './state/found-rules.ts';
 import { lazyModule } from '#base/lazy-module.ts';
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
 import { startScriptFromLogs } from '#page/script/open.ts';

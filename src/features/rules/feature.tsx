@@ -72,6 +72,7 @@ export const rulesFeature: Feature = {
     ];
   },
   getCourseSteps: () => ({ kind: 'rule', open: openExercise, solved: solvedRules }),
+  openWork: { rules: (text, id) => void editor.load().then((loaded) => loaded.openSavedRule(text, id)) },
   onArrowKey: (direction) => editor.peek()?.handleArrowKey(direction) ?? false,
   openLink: async ({ rule }) => {
     if (rule !== undefined) (await editor.load()).openLinkedRule(rule);

@@ -1,12 +1,17 @@
 import { formatSceneRef, resolveMergedScene } from '#scenario/library/playlist.ts';
-import { persistedValue } from '../store/persisted.ts';
+import { persistedWork } from '../store/persisted-work.ts';
 
 /** Whether each question was answered correctly, by scene and stop. */
 interface AnswerResults {
   readonly [scene: string]: { readonly [stopIndex: number]: boolean };
 }
 
-export const persistedAnswers = persistedValue<AnswerResults>('answers', read, JSON.stringify);
+export const persistedAnswers = persistedWork<AnswerResults>('answers', { read, write: JSON.stringify, merge });
+
+function merge(stored: AnswerResults, copy: AnswerResults): AnswerResults {
+  const scenes = Object.keys({ ...stored, ...copy });
+  return Object.fromEntries(scenes.map((scene) => [scene, { ...stored[scene], ...copy[scene] }]));
+}
 
 function read(text: string | null): AnswerResults {
   const parsed: unknown = JSON.parse(text ?? '{}');

@@ -1,10 +1,13 @@
 import { SCENES } from 'virtual:scenes';
+import { hash64 } from '#base/hash.ts';
 import { COURSE_CHAPTERS, isCoursePlaylist } from '#scenario/library/course.ts';
 import {
   findSceneByName,
   formatPlaylist,
+  formatSceneRef,
   indexInPlaylist,
   LECTURE_PLAYLIST,
+  MAX_PLAYLIST_LENGTH,
   type Playlist,
   restorePlaylist,
   type SceneRef,
@@ -12,7 +15,7 @@ import {
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { beginNavigation } from '../store/navigation.ts';
-import { persistedValue } from '../store/persisted.ts';
+import { mergeLists, persistedWork } from '../store/persisted-work.ts';
 import { findScriptRefusal } from '../store/ports.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
@@ -149,11 +152,23 @@ export function leaveCourse(): void {
 }
 
 /** The playlist that the user has put together. */
-export const persistedUserPlaylist = persistedValue<Playlist>(
-  'playlist',
-  (text) => restorePlaylist(text ?? ''),
-  formatPlaylist,
-);
+export const persistedUserPlaylist = persistedWork<Playlist>('playlist', {
+  read: (text) => restorePlaylist(text ?? ''),
+  write: formatPlaylist,
+  merge: mergePlaylists,
+});
+
+/** Two versions of an own scene both stay. A list that is too long could not be read again, so library scenes give way. */
+function mergePlaylists(stored: Playlist, copy: Playlist): Playlist {
+  const getContent = (scene: SceneRef): string => JSON.stringify(scene.own?.scenario ?? formatSceneRef(scene));
+  return mergeLists(stored, copy, getContent)
+    .map((scene, index) =>
+      index >= copy.length && scene.own !== undefined && copy.some(({ id }) => id === scene.id)
+        ? { ...scene, id: `own-${hash64(getContent(scene))}` }
+        : scene,
+    )
+    .filter(({ own }, index) => index < MAX_PLAYLIST_LENGTH || own !== undefined);
+}
 
 /** Edits the user's playlist. If it is the active one, the run goes on with the edited list. */
 export function updateUserPlaylist(edit: (list: Playlist) => Playlist): void {

@@ -17,11 +17,12 @@ import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 
 import { type OpenLinkResult, refuseScript, SUPERSEDED, validateQuestions } from './share.ts';
+import { addWorkFile, isWorkFile } from './work-file.ts';
 
 /** Larger files are rejected without being read. */
 const MAX_FILE_BYTES = 8_000_000;
 
-/** Opens a scenario, script or playlist. Errors give their location in the file, and warnings are shown as a notice. */
+/** Opens a scenario, script, playlist or file of work. Errors give their location, and warnings are shown as a notice. */
 export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
   const navigation = beginNavigation();
   const texts = getTexts(appStore.getState().language);
@@ -30,6 +31,11 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
 
   const bytes = new Uint8Array(await file.arrayBuffer());
   const { text } = decodeFileText(bytes);
+  if (isWorkFile(text)) {
+    const problem = addWorkFile(text);
+    return problem === null ? { kind: 'fine' } : { kind: 'problem', message: problem };
+  }
+
   if (isPlaylistFile(text)) {
     const list = parsePlaylistFile(text);
     if (!list.ok) return { kind: 'problem', message: list.error };

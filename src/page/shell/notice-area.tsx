@@ -1,10 +1,12 @@
 import './notice-area.css';
+import { useSyncExternalStore } from 'react';
 import { Button } from '../controls/button.tsx';
 import type { Layout } from '../layout/layout.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { LoadErrorNotice, NOTICE_AREA_ID } from '../loading/error-boundary.tsx';
 import { useAppState } from '../store/hooks.ts';
-import { type LoadableResource, useLoadFailures } from '../store/resource-loading.ts';
+import { hasUnsavedWork, subscribeToUnsavedWork } from '../store/persisted-work.ts';
+import { type LoadableResource, useLoadFailures, withLoadError } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
@@ -19,6 +21,7 @@ export function NoticeArea({ at }: { readonly at: readonly Layout['notices'][] }
     <div id={NOTICE_AREA_ID} className="notice-area" data-place={place}>
       <Progress />
       <GlobalLoadError />
+      <UnsavedWorkWarning />
       <Notice />
     </div>
   );
@@ -34,6 +37,23 @@ function Progress() {
     <p className="notice-box shell-progress" role="status">
       <progress value={progress} aria-label={status} /> <span>{status}</span>
       <Button onClick={() => appStore.getState().stopProgress()}>{text.stop}</Button>
+    </p>
+  );
+}
+
+/** Stays for as long as any work is not saved, except in front of an audience. */
+function UnsavedWorkWarning() {
+  const { notSaved, saveWork } = useTexts().missing;
+  const isUnsaved = useSyncExternalStore(subscribeToUnsavedWork, hasUnsavedWork);
+  const isProjected = useLayout().shell === 'presentation';
+  if (!isUnsaved || isProjected) return null;
+
+  const save = async (): Promise<void> =>
+    (await withLoadError('file', import('../sharing/work-file.ts'))).downloadWorkFile();
+  return (
+    <p className="notice-box notice-message">
+      <span role="alert">{notSaved}</span>
+      <Button onClick={() => void save()}>{saveWork}</Button>
     </p>
   );
 }

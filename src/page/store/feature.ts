@@ -67,7 +67,9 @@ export interface Feature {
   /** Returns true if the feature has opened a dialog, which calls `present` once the user agrees. */
   readonly askBeforePresenting?: (present: () => void) => boolean;
   /** Opens a piece of "Your work" in its editor, if it is this feature's. `text` may be that of an earlier version. */
-  readonly openWork?: { readonly [Kind in 'programs' | 'scenes']?: (text: string, id: SavedPiece['id']) => void };
+  readonly openWork?: {
+    readonly [Kind in 'programs' | 'scenes' | 'rules']?: (text: string, id: SavedPiece['id']) => void;
+  };
   /** Returns from a test or a counterexample to the user's own run. */
   readonly leaveExample?: () => void;
   /** Opens a page of the manual, by a path such as `scenario-format/#when`. */

@@ -11,6 +11,8 @@ export interface Persisted<T> {
    * it is written, it is applied again to whatever other tabs store.
    */
   readonly update: (edit: (current: T) => T) => void;
+  /** Returns the value without the updates that are only in memory. */
+  readonly getStored: () => T;
   /** False while the latest update is only in memory. */
   readonly isStored: () => boolean;
   /** Also notifies of changes made in other tabs. */
@@ -37,7 +39,10 @@ export function retryFailedWrites(): void {
   for (const retry of [...getRetries()]) retry();
 }
 
-/** Creates a persisted value. `read` receives null if nothing is stored; if it throws, the stored text is ignored. */
+/**
+ * Creates a persisted value. `read` receives null if nothing is stored; if it throws, the stored text is ignored. A
+ * failed write goes unreported, so the user's work and progress use `persistedWork`.
+ */
 export function persistedValue<T>(
   name: string,
   read: (text: string | null) => T,
@@ -46,17 +51,21 @@ export function persistedValue<T>(
   const listeners = new Set<() => void>();
   const getCache = pageState<CachedValue<T>>(() => ({ text: null, value: read(null), unwritten: [] }));
 
+  const parse = (text: string | null): T => {
+    try {
+      return read(text);
+    } catch {
+      return read(null);
+    }
+  };
+
   const get = (): T => {
     const cache = getCache();
     const text = readStorage(name);
     if (text === cache.text) return cache.value;
 
     cache.text = text;
-    try {
-      cache.value = read(text);
-    } catch {
-      cache.value = read(null);
-    }
+    cache.value = parse(text);
     for (const edit of cache.unwritten) cache.value = edit(cache.value);
     return cache.value;
   };
@@ -85,6 +94,7 @@ export function persistedValue<T>(
       // A shorter value may have made room for the others.
       if (cache.unwritten.length === 0) retryFailedWrites();
     },
+    getStored: () => parse(readStorage(name)),
     isStored: () => getCache().unwritten.length === 0,
     subscribe: (listener) => {
       listeners.add(listener);

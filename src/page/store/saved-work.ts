@@ -1,8 +1,5 @@
-import { getPageSignal } from '#scheduler/page-lifetime.ts';
-import { getTexts } from '#texts/index.ts';
-import { type Persisted, persistedValue, retryFailedWrites } from './persisted.ts';
-import { appStore } from './store.ts';
-import { openDialog } from './view/open-dialog.ts';
+import type { Persisted } from './persisted.ts';
+import { mergeLists, persistedWork, type WorkFormat } from './persisted-work.ts';
 
 /**
  * "Your work": what the user has written, valid or not, the latest first. Only the user deletes a piece. A script or a
@@ -19,7 +16,7 @@ export interface SavedPiece {
   readonly text: string;
   readonly title: string;
   readonly savedAtMs: number;
-  /** Identifies a program through all its edits. Those of older releases get one when they are opened. */
+  /** Identifies a program or a rule through all its edits. Programs of older releases get one when they are opened. */
   readonly id?: string;
   /** A program's earlier versions, the latest first. */
   readonly earlier?: readonly SavedPiece[];
@@ -36,16 +33,63 @@ function readPieces(stored: string | null): readonly SavedPiece[] {
   );
 }
 
-export const savedPrograms = persistedValue('programs', readPieces, JSON.stringify);
+export function getPieceKey({ id, text }: Pick<SavedPiece, 'id' | 'text'>): string {
+  return id ?? text;
+}
+
+function compareByRecency(one: SavedPiece, other: SavedPiece): number {
+  return other.savedAtMs - one.savedAtMs;
+}
+
+function listVersions(piece: SavedPiece): SavedPiece[] {
+  return [piece, ...(piece.earlier ?? [])];
+}
+
+/**
+ * Adds versions to the piece with this ID. The latest becomes its text, in whatever order the writes arrive. So if two
+ * tabs edit without seeing each other, as when the storage is full, the other's text stays as an earlier version.
+ */
+export function withVersions(
+  pieces: readonly SavedPiece[],
+  id: string,
+  added: readonly SavedPiece[],
+  outdated: readonly string[] = [],
+): readonly SavedPiece[] {
+  const stored = pieces.filter((piece) => piece.id === id).flatMap(listVersions);
+  const [latest, ...others] = [...added, ...stored.filter(({ text }) => !outdated.includes(text))]
+    .sort(compareByRecency)
+    .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index);
+  if (latest === undefined) return pieces;
+
+  const earlier = others
+    .filter(({ text }) => text.trim() !== '')
+    .map(({ text, title, savedAtMs }) => ({ text, title, savedAtMs }));
+  return [{ ...latest, id, earlier }, ...pieces.filter((other) => other.id !== id)].sort(compareByRecency);
+}
+
+export function mergePieces(stored: readonly SavedPiece[], copy: readonly SavedPiece[]): readonly SavedPiece[] {
+  let merged = stored;
+  for (const piece of copy) {
+    if (piece.id === undefined) merged = mergeLists(merged, [piece], getPieceKey).sort(compareByRecency);
+    else merged = withVersions(merged, piece.id, listVersions(piece));
+  }
+  return merged;
+}
+
+const PIECES: WorkFormat<readonly SavedPiece[]> = { read: readPieces, write: JSON.stringify, merge: mergePieces };
+
+export const savedPrograms = persistedWork('programs', PIECES);
 
 /** The text of a scene is its scenario file. */
-export const savedScenes = persistedValue('scenes', readPieces, JSON.stringify);
+export const savedScenes = persistedWork('scenes', PIECES);
 
-export const savedScripts = persistedValue<readonly string[]>(
-  'scripts',
-  (stored) => (JSON.parse(stored ?? '[]') as unknown[]).filter((text) => typeof text === 'string'),
-  (texts) => JSON.stringify(texts),
-);
+export const savedRules = persistedWork('typedRules', PIECES);
+
+export const savedScripts = persistedWork<readonly string[]>('scripts', {
+  read: (stored) => (JSON.parse(stored ?? '[]') as unknown[]).filter((text) => typeof text === 'string'),
+  write: JSON.stringify,
+  merge: mergeLists,
+});
 
 /** Returns the one replacement that turns a text into another. */
 export function findChange(before: string, after: string): { from: number; to: number; insert: string } {
@@ -73,7 +117,6 @@ export function saveScript(text: string, before: string): void {
     const texts = [text, ...saved.filter((other) => !outdated.includes(other))];
     return texts.filter((other) => other.trim() !== '');
   });
-  reportUnsavedWork();
 }
 
 /** Saves a piece that has no ID. `before` is the text that was edited, or empty if this is a new piece. */
@@ -91,36 +134,16 @@ export function savePiece(
     const outdated = isKnown ? [text] : listSupersededTexts(text, before);
     return [{ text, title, savedAtMs }, ...saved.filter((other) => !outdated.includes(other.text))];
   });
-  reportUnsavedWork();
 }
 
-export function deleteEarlierVersion(programId: string | undefined, text: string): void {
+export function deleteEarlierVersion(
+  list: Persisted<readonly SavedPiece[]>,
+  id: string | undefined,
+  text: string,
+): void {
   const withoutVersion = ({ earlier = [], ...piece }: SavedPiece): SavedPiece => ({
     ...piece,
     earlier: earlier.filter((version) => version.text !== text),
   });
-  savedPrograms.update((pieces) => pieces.map((piece) => (piece.id === programId ? withoutVersion(piece) : piece)));
-}
-
-export function hasUnsavedWork(): boolean {
-  return [savedScripts, savedPrograms, savedScenes].some(({ isStored }) => !isStored());
-}
-
-function confirmLeaving(event: BeforeUnloadEvent): void {
-  retryFailedWrites();
-  if (!hasUnsavedWork()) return;
-
-  event.preventDefault();
-  // oxlint-disable-next-line typescript/no-deprecated -- Before version 119, Chrome ignores `preventDefault` here.
-  event.returnValue = true;
-}
-
-export function reportUnsavedWork(): void {
-  if (!hasUnsavedWork()) return;
-
-  const { language, setNotice } = appStore.getState();
-  const { menus, missing } = getTexts(language);
-  const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
-  setNotice({ kind: 'problem', text: missing.notSaved, action, holds: hasUnsavedWork });
-  addEventListener('beforeunload', confirmLeaving, { signal: getPageSignal() });
+  list.update((pieces) => pieces.map((piece) => (piece.id === id ? withoutVersion(piece) : piece)));
 }

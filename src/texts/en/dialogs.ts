@@ -191,10 +191,11 @@ export const dialogs = {
   },
 
   work: {
-    about: 'The programs, scripts and scenes that you write are kept here, in this browser only.',
+    about: 'The programs, scripts, scenes and rules that you write are kept here, in this browser only.',
     programs: 'Programs',
     scripts: 'Scripts',
     scenes: 'Scenes',
+    rules: 'Rules',
     untitled: 'Untitled',
     earlier: (count: number) => `Earlier versions (${count})`,
     versionLimit: (count: number) => `Once a program has ${count} earlier versions, a new one replaces the oldest.`,
@@ -202,7 +203,11 @@ export const dialogs = {
     saveOldest: 'Save it as a file',
     download: 'Save file',
     delete: 'Delete',
-    confirmDelete: 'Really delete?',
+    undo: 'Undo',
+    aboutFile: 'The file also has your playlist and your progress. Opening it adds its work to this browser’s.',
+    fileAdded: 'The file’s work and progress have been added to this browser.',
+    unreadableFile:
+      'This file of work is damaged, or is from a newer version of Raftlight. Nothing was added. Save it again, or open it in that version.',
   },
   leftOutActions: {
     notice: (count: number) => `This what-if leaves out ${count} later ${count === 1 ? 'action' : 'actions'}.`,

@@ -173,7 +173,8 @@ export const missing = {
   broken: 'Something went wrong while displaying this part.',
   redraw: 'Try again',
   scripts: 'This build of Raftlight cannot play scripts. Open this one in the full version.',
-  notSaved: 'Your work could not be saved: the browser’s storage is full or blocked. Save it as a file.',
+  notSaved: 'Your work could not be saved: the browser’s storage is full or blocked.',
+  saveWork: 'Save all as a file',
 };
 
 /** Translations of scene texts, keyed by the English original. Empty for English. */

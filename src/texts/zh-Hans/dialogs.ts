@@ -181,10 +181,11 @@ export const dialogs: Texts['dialogs'] = {
   },
 
   work: {
-    about: '您编写的程序、脚本和场景保存在这里，仅限当前浏览器。',
+    about: '您编写的程序、脚本、场景和规则保存在这里，仅限当前浏览器。',
     programs: '程序',
     scripts: '脚本',
     scenes: '场景',
+    rules: '规则',
     untitled: '未命名',
     earlier: (count) => `较早的版本（${count}）`,
     versionLimit: (count) => `程序有 ${count} 个较早的版本后，新版本会替换最早的版本。`,
@@ -192,7 +193,10 @@ export const dialogs: Texts['dialogs'] = {
     saveOldest: '把它保存为文件',
     download: '保存文件',
     delete: '删除',
-    confirmDelete: '确定删除？',
+    undo: '撤销',
+    aboutFile: '文件还包含您的播放列表和学习进度。打开它，其中的作品会加入当前浏览器。',
+    fileAdded: '文件中的作品和进度已加入当前浏览器。',
+    unreadableFile: '这个作品文件已损坏，或来自较新版本的 Raftlight。没有加入任何内容。请重新保存，或用那个版本打开。',
   },
   leftOutActions: {
     notice: (count) => `这个假设不包含之后的 ${count} 个操作。`,

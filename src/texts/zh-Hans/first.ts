@@ -163,7 +163,8 @@ export const missing: Texts['missing'] = {
   broken: '绘制这一部分时出了错。',
   redraw: '重新绘制',
   scripts: '这个 Raftlight 版本不能运行脚本。请在完整版中打开它。',
-  notSaved: '无法保存您的作品：浏览器的存储已满或被禁用。请保存为文件。',
+  notSaved: '无法保存您的作品：浏览器的存储已满或被禁用。',
+  saveWork: '全部保存为文件',
 };
 
 export { titles as sayings } from './titles.ts';

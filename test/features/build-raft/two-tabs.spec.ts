@@ -166,7 +166,7 @@ for (const [index, { actions, tabs }] of sequences.entries()) {
       fullStorage: async (tab, other) => {
         await fillStorage(tab);
         await typeInLab(tab);
-        await expect(tab.locator('.program-problem')).toContainText(en.missing.notSaved);
+        await expect(tab.locator('.notice-area')).toContainText(en.missing.notSaved);
         await tab.reload();
         await expectNotes(tab, labNotes);
         await freeStorage(other);

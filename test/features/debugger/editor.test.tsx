@@ -3,7 +3,7 @@ import { EditorState } from '@codemirror/state';
 import { EditorView, runScopeHandlers } from '@codemirror/view';
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { closeCodeEditor, openCodeEditor, restoreAll } from '#features/debugger/code/editing/edit-actions.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { typeIntoDraft } from '#features/debugger/code/editing/follow-program.ts';
@@ -96,27 +96,6 @@ it('keeps one piece for a draft, and says where it is when another takes its pla
   openCodeEditor('vote');
   expect(app().notice?.text).toBe(en.listing.editing.draftIsKept);
   expect(listPrograms()).toEqual([`${RAFT_CODE}def`]);
-});
-
-it('says that the storage is full, and asks before the tab closes', () => {
-  const write = vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
-    throw new Error('full');
-  });
-  onTestFinished(() => write.mockRestore());
-  const mayLeave = () => dispatchEvent(new Event('beforeunload', { cancelable: true }));
-
-  saveScript('S1 wins', '');
-  expect(app().notice?.text).toBe(en.missing.notSaved);
-  expect(mayLeave()).toBe(false);
-
-  // Chrome 114 to 118 read only this property.
-  const legacyEvent = Object.defineProperty(new Event('beforeunload'), 'returnValue', { value: '', writable: true });
-  dispatchEvent(legacyEvent);
-  expect(legacyEvent).toHaveProperty('returnValue', true);
-
-  write.mockRestore();
-  saveScript('S2 wins', 'S1 wins');
-  expect(mayLeave()).toBe(true);
 });
 
 it('drops no script, however many there are', () => {

@@ -1,11 +1,16 @@
 import { readFileSync } from 'node:fs';
+import { LIBRARY } from 'virtual:library';
 import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { at } from '#base/assert.ts';
+import { articleFeature } from '#features/article/feature.tsx';
 import { getCourseFollowUp, listCourseSteps, openCourseStep } from '#features/learn/course.ts';
+import { findNextOpenStep, listAnswerResults } from '#features/learn/step-result.ts';
 import { labels } from '#features/learn/texts/en/labels.ts';
 import { findTaskByNameOrNumber } from '#features/practise/model/tasks.ts';
 import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
+import { saveAnswerResult } from '#page/scene/answers.ts';
 import { getPlaylistLinkView, openPlaylist } from '#page/scene/playlist.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
@@ -39,7 +44,7 @@ it.each(COURSE_PARTS)(
 it('counts the answers, tasks and rules that are already stored', async () => {
   localStorage.setItem(
     'raftlight.answers',
-    '{"same-log":{"2":false},"first-election":{"1":true},"one-vote-per-term":{}}',
+    '{"same-log":{"2":false},"first-election":{"1":true},"one-vote-per-term":{"6":true}}',
   );
   localStorage.setItem('raftlight.tasks', '{"one-command":1,"new-leader":1,"two-leaders":1}');
   localStorage.setItem('raftlight.rules', '{"stepDown":"term > currentTerm"}');
@@ -138,4 +143,31 @@ it('keeps part one finished for progress that was stored when the course had eig
 it('ends part one at the recap, not in chapter 9', async () => {
   await act(() => openCourseStep(listCourseSteps().findLast(({ part }) => part === COURSE_PARTS[0])));
   await expect.poll(() => getCourseFollowUp(app())?.label).toBe(labels.toRecap);
+});
+
+it('continues with a scene that has an unanswered question', () => {
+  const steps = listCourseSteps();
+  const scene = steps.find(({ kind, name }) => kind === 'scene' && listAnswerResults(name).length > 1);
+  const earlier = steps.slice(0, steps.indexOf(scene ?? at(steps, 0)));
+  localStorage.setItem('raftlight.course', JSON.stringify(earlier.map(({ chapter, kind }) => `${chapter.id}/${kind}`)));
+
+  const { id = '', questions = [] } = LIBRARY.find((entry) => entry.id === scene?.name) ?? {};
+  saveAnswerResult(id, null, at(questions, 0), true);
+  expect(findNextOpenStep()).toEqual(scene);
+
+  for (const stopIndex of questions) saveAnswerResult(id, null, stopIndex, false);
+  expect(findNextOpenStep()).toEqual(steps[earlier.length + 1]);
+});
+
+it("skips a chapter's article only if its scene was answered correctly", () => {
+  // Only the full site has the article.
+  const provide = vi.spyOn(articleFeature, 'getCourseSteps').mockReturnValue({ kind: 'article', open: vi.fn() });
+  onTestFinished(() => provide.mockRestore());
+
+  const { id = '', questions = [] } = LIBRARY.find((entry) => entry.id === 'same-log') ?? {};
+  for (const stopIndex of questions) saveAnswerResult(id, null, stopIndex, false);
+  expect(findNextOpenStep()).toMatchObject({ chapterNumber: 1, kind: 'article' });
+
+  for (const stopIndex of questions) saveAnswerResult(id, null, stopIndex, true);
+  expect(findNextOpenStep()).toMatchObject({ chapterNumber: 1, kind: 'task' });
 });

@@ -7,6 +7,7 @@ import { getPlaylistPosition, openPlaylist, persistedUserPlaylist } from '#page/
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { savedScenes } from '#page/store/saved-work.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
@@ -147,4 +148,22 @@ it('links to the moment alone if the list is too long for the address bar', asyn
   const long = { ...OWN, own: { minutes: 2, scenario: { ...OWN.own.scenario, about } } };
   await openPlaylist([...LECTURE.slice(0, 1), long]);
   expect(await buildLinkHash()).toBe('#/scene/same-log');
+});
+
+it('undoes several removals one by one, and keeps a removed own scene in "Your work"', async () => {
+  const own = { minutes: 1, scenario: { raftlight: 1, servers: 3, title: 'Mine' } } as const;
+  const list = [
+    { id: 'own-1', variant: null, own },
+    { id: 'first-election', variant: null },
+  ];
+  persistedUserPlaylist.update(() => list);
+  await renderRoute('teach');
+  for (const title of ['Mine', 'The first election'])
+    await userEvent.click(screen.getByRole('button', { name: en.playlistCards.remove(title) }));
+  expect(savedScenes.get()).toMatchObject([{ title: 'Mine' }]);
+
+  const added = { id: 'same-log', variant: null };
+  act(() => persistedUserPlaylist.update(() => [added]));
+  for (const _ of list) act(() => app().notice?.action?.run());
+  expect([persistedUserPlaylist.get(), app().notice]).toEqual([[...list, added], null]);
 });

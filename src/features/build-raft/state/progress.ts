@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { omit } from '#base/omit.ts';
 import { addVersions, EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
-import { persistedValue } from '#page/store/persisted.ts';
+import { persistedWork } from '#page/store/persisted-work.ts';
 import { savedPrograms } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { onPageStart, pageState } from '#scheduler/page-lifetime.ts';
@@ -36,7 +36,16 @@ function readProgress(stored: string | null): BuildProgress {
   };
 }
 
-export const buildProgress = persistedValue('build', readProgress, JSON.stringify);
+/** The progress that has come further wins. */
+function mergeProgress(stored: BuildProgress, copy: BuildProgress): BuildProgress {
+  return copy.passedStep >= stored.passedStep ? { ...stored, ...copy } : { ...copy, ...stored };
+}
+
+export const buildProgress = persistedWork('build', {
+  read: readProgress,
+  write: JSON.stringify,
+  merge: mergeProgress,
+});
 
 export function saveProgress(change: Partial<BuildProgress>): void {
   buildProgress.update((progress) => ({ ...progress, ...change }));

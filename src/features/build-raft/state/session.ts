@@ -22,7 +22,6 @@ import { waitForSeekToFinish } from '#page/sharing/share.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
-import { hasUnsavedWork } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { applyLinkView } from '#page/store/view/page-actions.ts';
@@ -161,10 +160,9 @@ export async function replaceLabProgram(text: string, step = getLastOpenedStep()
 
   await openOwnWork(step);
 
-  // That work is not saved, or that an old version has been deleted, matters more.
+  // That an old version has been deleted matters more.
   const { language, notice, setNotice } = appStore.getState();
-  if (losesText && !hasUnsavedWork() && notice?.isSticky !== true)
-    setNotice({ kind: 'info', text: getBuildTexts(language).build.replaced });
+  if (losesText && notice?.isSticky !== true) setNotice({ kind: 'info', text: getBuildTexts(language).build.replaced });
 }
 
 /** Leaves the lab for free play, in which the servers run the user's code. */

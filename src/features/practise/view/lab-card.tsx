@@ -9,7 +9,6 @@ import { showRuleInCode, toggleDebugger } from '#page/layout/panes.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { persistedValue } from '#page/store/persisted.ts';
 import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -25,14 +24,8 @@ import {
   type LabBrokenRule,
   type LabOutcome,
 } from '../model/lab.ts';
+import { labRulesFoundByUser } from '../state/found-rules.ts';
 import { getPractiseTexts } from '../texts/index.ts';
-
-/** The broken rules that the user has identified, persisted across visits. */
-export const labRulesFoundByUser = persistedValue<readonly LabBrokenRule[]>(
-  'lab',
-  (text) => LAB_BROKEN_RULES.filter((rule) => text?.split(',').includes(rule) === true),
-  String,
-);
 
 /** Sorted alphabetically, because the lab's own order would give away the first answer. */
 const CHOICES = LAB_BROKEN_RULES.toSorted();

@@ -21,12 +21,13 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { LAB_BROKEN_RULES } from '../model/lab.ts';
 import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask, TASK_DIFFICULTIES } from '../model/tasks.ts';
+import { labRulesFoundByUser } from '../state/found-rules.ts';
 import { openNextQuizQuestion, openSceneAtQuestion, QUIZ_CHAPTERS } from '../state/quiz-session.ts';
 import { bestMoveCountByTask } from '../state/solved-tasks.ts';
 import { openTask } from '../state/task-attempt.ts';
 import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 import { getPractiseLabels } from '../texts/labels.ts';
-import { labRulesFoundByUser, openNextLabExercise } from './lab-card.tsx';
+import { openNextLabExercise } from './lab-card.tsx';
 import { SceneQuestionList } from './questions.tsx';
 import { QuizSetupForm } from './quiz-setup.tsx';
 
@@ -146,7 +147,8 @@ function useAnswers() {
 function OtherExercises() {
   const { practise: messages, lab, betweenSentences } = useFeatureTexts(getPractiseTexts);
   const { drawnLogs } = useFeatureTexts(getPractiseLabels);
-  const found = useSyncExternalStore(labRulesFoundByUser.subscribe, labRulesFoundByUser.get).length;
+  const foundRules = useSyncExternalStore(labRulesFoundByUser.subscribe, labRulesFoundByUser.get);
+  const found = LAB_BROKEN_RULES.filter((rule) => foundRules.includes(rule)).length;
 
   const aboutLab =
     messages.lab.about + (found === 0 ? '' : betweenSentences + messages.found(found, LAB_BROKEN_RULES.length));

@@ -18,7 +18,7 @@ import { appStore, isPresentationMode } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { updateOverlay } from '#page/store/view/presentation-overlay.ts';
-import { openRoute } from '#page/store/view/route.ts';
+import { closeRoute, openRoute } from '#page/store/view/route.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { BackgroundJobHandle } from '#scheduler/background-job.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
@@ -28,6 +28,7 @@ import { getRuleTexts } from '../texts/index.ts';
 import { getRuleEditor, type RuleEditorState, type RuleTrial } from './editor-store.ts';
 import { solvedRules } from './solved-rules.ts';
 import { getSettledVerdict, getShownCounterexample, getShownRows, toClassQuestion } from './trial.ts';
+import { findLatestAnswer, parseRuleId, saveTypedRule } from './typed-rules.ts';
 
 const background = pageState<{ job: BackgroundJobHandle | null }>(() => ({ job: null }));
 
@@ -64,13 +65,26 @@ export function changeRule(name: CustomRuleName): void {
   openEditor(name, appStore.getState().scenario.rules?.[name] ?? CUSTOM_RULES[name].raft, false);
 }
 
-/** Opens an exercise with the user's solution or else the naive rule. Without a name, opens the first unsolved one. */
+/** Opens an exercise with what the user has typed last, or else the naive rule. Without a name, opens the first unsolved one. */
 export function openExercise(
   name = EXERCISES.find((exercise) => solvedRules.get()[exercise] === undefined) ?? 'win',
 ): void {
   const source = solvedRules.get()[name] ?? NAIVE_RULES[name];
   openPlainCluster(name, source);
-  openEditor(name, source, true);
+  openEditor(name, findLatestAnswer(name) ?? source, true);
+}
+
+/** Opens a rule of "Your work" in the editor that it was typed in. */
+export function openSavedRule(text: string, id: string | undefined): void {
+  const owner = parseRuleId(id);
+  if (owner === null) return;
+
+  if (owner.isExercise) openExercise(owner.name);
+  else {
+    closeRoute();
+    changeRule(owner.name);
+  }
+  update({ source: text });
 }
 
 /** Shows the editor of the exercise that the current cluster belongs to, if it belongs to one. */
@@ -83,7 +97,8 @@ export function resumeExercise(): void {
   const editor = getEditor();
   const isOpen = editor?.name === name && (editor.trial === null || editor.trial.source === source);
   if (isOpen) update({ layout: 'full' });
-  else openEditor(name, source, true);
+  // After a reload, the cluster has only the rule that was tried last.
+  else openEditor(name, (editor === undefined ? findLatestAnswer(name) : undefined) ?? source, true);
 }
 
 /** Opens the editor for the rule that a link names, with its verdict. A link to a moment of a run keeps that in view. */
@@ -113,7 +128,9 @@ export function discardEditor(): void {
 
 /** In a lecture, typing ends the last trial, so that the presentation shows the rule again. */
 export function setSource(source: string): void {
-  if (!getEditor()?.trial?.prediction) return update({ source });
+  const editor = getEditor();
+  if (editor !== undefined) saveTypedRule(editor, source);
+  if (!editor?.trial?.prediction) return update({ source });
   background().job?.stop();
   update({ source, trial: null });
 }

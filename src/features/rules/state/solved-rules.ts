@@ -1,12 +1,12 @@
 import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
-import { persistedValue } from '#page/store/persisted.ts';
+import { persistedWork } from '#page/store/persisted-work.ts';
 
 /** The user's solution of each exercise that they have solved. */
-export const solvedRules = persistedValue<{ readonly [N in CustomRuleName]?: string }>(
-  'rules',
-  (text) => {
+export const solvedRules = persistedWork<{ readonly [N in CustomRuleName]?: string }>('rules', {
+  read: (text) => {
     const stored = Object.entries({ ...(JSON.parse(text ?? '{}') as Record<string, unknown>) });
     return Object.fromEntries(stored.filter(([, source]) => typeof source === 'string'));
   },
-  JSON.stringify,
-);
+  write: JSON.stringify,
+  merge: (stored, copy) => ({ ...stored, ...copy }),
+});

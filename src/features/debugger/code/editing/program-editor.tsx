@@ -1,7 +1,7 @@
 import '#page/styles/editor.css';
 import './program-editor.css';
 import { EditorView } from '@codemirror/view';
-import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
@@ -9,7 +9,6 @@ import { Button } from '#page/controls/button.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { VerdictRow } from '#page/controls/verdict-row.tsx';
 import { useAppState } from '#page/store/hooks.ts';
-import { savedPrograms } from '#page/store/saved-work.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { setCodeEditorOpen } from '#page/store/view/view-actions.ts';
@@ -47,7 +46,6 @@ export default function ProgramEditor({ programId, verdict }: Props) {
   const box = useRef<HTMLElement>(null);
   const [view, setView] = useState<EditorView | null>(null);
   const [problem, setProblem] = useState<DraftProblem>();
-  const isStored = useSyncExternalStore(savedPrograms.subscribe, savedPrograms.isStored);
   const provided = useMemo(() => listProvidedNames(currentTimeline(appStore.getState()).spec.raft, texts), [texts]);
 
   useLayoutEffect(() => {
@@ -76,7 +74,6 @@ export default function ProgramEditor({ programId, verdict }: Props) {
       <section ref={box} className="program-editor" tabIndex={-1} />
       {view !== null && <RunInEditor view={view} />}
       <div aria-live="polite" className="program-problem">
-        {!isStored && <p className="code-fault">{texts.missing.notSaved}</p>}
         {view !== null && problem !== undefined && (
           <Problem view={view} problem={problem} onSolved={() => setProblem(undefined)} />
         )}

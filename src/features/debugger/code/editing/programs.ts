@@ -5,13 +5,14 @@ import {
   isSavedPiece,
   listSupersededTexts,
   MAX_EARLIER_VERSIONS,
-  reportUnsavedWork,
+  mergePieces,
   type SavedPiece,
   savedPrograms,
+  withVersions,
 } from '#page/store/saved-work.ts';
 import { sessionValue } from '#page/store/session-value.ts';
 import { appStore } from '#page/store/store.ts';
-import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
+import { onPageStart } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 
 /**
@@ -21,8 +22,6 @@ import { getTexts } from '#texts/index.ts';
 
 /** The program that the user writes in the exercise. */
 export const EXERCISE_PROGRAM_ID = 'exercise';
-
-const backup = sessionValue<ProgramRecord[]>(getStorageKey('unwrittenPrograms'));
 
 export interface ProgramRecord extends SavedPiece {
   /** The code that was running at the last edit. An exercise reopens with it if the text is invalid. */
@@ -36,9 +35,6 @@ interface ProgramEdit extends Pick<ProgramRecord, 'text' | 'title' | 'ranText'> 
    */
   readonly before?: string | undefined;
 }
-
-/** The programs that this tab has changed since its last successful write. */
-const unwrittenIds = pageState(() => new Set<string>());
 
 export function createProgramId(): string {
   return crypto.getRandomValues(new Uint32Array(2)).join('-');
@@ -56,7 +52,7 @@ export function identifyProgram(text: string): string {
   const id = createProgramId();
   const withId = (program: SavedPiece): SavedPiece =>
     program.id === undefined && program.text === text ? { ...program, id } : program;
-  if (found !== undefined) updateProgram(id, (programs) => programs.map(withId));
+  if (found !== undefined) savedPrograms.update((programs) => programs.map(withId));
   return id;
 }
 
@@ -78,7 +74,7 @@ function countEarlierVersions(id: string): number {
 function deleteOldestVersion(id: string, title: string): void {
   const oldest = findProgram(id)?.earlier?.at(-1);
   if (oldest === undefined) return;
-  deleteEarlierVersion(id, oldest.text);
+  deleteEarlierVersion(savedPrograms, id, oldest.text);
 
   const { language, setNotice } = appStore.getState();
   const { dialogs, betweenSentences } = getTexts(language);
@@ -93,63 +89,18 @@ function deleteOldestVersion(id: string, title: string): void {
     text: oldestDeleted(title || untitled) + betweenSentences + versionLimit(MAX_EARLIER_VERSIONS),
     action: { label: saveOldest, run: () => void save() },
   });
-
-  // Work that is not saved matters more.
-  reportUnsavedWork();
 }
 
-/**
- * The latest version becomes the program's text, in whatever order the writes arrive. So if two tabs edit without seeing
- * each other, as when the storage is full, the other's text stays as an earlier version.
- */
 export function addVersions(id: string, added: readonly ProgramRecord[], outdated: readonly string[] = []): void {
-  updateProgram(id, (programs) => {
-    const kept = listVersions(findProgram(id, programs)).filter(({ text }) => !outdated.includes(text));
-    const [latest, ...others] = [...added, ...kept]
-      .sort(compareByRecency)
-      .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index);
-    if (latest === undefined) return programs;
-
-    const earlier = others
-      .filter(({ text }) => text.trim() !== '')
-      .map(({ text, title, savedAtMs }) => ({ text, title, savedAtMs }));
-    return [{ ...latest, id, earlier }, ...programs.filter((other) => other.id !== id)].sort(compareByRecency);
-  });
+  savedPrograms.update((programs) => withVersions(programs, id, added, outdated));
 }
 
-function listVersions(program: ProgramRecord | undefined): ProgramRecord[] {
-  return program === undefined ? [] : [program, ...(program.earlier ?? [])];
-}
-
-function compareByRecency(one: SavedPiece, other: SavedPiece): number {
-  return other.savedAtMs - one.savedAtMs;
-}
-
-function updateProgram(id: string, edit: (programs: readonly SavedPiece[]) => readonly SavedPiece[]): void {
-  unwrittenIds().add(id);
-  savedPrograms.update(edit);
-  reportUnsavedWork();
-}
-
-/** sessionStorage has a quota of its own, so what localStorage has refused can outlast a reload there. */
-function backUpUnwritten(): void {
-  if (unwrittenIds().size === 0) return;
-  if (savedPrograms.isStored()) unwrittenIds().clear();
-
-  const records = [...unwrittenIds()].flatMap((id) => findProgram(id) ?? []);
-  // If this write fails too, an outdated backup must not stay. The user has been told that the work is not saved.
-  backup.set(null);
-  if (records.length > 0) backup.set(records);
-}
-
-function restoreUnwritten(): void {
+/** A tab that is reloaded from version 0.14 may bring the programs that its full storage had refused. */
+onPageStart(() => {
+  const backup = sessionValue<ProgramRecord[]>(getStorageKey('unwrittenPrograms'));
   const records = backup.get();
   if (!Array.isArray(records)) return;
-  for (const record of records.filter(isSavedPiece))
-    if (record.id !== undefined) addVersions(record.id, listVersions(record));
-}
 
-onPageStart(() => {
-  onPageEnd(savedPrograms.subscribe(backUpUnwritten));
-  restoreUnwritten();
+  backup.set(null);
+  savedPrograms.update((programs) => mergePieces(programs, records.filter(isSavedPiece)));
 });

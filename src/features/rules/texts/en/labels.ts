@@ -4,6 +4,7 @@ export const labels = {
   aboutWrite: 'Test your own version of one of Raft’s rules',
   change: 'Change this rule…',
   changeThis: (rule: string) => `Change the rule for ${rule}…`,
+  typedRule: (rule: string, text: string) => `The rule for ${rule}: ${text}`,
   rules: {
     stepDown: 'stepping down',
     vote: 'voting',

@@ -5,6 +5,7 @@ export const labels: typeof english = {
   aboutWrite: '检验您自己写的 Raft 规则',
   change: '修改这条规则…',
   changeThis: (rule) => `修改规则：${rule}…`,
+  typedRule: (rule, text) => `规则（${rule}）：${text}`,
   rules: {
     stepDown: '退位',
     vote: '投票',

@@ -1,0 +1,51 @@
+import { getTexts } from '#texts/index.ts';
+import { WORK_KINDS } from '../store/persisted-work.ts';
+import { appStore } from '../store/store.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
+import { downloadFile } from './save-file.ts';
+
+/** A file with all of the user's work and progress. Each kind is the text that the browser's storage has for it. */
+
+interface WorkFile {
+  readonly raftlightWork: 1;
+  readonly work: Readonly<Record<string, string>>;
+}
+
+export function formatWorkFile(): string {
+  const work = Object.fromEntries([...WORK_KINDS].map(([name, { getText }]) => [name, getText()]));
+  return `${JSON.stringify({ raftlightWork: 1, work } satisfies WorkFile, null, 2)}\n`;
+}
+
+export function downloadWorkFile(): void {
+  downloadFile('work.raftlight.json', formatWorkFile(), 'application/json');
+}
+
+/** Returns whether a file claims to hold the user's work. It may still be invalid. */
+export function isWorkFile(text: string): boolean {
+  return /^\s*\{\s*"raftlightWork"\s*:/.test(text);
+}
+
+/** Adds a file's work to this browser's. Returns a message, and changes nothing, if any of it is unreadable. */
+export function addWorkFile(text: string): string | null {
+  const { language, setNotice } = appStore.getState();
+  const { dialogs, menus } = getTexts(language);
+  const merges = prepareMerges(text);
+  if (merges === null) return dialogs.work.unreadableFile;
+
+  for (const merge of merges) merge();
+  const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
+  setNotice({ kind: 'info', text: dialogs.work.fileAdded, action });
+  return null;
+}
+
+function prepareMerges(text: string): (() => void)[] | null {
+  try {
+    const { raftlightWork, work } = JSON.parse(text) as { readonly raftlightWork: unknown; readonly work: object };
+    const merges = Object.entries(work).map(([name, stored]: [string, unknown]) =>
+      typeof stored === 'string' ? WORK_KINDS.get(name)?.prepareMerge(stored) : undefined,
+    );
+    return raftlightWork === 1 && merges.every((merge) => merge !== undefined) ? merges : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,183 @@
+import { act, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { buildProgress, saveProgress } from '#features/build-raft/state/progress.ts';
+import { editProgram, findProgram } from '#features/debugger/code/editing/programs.ts';
+import { getCourseFollowUp, isPassed, listCourseSteps, openCourseStep } from '#features/learn/course.ts';
+import { findUnsavedEdit, setUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
+import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
+import { bestMoveCountByTask } from '#features/practise/state/solved-tasks.ts';
+import { solvedRules } from '#features/rules/state/solved-rules.ts';
+import WorkDialog from '#page/dialogs/work-dialog.tsx';
+import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
+import { persistedUserPlaylist, updateUserPlaylist } from '#page/scene/playlist.ts';
+import { openScenarioFile } from '#page/sharing/open-file.ts';
+import { formatWorkFile } from '#page/sharing/work-file.ts';
+import { NoticeArea } from '#page/shell/notice-area.tsx';
+import { hasUnsavedWork, WORK_KINDS } from '#page/store/persisted-work.ts';
+import { savedRules, savedScenes, savedScripts, savePiece, saveScript } from '#page/store/saved-work.ts';
+import type { SceneRef } from '#scenario/library/playlist.ts';
+import { en } from '#texts/en/index.ts';
+import { app, applyActions, openDefaultRun } from '../page.tsx';
+import { startTestPage } from '../test-page.ts';
+
+const SCENE: SceneRef = { id: 'first-election', variant: null };
+const { work } = en.dialogs;
+
+const mayLeave = (): boolean => dispatchEvent(new Event('beforeunload', { cancelable: true }));
+const openFile = (text: string) => openScenarioFile(new File([text], 'work.raftlight.json'));
+const reload = (): Promise<void> => startTestPage();
+
+function fillStorage(): () => void {
+  const writeToSession = sessionStorage.setItem.bind(sessionStorage);
+  const write = vi.spyOn(Storage.prototype, 'setItem').mockImplementation(function (this: Storage, key, text) {
+    if (this === localStorage) throw new DOMException('full', 'QuotaExceededError');
+    writeToSession(key, text);
+  });
+  onTestFinished(() => write.mockRestore());
+  return () => write.mockRestore();
+}
+
+async function passScene(): Promise<void> {
+  await openCourseStep(listCourseSteps().find(({ kind }) => kind === 'scene'));
+  await getCourseFollowUp(app())?.open();
+}
+
+/** For each kind of work, how to make some and how to tell that it is there. */
+const KINDS: Record<string, readonly [make: () => unknown, isThere: () => boolean]> = {
+  scripts: [() => saveScript('S1 wins', ''), () => savedScripts.get().includes('S1 wins')],
+  programs: [() => editProgram('mine', { text: 'x', title: '' }), () => findProgram('mine')?.text === 'x'],
+  scenes: [() => savePiece(savedScenes, { text: '{}', title: '' }, ''), () => savedScenes.get().length === 1],
+  typedRules: [() => savePiece(savedRules, { text: 'true', title: '' }, ''), () => savedRules.get().length === 1],
+  playlist: [() => updateUserPlaylist(() => [SCENE]), () => persistedUserPlaylist.get().length === 1],
+  playlistEdits: [() => setUnsavedEdit(SCENE, 'edit'), () => findUnsavedEdit(SCENE) === 'edit'],
+  answers: [() => saveAnswerResult('lease', null, 1, true), () => 'lease' in persistedAnswers.get()],
+  course: [passScene, () => listCourseSteps().some(isPassed)],
+  build: [() => saveProgress({ passedStep: 3 }), () => buildProgress.get().passedStep === 3],
+  lab: [() => labRulesFoundByUser.update(() => ['voteTwice']), () => labRulesFoundByUser.get().length === 1],
+  tasks: [() => bestMoveCountByTask.update(() => ({ task: 2 })), () => 'task' in bestMoveCountByTask.get()],
+  rules: [() => solvedRules.update(() => ({ win: 'true' })), () => 'win' in solvedRules.get()],
+};
+
+it('tests every kind of work', () => {
+  expect([...WORK_KINDS.keys()].sort()).toEqual(Object.keys(KINDS).sort());
+});
+
+describe.each(Object.entries(KINDS))('with full storage, %s', (_, [make, isThere]) => {
+  it('are reported, outlast a reload, and are written once there is room', async () => {
+    const free = fillStorage();
+    await make();
+    expect([hasUnsavedWork(), mayLeave()]).toEqual([true, false]);
+
+    await reload();
+    expect([isThere(), hasUnsavedWork(), mayLeave()]).toEqual([true, true, false]);
+
+    free();
+    expect([mayLeave(), hasUnsavedWork()]).toEqual([true, false]);
+    sessionStorage.clear();
+    await reload();
+    expect(isThere()).toBe(true);
+  });
+
+  it('come back from the file', async () => {
+    const free = fillStorage();
+    await make();
+    const file = formatWorkFile();
+    sessionStorage.clear();
+    await reload();
+    free();
+    expect(isThere()).toBe(false);
+
+    expect(await openFile(file)).toEqual({ kind: 'fine' });
+    expect(isThere()).toBe(true);
+  });
+});
+
+it('keeps the warning through edits and other notices, until the work is saved', () => {
+  const free = fillStorage();
+  render(<NoticeArea at={['picture', 'debugger', 'script', 'headline', 'page']} />);
+  act(() => {
+    saveScript('S1 wins', '');
+    openDefaultRun();
+    applyActions({ do: 'crash', server: 1 });
+    app().setNotice({ kind: 'info', text: 'Link copied.' });
+  });
+  expect(screen.getByRole('alert')).toHaveTextContent(en.missing.notSaved);
+  expect(screen.getByRole('button', { name: en.missing.saveWork })).toBeVisible();
+
+  // Chrome 114 to 118 read only this property.
+  const legacyEvent = Object.defineProperty(new Event('beforeunload'), 'returnValue', { value: '', writable: true });
+  act(() => void dispatchEvent(legacyEvent));
+  expect(legacyEvent).toHaveProperty('returnValue', true);
+
+  free();
+  act(() => saveScript('S2 wins', 'S1 wins'));
+  expect(screen.queryByRole('alert')).toBeNull();
+});
+
+it('keeps both versions of a scene if another tab has changed the playlist before the reload', async () => {
+  const withTitle = (title: string): SceneRef[] => [
+    { id: 'own-1', variant: null, own: { minutes: 1, scenario: { raftlight: 1, servers: 3, title } } },
+  ];
+  updateUserPlaylist(() => withTitle('theirs'));
+  const theirs = localStorage.getItem('raftlight.playlist') ?? '';
+  updateUserPlaylist(() => withTitle('old'));
+  const free = fillStorage();
+  updateUserPlaylist(() => withTitle('mine'));
+
+  free();
+  localStorage.setItem('raftlight.playlist', theirs);
+  await reload();
+  const list = persistedUserPlaylist.get();
+  expect(list.map(({ own }) => own?.scenario.title)).toEqual(['mine', 'theirs']);
+  expect(new Set(list.map(({ id }) => id)).size).toBe(2);
+});
+
+it('takes over the programs that version 0.14 could not write', async () => {
+  const record = { id: 'mine', text: 'x', title: '', savedAtMs: 1 };
+  sessionStorage.setItem('raftlight.unwrittenPrograms', JSON.stringify([record]));
+  await reload();
+  expect(findProgram('mine')).toMatchObject(record);
+});
+
+it.each([
+  '{ "raftlightWork": 1, "work": { "scripts": "[\\"S1 wins\\"]", "programs": "[{" } }',
+  '{ "raftlightWork": 1, "work": { "scripts": "[\\"S1 wins\\"]", "unknown": "" } }',
+  '{ "raftlightWork": 2, "work": { "scripts": "[\\"S1 wins\\"]" } }',
+  '{ "raftlightWork": 1, "work": { "scripts',
+])('adds nothing from the file %s', async (text) => {
+  expect(await openFile(text)).toEqual({ kind: 'problem', message: work.unreadableFile });
+  expect(savedScripts.get()).toEqual([]);
+});
+
+describe('deleting in "Your work"', () => {
+  const getButton = (title: string, name: string): HTMLElement =>
+    within(screen.getByText(title).closest('.work-row') ?? document.body).getByRole('button', { name });
+
+  it('deletes one piece for a double click, and undoes each deletion in its place', async () => {
+    for (const text of ['c', 'b', 'a']) saveScript(text, '');
+    render(<WorkDialog />);
+    await userEvent.dblClick(getButton('a', work.delete));
+    expect(savedScripts.get()).toEqual(['b', 'c']);
+
+    await userEvent.click(getButton('b', work.delete));
+    await userEvent.click(getButton('a', work.undo));
+    await userEvent.click(getButton('b', work.undo));
+    expect(savedScripts.get()).toEqual(['a', 'b', 'c']);
+  });
+
+  it('brings back a program and an earlier version', async () => {
+    editProgram('mine', { text: 'one', title: 'first' });
+    editProgram('mine', { text: 'two', title: 'second' });
+    const program = findProgram('mine');
+    render(<WorkDialog />);
+    await userEvent.click(screen.getByText(work.earlier(1)));
+
+    for (const title of ['first', 'second']) {
+      await userEvent.click(getButton(title, work.delete));
+      expect(findProgram('mine')?.earlier ?? []).toEqual([]);
+      await userEvent.click(getButton(title, work.undo));
+      expect(findProgram('mine')).toEqual(program);
+    }
+  });
+});
