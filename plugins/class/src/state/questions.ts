@@ -14,6 +14,7 @@ import {
 } from '#page/api/state.ts';
 import type { Server } from '#raft/server.ts';
 import { getChoiceLabels } from '#scenario/choice-labels.ts';
+import { canonicalScenario } from '#scenario/format.ts';
 import { getChoiceText, type StopJson } from '#scenario/types.ts';
 import { toCorrectGuess } from '#texts/describe/guess.ts';
 import {
@@ -119,7 +120,8 @@ function getSceneQuestion(state: AppState): AskedQuestion | null {
   if (cached?.language !== language) {
     cached = {
       language,
-      question: hash64(JSON.stringify([scenario, shown.stopIndex])),
+      // Returning from a what-if changes the order of the scenario's members.
+      question: hash64(JSON.stringify([canonicalScenario(scenario), shown.stopIndex])),
       view: buildQuestionView(state, shown),
     };
     viewCache.set(shown.json, cached);
