@@ -21,6 +21,7 @@ export const RELEASES = [
   '4eb6c184',
   '6831a7f1',
   '941c5397f',
+  'f09974880',
 ];
 
 /** Returns whether a release is `first` or a later one. */
