@@ -102,9 +102,18 @@ export default {
     {
       // The store changes through named actions, which are defined in src/page/store.
       files: ['src/**', 'plugins/*/src/**'],
-      rules: { 'no-restricted-properties': ['error', { object: 'appStore', property: 'setState' }] },
+      rules: {
+        'no-restricted-properties': [
+          'error',
+          { object: 'appStore', property: 'setState' },
+          { property: 'openScenario', message: 'Call openTool, which decides what the run inherits.' },
+        ],
+      },
     },
-    { files: ['src/page/store/**'], rules: { 'no-restricted-properties': 'off' } },
+    {
+      files: ['src/page/store/**', 'src/page/scene/{tools,first-run}.ts'],
+      rules: { 'no-restricted-properties': 'off' },
+    },
     { files: ['src/package/cli/**'], rules: { 'no-console': 'off' } },
   ],
 };

@@ -122,9 +122,7 @@ async function expectSettled(page: Page): Promise<void> {
   const { step } = await getCursorPosition(page);
   const kept = () =>
     page.evaluate(
-      () =>
-        (JSON.parse(String(history.state)) as { raftlight?: { cursor: { step: number } } } | null)?.raftlight?.cursor
-          .step,
+      () => (JSON.parse(String(history.state)) as { place?: { cursor: { step: number } } } | null)?.place?.cursor.step,
     );
   await expect.poll(kept, 'the step that the history entry keeps').toBe(step);
 }

@@ -111,7 +111,7 @@ async function settle(page: Page): Promise<void> {
     const { moment, branch, lines, scenario } = await observe(page);
     const stored: unknown = JSON.parse(await page.evaluate(() => String(history.state)));
     expect(stored).toMatchObject({
-      raftlight: {
+      place: {
         cursor: { step: moment.step, atUs: moment.atUs },
         branchId: branch,
         ...(scenario.beats && { scenario: { beats: scenario.beats } }),

@@ -1,20 +1,23 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { buildProgress } from '#features/build-raft/state/progress.ts';
+import { leaveExample } from '#features/debugger/code/editing/edit-actions.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { listCourseSteps } from '#features/learn/course.ts';
 import { isStepDone, listAnswerResults } from '#features/learn/step-result.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
+import { leaveEditor } from '#languages/script/page/leaving.ts';
 import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { serializeTab } from '#page/sharing/history-entry.ts';
 import { locateNotes } from '#page/sharing/note-moments.ts';
-import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { persistedPreferences } from '#page/store/view/preferences.ts';
+import { takeWayBack } from '#page/store/ways-back.ts';
 import { app, playUntilPaused } from '../page/page.tsx';
 import { Tab } from '../page/tab.ts';
 import { startTestPage } from '../page/test-page.ts';
@@ -27,6 +30,8 @@ import TAB_OF_0_13 from './records/941c5397f-tab-storage.json' with { type: 'jso
 import STORED_BY_0_12 from './records/6831a7f1-storage.json' with { type: 'json' };
 import TAB_OF_0_12 from './records/6831a7f1-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
+import STORED_BY_0_14 from './records/f09974880-storage.json' with { type: 'json' };
+import TABS_OF_0_14 from './records/f09974880-tab-storage.json' with { type: 'json' };
 import TAB_OF_0_10 from './records/fa0a7893-tab-storage.json' with { type: 'json' };
 
 /** What a release has left in the browser's storage keeps its meaning. 0.10.0 has the localStorage of 0.9.0. */
@@ -95,7 +100,7 @@ it('keeps the run, the breakpoints and the watches when a tab of version 0.9.0 r
   await reloadTabOfRelease(TAB_OF_0_9);
 
   expect(app().scenario).toMatchObject({ seed: 4, servers: 3 });
-  expect(serializeDebugQueries(app())).toMatchObject({
+  expect(serializeTab(app())).toMatchObject({
     breakpoints: [
       { source: 'S2.currentTerm > 3', isOn: false, fromHit: 2 },
       { line: { id: 'vote.record', servers: [] }, isOn: true },
@@ -114,7 +119,7 @@ it('keeps the edited code and its invalid draft when a tab of version 0.10.0 rel
 
   expect(app().scenario.code).toContain('# resetElectionTimer()');
   expect(findDraft()?.text).toContain('persits()');
-  expect(serializeDebugQueries(app())).toMatchObject({
+  expect(serializeTab(app())).toMatchObject({
     breakpoints: [{ line: { id: 'vote.record', servers: [] }, isOn: true }],
     watches: [expect.stringContaining('S1.commitIndex')],
   });
@@ -170,4 +175,62 @@ it('keeps a received note, the reply and its what-if when a tab of version 0.13.
     ['It commits without S3.', true],
   ]);
   expect(runToCompletion(locateNotes(notes, branches))).toEqual([1, 2]);
+});
+
+it('keeps the programs, scripts and scenes of version 0.14.0, and its progress in the lab', async () => {
+  fillStorage(STORED_BY_0_14);
+  await startTestPage();
+
+  expect(savedPrograms.get()).toEqual(JSON.parse(STORED_BY_0_14.programs));
+  expect(savedScripts.get()).toEqual(JSON.parse(STORED_BY_0_14.scripts));
+  expect(savedScenes.get()).toEqual(JSON.parse(STORED_BY_0_14.scenes));
+  expect(buildProgress.get()).toEqual(JSON.parse(STORED_BY_0_14.build));
+});
+
+describe('a tab of version 0.14.0 that reloads into this version', () => {
+  it('returns from a script to a link, with its panes, its question and its breakpoint', async () => {
+    await reloadTabOfRelease(TABS_OF_0_14.script);
+    expect(app().scriptDraft).toBe('servers: 3\nS1 becomes leader\n');
+    expect(serializeTab(app()).watches).toEqual(['logsDiffer']);
+
+    leaveEditor();
+    expect(app()).toMatchObject({
+      source: { kind: 'link' },
+      cursor: { atUs: 400_000 },
+      panes: { isDebuggerOpen: true },
+      selection: { kind: 'server', id: 2 },
+      whyNot: { kind: 'anyLeader' },
+      columns: { votedFor: true },
+      followedServers: [1],
+      linkedQueries: { breakpoints: [{ trigger: { stored: { line: { id: 'vote.persist' } } } }] },
+    });
+  });
+
+  it('returns from a test to the user’s edited run', async () => {
+    await reloadTabOfRelease(TABS_OF_0_14.example);
+    expect(app().source).not.toHaveProperty('example.ownRun');
+
+    leaveExample();
+    expect(app().branches.map(({ timeline }) => timeline.spec.code !== undefined)).toEqual([false, true]);
+  });
+
+  it('returns to the lecture that a scene has interrupted', async () => {
+    await reloadTabOfRelease(TABS_OF_0_14.lecture);
+    expect(app().source).toEqual({ kind: 'scene', id: 'lease', variant: null });
+
+    takeWayBack('lecture');
+    expect(app()).toMatchObject({ source: { id: 'up-to-date-log' }, view: { mode: 'presentation', list: 'course' } });
+    expect(app().cursor.step).toBeGreaterThan(0);
+  });
+
+  it('has the editor of its exercise', async () => {
+    await reloadTabOfRelease(TABS_OF_0_14.rule);
+    expect(app().ruleEditor).toMatchObject({ name: 'win', source: app().scenario.rules?.win, isExercise: true });
+  });
+
+  it('has the scene editor with its open stop', async () => {
+    await reloadTabOfRelease(TABS_OF_0_14.sceneEditor);
+    expect(app().sceneEditor?.openStop).toBe(0);
+    expect(app().scenario.beats?.[0]?.text.en).toContain('Who leads?');
+  });
 });

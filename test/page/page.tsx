@@ -5,7 +5,9 @@ import type { ClusterAction, FactType } from '#engine/cluster/types.ts';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
 import PlacePage from '#page/shell/route-page.tsx';
 import { notifyFrameListeners } from '#page/store/playback/frame.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
+import { restorePlace, type StoredPlace, serializePlace } from '#page/store/stored-place.ts';
+import type { Place } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import type { DialogRequest, RouteName, Selection } from '#page/store/view/view-types.ts';
@@ -40,6 +42,13 @@ export function getRaftState(id: number): Server {
 
 /** Returns the id of the current leader, or 0 if there is none. */
 export const currentLeaderId = () => [1, 2, 3, 4, 5].find((id) => getRaftState(id).role === 'leader') ?? 0;
+
+/** Returns the current place as it comes back from the browser's history. */
+export function copyPlaceThroughJson(): Place {
+  const place = restorePlace(JSON.parse(JSON.stringify(serializePlace(capturePlace()))) as StoredPlace);
+  if (place === null) throw new Error('the stored place is invalid');
+  return place;
+}
 
 /** The page of a test starts with reduced motion. */
 export function allowMotion(): void {

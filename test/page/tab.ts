@@ -51,6 +51,11 @@ export class Tab {
     return this.entries.length;
   }
 
+  /** Returns what all entries hold, as one text. */
+  readHistory(): string {
+    return this.entries.map(({ state }) => String(state)).join();
+  }
+
   /** Opens an address as if in a new tab. */
   async load(hash: string): Promise<void> {
     sessionStorage.clear();
@@ -101,8 +106,6 @@ export class Tab {
 
     sessionStorage.clear();
     await startTestPage();
-    appStore.setState(state, true);
-    // The page resets its panes when the run changes, so they are set once more.
     appStore.setState(state, true);
     appStore.playhead.refresh();
     this.write(index, entries[index] ?? { url: '/', state: null }, []);

@@ -3,6 +3,7 @@ import { hidesAnswers } from '#languages/script/page/log-answer-state.ts';
 import { FIRST_SLICE_MS, getDraft, prepareDraft, tryGetDraft } from '#languages/script/page/script-drafts.ts';
 import { PaneHeader } from '#page/controls/pane-header.tsx';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
+import { getInheritedScenario } from '#page/scene/tools.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import '#page/styles/editor.css';
@@ -137,7 +138,7 @@ function Examples({ onChosen }: { readonly onChosen: () => void }) {
   const renderChoice = (label: string, text: string) => {
     const choose = async (): Promise<void> => {
       onChosen();
-      await prepareDraft(text);
+      await prepareDraft(text, undefined, getInheritedScenario('otherScript'));
       openText(text);
     };
     return (

@@ -25,7 +25,7 @@ import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { appStore, createInitialSnapshot, currentTimeline } from '#page/store/store.ts';
 import { getScenarioTitle } from '#page/store/texts.ts';
 import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
 import { openRoute } from '#page/store/view/route.ts';
@@ -108,7 +108,7 @@ export async function editPlaylistScene(list: Playlist, index: number): Promise<
 
 /** Opens a scene of "Your work" in the editor. */
 export async function editSavedScene(text: string): Promise<void> {
-  const { openScenario, setNotice } = appStore.getState();
+  const { setNotice } = appStore.getState();
   const parsed = parseScenarioText(text);
   if (!parsed.ok) {
     setNotice({ kind: 'problem', text: parsed.error.map(formatScenarioProblem).join(' ') });
@@ -119,8 +119,7 @@ export async function editSavedScene(text: string): Promise<void> {
   await loadProtocol(parsed.value.scenario);
   if (navigation.isSuperseded()) return;
 
-  openScenario(parsed.value.scenario, { kind: 'custom', isDraft: true });
-  closeSceneEditor();
+  openTool('sceneEditor', { scenario: parsed.value.scenario, source: { kind: 'custom', isDraft: true } });
   openSceneEditor();
 }
 
@@ -136,7 +135,7 @@ function editSavedScript(savedText: string, unsaved: string | null, onRestored: 
 
 function editTimedScene(unsaved: Scenario | null, onRestored: () => void): void {
   const origin = toEditedOrigin(appStore.getState());
-  if (unsaved !== null) appStore.getState().openScenario(unsaved, origin);
+  if (unsaved !== null) openTool('sceneEditor', { scenario: unsaved, source: origin });
   else changeOrigin(origin);
 
   closeSceneEditor();
@@ -151,7 +150,7 @@ export function startOwnRun(): void {
   const isOwnRun = base !== 'recording' && (kind === 'whatIf' || isStandaloneRun(state));
   const keepsRun = isOwnRun && inheritsOpenRun('sceneEditor');
   if (keepsRun) changeOrigin({ kind: 'custom' });
-  else state.openScenario(omit(defaultScenario, 'title', 'about'), { kind: 'custom' });
+  else openTool('sceneEditor', { scenario: omit(defaultScenario, 'title', 'about'), source: { kind: 'custom' } });
 
   closeSceneEditor();
   openSceneEditor();
@@ -402,7 +401,11 @@ function save(fullTitle = '', mode?: SaveMode): void {
 
   const { step, atUs } = appStore.playhead.settle();
   const offsetUs = atUs - currentTimeline(state).index.atUs(step);
-  state.openScenario(scenario, toSceneOrigin(saved));
+  const { shell } = getLectureTexts(state.language);
+  state.reviseRun(
+    (_, { notes }) => ({ ...createInitialSnapshot(scenario, toSceneOrigin(saved), shell), notes }),
+    false,
+  );
   state.openAt(step, offsetUs);
 
   announceSaved(index < 0 ? list.length : index);

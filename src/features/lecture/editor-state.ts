@@ -12,13 +12,13 @@ interface SceneEditorState {
 }
 
 declare module '#page/store/view/view.ts' {
-  interface ViewState {
+  interface PlaceView {
     /** The open scene editor. It has a file of its own, because the feature reads it before the editor has loaded. */
     readonly sceneEditor?: SceneEditorState | undefined;
   }
 }
 
-const setSceneEditor = createFeatureFieldAction('sceneEditor', { isKept: true });
+const setSceneEditor = createFeatureFieldAction('sceneEditor');
 
 /** Opens the editor if it is closed, and changes its state. */
 export function updateSceneEditor(change: Partial<SceneEditorState> = {}): void {

@@ -1,4 +1,5 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
+import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { sessionValue } from '#page/store/session-value.ts';
 import './speaker.css';
 import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
@@ -11,7 +12,7 @@ import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { openAudienceWindow, syncPresentationWindows } from '#page/scene/audience.ts';
 import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
-import { exitPresentationMode, findStopAtOrBeforeCursor, seekToStop } from '#page/scene/presenting.ts';
+import { findStopAtOrBeforeCursor, seekToStop } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
 import { PresentationPicture } from '#page/shell/presentation/presentation-view.tsx';
 import { getCurrentRun } from '#page/store/current-run.ts';

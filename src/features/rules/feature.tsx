@@ -1,4 +1,3 @@
-import { useEffect } from 'react';
 import { lazyModule } from '#base/lazy-module.ts';
 import { allowsRuleChanges } from '#engine/cluster/run-traits.ts';
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
@@ -12,7 +11,6 @@ import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
-import { getRuleEditor } from './state/editor-store.ts';
 import { solvedRules } from './state/solved-rules.ts';
 import { getRuleLabels } from './texts/labels.ts';
 
@@ -55,7 +53,7 @@ export const rulesFeature: Feature = {
     decision: ChangeRuleButton,
   },
   getLayoutNeeds: (state) => {
-    const layout = getRuleEditor(state)?.layout;
+    const layout = state.ruleEditor?.layout;
     return layout === undefined ? null : { side: layout === 'full' ? 'cover' : 'editor' };
   },
   commands: ({ kind }, { store, why }) => {
@@ -79,22 +77,15 @@ export const rulesFeature: Feature = {
     return null;
   },
   getLinkHash: (view) => {
-    const rule = getRuleEditor(appStore.getState())?.name;
+    const rule = appStore.getState().ruleEditor?.name;
     const isUsed = rule !== undefined && appStore.getState().scenario.rules?.[rule] !== undefined;
     return isUsed ? buildScenarioLinkHash({ ...view, rule }) : null;
   },
 };
 
 function RulePaneSlot() {
-  const isOpen = useAppState((state) => getRuleEditor(state) !== undefined);
+  const isOpen = useAppState((state) => state.ruleEditor !== undefined);
   const isSpeaker = useAppState((state) => state.view.mode === 'speaker');
-  const source = useAppState((state) => state.source);
-
-  // The browser's history restores an exercise's cluster, but not its editor.
-  useEffect(() => {
-    if (source.kind === 'rule') void editor.load().then((loaded) => loaded.resumeExercise());
-  }, [source]);
-
   return isOpen ? <RulePane /> : isSpeaker && <LectureButtons onChange={changeRule} />;
 }
 

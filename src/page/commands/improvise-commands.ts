@@ -10,6 +10,7 @@ import { isSmallProtocol } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
+import { openTool } from '../scene/tools.ts';
 import { withDetour } from '../store/branches/branching.ts';
 import {
   type CommandContext,
@@ -108,7 +109,7 @@ export function startNewCluster(scenario: Scenario, name: string, playing: boole
   if (isInScene || isPresentationMode(state)) {
     const cluster = createInitialSnapshot(scenario, { kind: 'custom' }, getTexts(state.language).shell);
     state.reviseRun((_, now) => withDetour(now, cluster, name), false);
-  } else state.openScenario(scenario, { kind: 'custom' });
+  } else openTool('scene', { scenario, source: { kind: 'custom' } });
   if (playing) state.play();
 }
 

@@ -25,7 +25,8 @@ import { getLayout } from '../layout/use-layout.ts';
 import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { getAdjacentScene, getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
-import { exitPresentationMode, isAtSceneEnd, togglePresentationMode } from '../scene/presenting.ts';
+import { exitPresentationMode } from '../scene/presentation-exit.ts';
+import { isAtSceneEnd, togglePresentationMode } from '../scene/presenting.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { startScriptFromLogs, toggleScriptEditor } from '../script/open.ts';
 import { findOtherVersion } from '../store/branches/branching.ts';
@@ -40,7 +41,7 @@ import { hasStops } from '../store/current-run.ts';
 import { getFeatures, isPaneProvided } from '../store/feature.ts';
 import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { withLoadError } from '../store/resource-loading.ts';
-import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
+import { appStore, currentTimeline, isEmbedded, isPresentationMode, MAX_UNDO_DEPTH } from '../store/store.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';
@@ -150,18 +151,19 @@ function createMoreCommand({ store, texts, item, why }: CommandContext): UiComma
 function historyCommands(context: CommandContext): readonly UiCommand[] {
   const { store, item, why } = context;
   const reasonIfNot = replayBlockedReason(context);
+  const noUndo = store.hasForgottenUndo ? why.undoLimit(MAX_UNDO_DEPTH) : why.nothingToUndo;
 
   return withOptions({ mainMenu: ['run', 4], group: 'whatIfs' }, [
     item('branches', openWhatIfs),
     item('undo', store.undo, {
       keys: ['Ctrl Z'],
-      reasonIfNot: store.undoStack.length > 0 ? null : why.nothingToUndo,
+      reasonIfNot: store.undoStack.length > 0 ? null : noUndo,
     }),
     item('redo', store.redo, {
       keys: ['Ctrl Y', 'Ctrl Shift Z'],
       reasonIfNot: store.redoStack.length > 0 ? null : why.nothingToRedo,
     }),
-    item('startAgain', () => store.openScenario(store.scenario, store.source), { reasonIfNot }),
+    item('startAgain', store.restartRun, { reasonIfNot }),
   ]);
 }
 

@@ -1,5 +1,4 @@
 import { detectStallAt, getLeadershipStatus } from '#analysis/preconditions/stall.ts';
-import { lazyModule } from '#base/lazy-module.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { returnToOriginal } from '../commands/arrow-keys.ts';
@@ -23,6 +22,7 @@ import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts
 import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
+import { takeWayBack } from '../store/ways-back.ts';
 import { useSceneControls } from './use-scene-controls.ts';
 
 const CompareWithFix = lazyComponent(() => import('./compare-with-fix.tsx'));
@@ -31,7 +31,6 @@ const ReturnHint = lazyComponent(
   'rest',
   () => null,
 );
-const interruption = lazyModule(() => import('../scene/interrupt-lecture.ts'));
 
 /** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
 export function HeadlineActions() {
@@ -100,9 +99,7 @@ export function WhatIfActions() {
   const stallKey = useAppState(getStallCauseKey);
   const canCompile = useAppState((state) => state.scriptDraft !== null);
   const returnsByArrow = useAppState((state) => getRunRules(state).arrows === 'whatIfRows');
-  const interruptsLecture = useAppState(
-    (state) => isPresentationMode(state) && state.source.interruptedLecture !== undefined,
-  );
+  const interruptsLecture = useAppState((state) => isPresentationMode(state) && state.wayBack?.reason === 'lecture');
   const isExample = useAppState(canLeaveExample);
   // These panes offer the comparison themselves.
   const hasOtherCompareButton = useAppState(
@@ -122,7 +119,7 @@ export function WhatIfActions() {
   if (kind !== 'whatIf' && interruptsLecture)
     return (
       <div className="live-buttons original-run">
-        <Button variant="quiet" onClick={() => void interruption.load().then(({ resumeLecture }) => resumeLecture())}>
+        <Button variant="quiet" onClick={() => takeWayBack('lecture')}>
           {scenePlayback.toLecture}
         </Button>
       </div>

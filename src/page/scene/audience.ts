@@ -1,11 +1,19 @@
+import { omit } from '#base/omit.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
+import { type FieldName, listFields, pickFields } from '../store/fields.ts';
 import { getStorageKey } from '../store/persisted.ts';
+import { EMPTY_PLACE, inCurrentMode } from '../store/place.ts';
 import { followOtherWindow } from '../store/scene/scene-actions.ts';
-import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
-import { appStore, currentTimeline, isAudienceWindow, seekToCursor } from '../store/store.ts';
-import type { AppState } from '../store/types.ts';
+import { applyPlace, appStore, capturePlace, currentTimeline, isAudienceWindow, seekToCursor } from '../store/store.ts';
+import {
+  loadPlaceDependencies,
+  restorePlace,
+  restorePlaceInRun,
+  type StoredPlace,
+  serializePlace,
+} from '../store/stored-place.ts';
+import type { AppState, Place } from '../store/types.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
-import type { OverlayState } from '../store/view/view-types.ts';
 
 /**
  * Syncs the speaker's window and the audience's window within one browser, without a server. The window used last
@@ -13,10 +21,13 @@ import type { OverlayState } from '../store/view/view-types.ts';
  */
 const CHANNEL = getStorageKey('audience');
 
-interface ShowMessage extends Pick<AppState, 'playing' | 'speed' | 'hasStepped' | 'playUntil' | 'glide'> {
+const SHARED_PLACE_FIELDS = listFields(['work', 'view'], 'audience');
+const SHARED_PLAYBACK_FIELDS = listFields(['transient'], 'audience');
+
+interface ShowMessage {
   readonly kind: 'show';
-  readonly session: SerializedSession;
-  readonly display: OverlayState;
+  readonly place: StoredPlace;
+  readonly playback: Pick<AppState, FieldName<'transient', 'audience'>>;
   /** When the sender was last used, by the clock that both windows share. */
   readonly usedAtMs: number;
 }
@@ -53,14 +64,11 @@ export function syncPresentationWindows(): () => void {
   const broadcast = (): void => {
     timer = undefined;
     if (!leads) return;
-    const { playing, speed, hasStepped, playUntil, glide } = appStore.getState();
-    const session = serializeSession(appStore.getState(), appStore.playhead.position());
-    const shown = appStore.getState().overlay;
-    send(
-      shown.frozen
-        ? { kind: 'frozen' }
-        : { kind: 'show', session, playing, speed, hasStepped, playUntil, glide, display: shown, usedAtMs },
-    );
+    const playback = pickFields(appStore.getState(), SHARED_PLAYBACK_FIELDS);
+    if (playback.overlay.frozen) return send({ kind: 'frozen' });
+
+    const place = serializePlace(withSharedFields(EMPTY_PLACE, capturePlace()));
+    send({ kind: 'show', place, playback, usedAtMs });
   };
   const scheduleBroadcast = (): void => {
     timer ??= setTimeout(broadcast, BATCH_DELAY_MS);
@@ -85,7 +93,7 @@ export function syncPresentationWindows(): () => void {
     if (data.kind === 'frozen') updateOverlay({ frozen: true });
     if (data.kind !== 'show') return;
     isSynced = true;
-    void loadSessionDependencies(data.session).then(() => show(data));
+    void loadPlaceDependencies(data.place).then(() => show(data));
   };
 
   const listening = new AbortController();
@@ -108,28 +116,27 @@ export function syncPresentationWindows(): () => void {
   };
 }
 
-/** Returns a string that identifies a session's run. */
-function getRunKey({ scenario, branches, branchId, besideId }: SerializedSession): string {
-  return JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId, besideId]);
+function withSharedFields(place: Place, shared: Place): Place {
+  return { ...place, ...pickFields(shared, SHARED_PLACE_FIELDS) };
 }
 
-function show({ session, playing, speed, hasStepped, playUntil, glide, display: shown }: ShowMessage): void {
-  const { cursor, guesses = {}, told: dismissedStop = null, chosenLine = null } = session;
-  const own = appStore.getState();
-  if (getRunKey(session) !== getRunKey(serializeSession(own, cursor))) {
-    const restored = restoreSession(session);
-    if (restored === null) return;
-    const { list } = restored.view;
-    const view = { ...own.view, ...(list !== undefined && { list }) };
-    own.openSession({ ...restored, firstVisit: false, view, notes: isAudienceWindow(own) ? [] : own.notes });
-  }
+function show({ place: stored, playback: { glide, ...playback } }: ShowMessage): void {
+  const own = capturePlace();
+  const inOpenRun = restorePlaceInRun(stored, own);
+  const received = inOpenRun ?? restorePlace(stored);
+  if (received === null) return;
+
+  const place = inCurrentMode(withSharedFields(received.runId === own.runId ? own : EMPTY_PLACE, received), own);
+  if (inOpenRun === null) applyPlace(place);
+
+  const { cursor } = place;
   currentTimeline(appStore.getState()).extendTo({ steps: Math.max(cursor.step, glide?.from.step ?? 0) });
 
   // Several messages can arrive while one step is played, and only the first starts it here.
   const isSameStep = glide !== null && compareCursors(appStore.getState().cursor, cursor) === 0;
   appStore.playhead.withoutFrames(() => {
     if (!isSameStep) seekToCursor(cursor);
-    followOtherWindow({ guesses, dismissedStop, chosenLine, speed, hasStepped, playing, playUntil, overlay: shown });
+    followOtherWindow({ ...omit(pickFields(place, SHARED_PLACE_FIELDS), 'cursor', 'view'), ...playback });
     if (glide !== null && !isSameStep) appStore.playhead.glideFrom(glide.from);
   });
 }

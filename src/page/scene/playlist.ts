@@ -22,6 +22,7 @@ import { appStore } from '../store/store.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
 import { enterPlaylist, leavePlaylist } from '../store/view/page-actions.ts';
 import { closeRoute } from '../store/view/route.ts';
+import { openTool } from './tools.ts';
 
 /** A position within a playlist. */
 interface PlaylistPosition {
@@ -110,14 +111,14 @@ export async function openSceneByRef(ref: SceneRef, onOpened?: () => void): Prom
   const found = await withLoadError('scene', loading);
   if (navigation.isSuperseded()) return;
 
-  const { language, openScenario, setNotice } = appStore.getState();
+  const { language, setNotice } = appStore.getState();
   const refusal = found.ok && found.value.script !== undefined ? findScriptRefusal(language) : null;
   if (refusal !== null) {
     setNotice({ kind: 'problem', text: refusal });
     return;
   }
 
-  if (found.ok) openScenario(found.value, toSceneOrigin(ref));
+  if (found.ok) openTool('scene', { scenario: found.value, source: toSceneOrigin(ref) });
   else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });
   closeRoute();
   if (found.ok) onOpened?.();

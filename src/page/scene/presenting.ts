@@ -19,14 +19,15 @@ import {
   seekToCursor,
 } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
-import { enterViewMode, leaveViewMode } from '../store/view/page-actions.ts';
+import { enterViewMode } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { playStep } from './played-step.ts';
 import { getAdjacentScene, openSceneByRef } from './playlist.ts';
+import { exitPresentationMode, isFullScreenPending, toggleFullScreen } from './presentation-exit.ts';
 import { type ActiveQuestion, getActiveQuestion, REVEALED_WITHOUT_GUESS, revealAnswerWithoutGuess } from './quiz.ts';
 
 /**
- * Enters and leaves presentation mode, and moves through a scene with the two keys of a clicker.
+ * Enters presentation mode, and moves through a scene with the two keys of a clicker.
  *
  * Take a scene whose stop 2 asks a question that is resolved at stop 3, its last. From stop 1, successive presses of the
  * forward key play to the question, reveal its answer, show the text of stop 3, and open the playlist's next scene. A press
@@ -64,27 +65,6 @@ export function startPresenting(mode: 'presentation' | 'speaker'): void {
   if (mode === 'presentation' && !document.fullscreenElement) toggleFullScreen();
 }
 
-export function exitPresentationMode(): void {
-  if (document.fullscreenElement) toggleFullScreen();
-  if (isAudienceWindow(appStore.getState())) return;
-  updateOverlay({ blank: false, frozen: false, hand: 'none', showsStory: false, showsCode: false, showsEditor: false });
-  leaveViewMode();
-}
-
-/** True if full screen was requested and has not been granted, whether still pending or denied. */
-const fullScreen = pageState(() => ({ isPending: false }));
-
-export function toggleFullScreen(): void {
-  fullScreen().isPending = !document.fullscreenElement;
-  if (!document.fullscreenEnabled) return;
-
-  const change = fullScreen().isPending ? document.documentElement.requestFullscreen() : document.exitFullscreen();
-  const onGranted = (): void => {
-    fullScreen().isPending = false;
-  };
-  void change.then(onGranted, () => undefined);
-}
-
 /**
  * Toggles presentation mode. A presentation opened by a link enters full screen first. The audience window, the speaker
  * view and embedded pages toggle only full screen.
@@ -93,7 +73,7 @@ export function togglePresentationMode(): void {
   const state = appStore.getState();
   if (isEmbedded(state) || isAudienceWindow(state) || state.view.mode === 'speaker') toggleFullScreen();
   else if (!isPresentationMode(state)) confirmPresenting(() => startPresenting('presentation'));
-  else if (document.fullscreenElement || fullScreen().isPending) exitPresentationMode();
+  else if (document.fullscreenElement || isFullScreenPending()) exitPresentationMode();
   else toggleFullScreen();
 }
 

@@ -50,7 +50,7 @@ async function prepareScript(isNewlyOpened: boolean): Promise<void> {
 
 watchStore(appStore, (state, before) => {
   if (state.scenario !== before.scenario && state.scenario.script !== undefined)
-    void prepareScript(state.source !== before.source);
+    void prepareScript(state.runId !== before.runId);
   followPlayback(state, before);
 });
 

@@ -1,10 +1,8 @@
-import { lazyModule } from '#base/lazy-module.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { serializeQueries } from '../store/breakpoints/debug-queries.ts';
-import { lineBreakpointsPort } from '../store/ports.ts';
-import { loadWithRetry } from '../store/resource-loading.ts';
-import { isPresentationMode, selectQueries } from '../store/store.ts';
+import { selectQueries } from '../store/place.ts';
+import { isPresentationMode } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
 /** Converts the followed servers, the breakpoints and the watches to the `debug` part of a link. */
@@ -29,14 +27,4 @@ export function getSharedDebug(state: AppState): LinkDebug | undefined {
   const isExercise = state.source.kind === 'task' || state.source.asksForRule === true;
   if (hasSecret || isExercise || isPresentationMode(state)) return undefined;
   return toLinkDebug(getLayout(state).isDebugging ? state : { followedServers: [], ...selectQueries(state, 'linked') });
-}
-
-const queryRestorer = lazyModule(() => import('./restore-debug-queries.ts'));
-
-/** A line breakpoint needs the listing, for which other links should not wait. */
-export async function loadQueryRestorer() {
-  const load = () =>
-    Promise.all([queryRestorer.load(), lineBreakpointsPort.isProvided() && lineBreakpointsPort.load()]);
-  const [restorer] = await loadWithRetry('rest', load);
-  return restorer;
 }

@@ -5,6 +5,7 @@ import { isAboutExistingHosts, type LinkScreen } from '#scenario/links/link-scre
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { getPaneChoice } from '../layout/layout.ts';
 import { getLayout } from '../layout/use-layout.ts';
+import type { FieldName } from '../store/fields.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
 import {
@@ -15,17 +16,16 @@ import {
   MAX_SYNC_SEEK_STEPS,
 } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
-import { SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
-import type { ViewFieldIn, ViewState } from '../store/view/view.ts';
+import { type PaneId, SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
 import { chooseColumns, reorderTabs, showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
 
 /** Converts between the page's state and what a link says about the screen. */
 
 type LinkedPanes = NonNullable<LinkScreen['panes']>;
-type LinkedView = Pick<ViewState, ViewFieldIn<'link'>>;
+type LinkedView = Pick<AppState, FieldName<'view', 'audience' | 'recipient'>>;
 
 /** Returns the panes, the selection and the open question, leaving out whatever is in its initial state. */
-export function getScreen(): LinkScreen {
+function getScreen(): LinkScreen {
   const state = appStore.getState();
   const { tie } = state.cursor;
   const screen = {
@@ -79,19 +79,21 @@ function toCurrentTabs(tabs: readonly string[], maximised: string | null): reado
   return list === undefined || list === 'list-events' ? others : [...new Set([list, ...others])];
 }
 
-/** Shows a link's panes in the current scene, without changing the saved ones. */
-function showPanes({ isOpen, tabs: linkedTabs, maximised }: LinkedPanes): void {
+/** Returns the fields that show a link's panes, together with the side panes that are open already. */
+export function toPaneFields({ isOpen, tabs: linkedTabs, maximised }: LinkedPanes, open: readonly PaneId[]) {
   // Released links name the code by its predecessor, the summary of the rules.
   const tabs = linkedTabs.map((name) => (name === 'rules' ? 'code' : name));
-  const state = appStore.getState();
-  const { sidePanes } = getPaneChoice(state, state.firstVisit);
-  const panes = {
-    isDebuggerOpen: isOpen,
-    sidePanes: SIDE_PANES.filter((pane) => [...tabs, ...sidePanes].includes(pane)),
+  return {
+    panes: { isDebuggerOpen: isOpen, sidePanes: SIDE_PANES.filter((pane) => [...tabs, ...open].includes(pane)) },
+    tabs: toCurrentTabs(tabs, maximised),
+    ...(tabs.includes('logs') && { table: 'unfolded' as const }),
   };
-  const contents = { tabs: toCurrentTabs(tabs, maximised) };
+}
 
-  showLinkedPanes(panes, tabs.includes('logs') ? { ...contents, table: 'unfolded' } : contents);
+/** Shows a link's panes in the current scene, without changing the saved ones. */
+function showPanes(panes: LinkedPanes): void {
+  const state = appStore.getState();
+  showLinkedPanes(toPaneFields(panes, getPaneChoice(state, state.firstVisit).sidePanes));
 }
 
 /** A link is about its event. Its empty lists close, and the others go behind the event's tab, which a phone then shows. */
@@ -134,13 +136,11 @@ export function showScreen({ panes, selection, whyNot, scriptLine, tie, columns 
   return isValid;
 }
 
-/** After a reload, the editor already has its text, which may be ahead of the run. */
 function showScript(line: number): void {
-  const { scriptDraft, scenario } = appStore.getState();
-  if (scenario.script === undefined) return;
-  const lines = (scriptDraft ?? scenario.script.text).split('\n');
-  showScriptDraft(lines.join('\n'));
-  chooseScriptLine(Math.min(line, lines.length));
+  const { script } = appStore.getState().scenario;
+  if (script === undefined) return;
+  showScriptDraft(script.text);
+  chooseScriptLine(Math.min(line, script.text.split('\n').length));
 }
 
 function existsInRun(item: NonNullable<LinkScreen['selection' | 'whyNot']>): boolean {

@@ -33,7 +33,6 @@ import { formatScenarioProblem } from '#scenario/problem.ts';
 import { listQuestionParseErrors } from '#scenario/question.ts';
 import { finalServerCount, getStops, type Scenario, withStops } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { getTexts, matchLanguageTag } from '#texts/index.ts';
 import { listLanguages } from '#texts/languages.ts';
@@ -46,18 +45,20 @@ import { scriptReaderPort } from '../script/reader-port.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getComparedBranches } from '../store/branches/comparison.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
+import { setQueries } from '../store/breakpoints/debug-queries.ts';
+import { loadQueryParser } from '../store/breakpoints/load-query-parser.ts';
 import { findOriginalSceneBranch, getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
+import { selectQueries } from '../store/place.ts';
 import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
-import { appStore, currentBranch, ignoreSavedDebugger } from '../store/store.ts';
+import { appStore, beginLink, currentBranch, waitForSeekToFinish } from '../store/store.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
-import { applyLinkView } from '../store/view/page-actions.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
-import { showLinkedNotes } from '../store/view/view-actions.ts';
-import { getSharedDebug, loadQueryRestorer } from './link-debug.ts';
+import { followServers, showLinkedNotes } from '../store/view/view-actions.ts';
+import { getSharedDebug } from './link-debug.ts';
 import { branchFromOriginal, describeOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
 import { getSharedScreen, putEventBeforeLists, showScreen } from './link-screen.ts';
 import { formatRouteLink } from './route-link.ts';
@@ -281,10 +282,13 @@ async function openLinkDebug(
   if (debug === undefined || !isRunOpen(opened)) return opened;
   if (debug === 'damaged') return { kind: 'badScreen' };
 
-  const { restoreLinkDebug } = await loadQueryRestorer();
+  const { parseQueries } = await loadQueryParser();
   if (navigation.isSuperseded()) return SUPERSEDED;
 
-  const sources = restoreLinkDebug(debug);
+  const state = appStore.getState();
+  const { queries, invalid: sources } = parseQueries(debug, state);
+  followServers(debug.follow);
+  setQueries(selectQueries(state, 'own'), queries);
   return sources.length > 0 && opened.kind !== 'differs' ? { kind: 'badQueries', sources } : opened;
 }
 
@@ -335,8 +339,7 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
   await applyLinkLanguage(link.view.language);
   if (navigation.isSuperseded()) return SUPERSEDED;
 
-  applyLinkView(link.view);
-  ignoreSavedDebugger();
+  beginLink(link.view);
   if (link.kind === 'written') return yield* openHandwrittenLink(link, navigation);
   if (link.kind === 'scene') {
     const variant = await resolveLinkVariant(link);
@@ -450,21 +453,6 @@ async function* verifyFingerprint(step: number, fingerprint: string, cause: Mism
   if (!isThere && (timeline.isFull || timeline.nextAtUs < Infinity)) return { kind: 'fine' };
   const isSame = isThere && (yield* stateHashIncrementally(timeline.worldAt(step))).startsWith(fingerprint);
   return isSame ? { kind: 'fine' } : { kind: 'differs', step, cause };
-}
-
-/** Resolves when the current long-running seek has finished or been cancelled. */
-export function waitForSeekToFinish(): Promise<void> {
-  return new Promise((resolve) => {
-    const unsubscribe = appStore.subscribe((state) => {
-      if (state.progress === null) finish();
-    });
-    const stop = onPageEnd(unsubscribe);
-    const finish = (): void => {
-      stop();
-      resolve();
-    };
-    if (appStore.getState().progress === null) finish();
-  });
 }
 
 /** Returns the file name and contents for saving the current branch's scenario. */

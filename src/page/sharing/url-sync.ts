@@ -1,7 +1,6 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { findUnusedLinkInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
 import { FIRST_ENGINE_VERSION, parseLinkIncrementally } from '#scenario/links/link.ts';
-import type { LinkDebug, LinkScreen } from '#scenario/links/link-screen.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { getPageSignal, onPageEnd, setPageTimeout, unlessPageEnds } from '#scheduler/page-lifetime.ts';
 import { runWork } from '#scheduler/run-work.ts';
@@ -12,48 +11,29 @@ import { isCorrectedRun } from '#timeline/older-links/corrected-run.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
-import { type SerializedDebugQueries, serializeDebugQueries } from '../store/breakpoints/debug-queries.ts';
 import { isShownToOthers } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
+import { listFields } from '../store/fields.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { getStorageKey } from '../store/persisted.ts';
+import { PLACE_FIELDS } from '../store/place.ts';
 import { BEFORE_RELOAD_EVENT, loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
-import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
 import { sessionValue } from '../store/session-value.ts';
-import {
-  appStore,
-  currentTimeline,
-  ignoreSavedDebugger,
-  isEmbedded,
-  isRunLong,
-  selectQueries,
-} from '../store/store.ts';
+import { appStore, capturePlace, currentTimeline, endLink, isEmbedded, isRunLong, openPlace } from '../store/store.ts';
+import { loadPlaceDependencies, restorePlace, restorePlaceInRun } from '../store/stored-place.ts';
 import type { AppState } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeMenu } from '../store/view/open-menu.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/view/page-actions.ts';
 import { findUrlLanguage } from '../store/view/preferences.ts';
 import { closeRoute, parseRouteHash } from '../store/view/route.ts';
-import { isTransientField } from '../store/view/view.ts';
-import {
-  getKeptFeatureFields,
-  type KeptFeatureFields,
-  restoreFeatureFields,
-  showLinkedNotes,
-} from '../store/view/view-actions.ts';
+import { showLinkedNotes } from '../store/view/view-actions.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
-import { loadQueryRestorer, toLinkDebug } from './link-debug.ts';
-import { getScreen, showScreen } from './link-screen.ts';
+import { readHistoryEntry } from './entry-migrations.ts';
+import { createHistoryEntry, ENTRY_VERSION, type HistoryEntry, restoreTab, serializeTab } from './history-entry.ts';
 import { reloadIfOutdated } from './offline.ts';
 import { formatRouteLink, parseResultLink } from './route-link.ts';
-import {
-  applyLinkLanguage,
-  buildLinkHash,
-  isRunOpen,
-  type OpenLinkResult,
-  openUrlHash,
-  waitForSeekToFinish,
-} from './share.ts';
+import { applyLinkLanguage, buildLinkHash, isRunOpen, type OpenLinkResult, openUrlHash } from './share.ts';
 
 /** Delay between a state change and the URL update, in wall-clock milliseconds. */
 const URL_UPDATE_DELAY_MS = 250;
@@ -64,20 +44,8 @@ const REFUSED_WRITE_RETRY = { delayMs: 2000, maxAttempts: 16 };
 /** Far below the limits of Chromium (2 MB) and Firefox (1 MB), although Chromium displays only the first 32 kB. */
 const MAX_ADDRESS_LENGTH = 65_536;
 
-/** The state stored in a history entry: everything that reload, back and forward must restore. */
-interface EntryState {
-  readonly raftlight?: unknown;
-  /** The language that the link requested. */
-  readonly language?: string;
-  /** The user's own queries. They are restored only when the page loads, so Back and Forward within it keep them. */
-  readonly questions?: SerializedDebugQueries | undefined;
-  /** The followed servers, and the breakpoints and watches that came with the run's link. */
-  readonly debug?: LinkDebug | undefined;
-  /** The panes, the selection and the open "why not" answer. */
-  readonly screen?: LinkScreen;
-  /** The open forms and results of features. */
-  readonly tools?: KeptFeatureFields;
-}
+/** A change of one of these may change the entry, or allow a write that had to wait. */
+const WATCHED_FIELDS = [...listFields(['work', 'view', 'tab', 'address']), 'editId', 'playing', 'progress'] as const;
 
 /** A link or history entry that is being opened. */
 interface PendingNavigation {
@@ -89,6 +57,8 @@ interface PendingNavigation {
 interface CurrentEntry {
   /** The state that the entry was written from. */
   shown: AppState | null;
+  /** The entry's place when the user left it, if that has changes which the entry lacks. */
+  left: AppState | null;
   opening: PendingNavigation | null;
   /** Whether the next update writes the moment, although the run is playing. */
   isAddressWanted: boolean;
@@ -103,10 +73,10 @@ function getBasePath(): string {
 
 /**
  * Keeps the URL and the browser history in sync with the app. The URL links to the current moment or names the open
- * route. The history entry also stores the whole session, because a link carries only one branch.
+ * route. The history entry also stores the whole place, because a link carries only one branch.
  */
 export async function startUrlSync(startFresh: () => void, isStarted: boolean): Promise<void> {
-  const entry: CurrentEntry = { shown: null, opening: null, isAddressWanted: false, refusedWrites: 0 };
+  const entry: CurrentEntry = { shown: null, left: null, opening: null, isAddressWanted: false, refusedWrites: 0 };
   const update = createSerialScheduler(async () => {
     await sync(entry);
     if (needsRetry(entry)) update(REFUSED_WRITE_RETRY.delayMs);
@@ -118,14 +88,16 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     const unsubscribe = appStore.subscribe((now, before) => {
       // Close the route page (such as Learn) when the user changes the run behind it, through the menu or with a file.
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
-      if (isChanged && entry.opening === null && now.route !== null) closeRoute();
+      const isCovered = now.route !== null && now.route === before.route;
+      if (isChanged && isCovered && entry.opening === null) closeRoute();
+      if (now.runId !== before.runId && hasUnwrittenChanges(entry, before)) entry.left = before;
       // For a long run, build the link in a separate task from the one that renders the page.
       if (!isSamePage(now.route, before.route)) update(isRunLong(now) ? 1 : 0);
-      else if (mayChangeEntry(now, before)) update(URL_UPDATE_DELAY_MS);
+      else if (WATCHED_FIELDS.some((name) => now[name] !== before[name])) update(URL_UPDATE_DELAY_MS);
     });
     onPageEnd(unsubscribe);
   };
-  const open = async (hash: string, state: EntryState | null): Promise<void> => {
+  const open = async (hash: string, state: HistoryEntry | null): Promise<void> => {
     const pending: PendingNavigation = { fallbackBranches: null };
     entry.opening = pending;
     const navigation = beginNavigation();
@@ -134,6 +106,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
       pending.fallbackBranches = null;
       await openEntry(hash, state, startFresh, navigation).catch((error: unknown) => {
         pending.fallbackBranches = appStore.getState().branches;
+        endLink();
         finishOpeningLink();
         follow();
         throw error;
@@ -142,6 +115,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     if (entry.opening !== pending) return;
     entry.shown = appStore.getState();
     entry.opening = null;
+    endLink();
     finishOpeningLink();
     clearUnloadState();
     if (appStore.getState().route !== null) appStore.getState().pause();
@@ -149,17 +123,15 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
 
   const signal = getPageSignal();
   const onPopState = (event: PopStateEvent): void => {
-    const state = parseEntryState(event.state);
+    const state = readHistoryEntry(event.state);
     const route = parseRouteHash(location.hash);
-    const isSameRun = canKeepRun(route, state);
     // A dialog or menu acts on what was displayed when it opened.
     closeDialog();
     closeMenu();
-    followUrlRoute(route);
+    entry.left = null;
     if (route !== null && state === null) followRouteLanguage();
-    if (!isSameRun) return void open(location.hash, state);
-    appStore.getState().pause();
-    if (state !== null) restoreFeatureFields(state.tools);
+    if (keepRun(route, state)) appStore.getState().pause();
+    else void open(location.hash, state);
   };
   addEventListener('popstate', onPopState, { signal });
 
@@ -172,12 +144,12 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   addEventListener('blur', onBlur, { signal });
 
   const onPageHide = (event: PageTransitionEvent): void => {
-    if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getEntryState(), event);
+    if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(createHistoryEntry(), event);
   };
   addEventListener('pagehide', onPageHide, { signal });
 
   const onBeforeReload = (): void => {
-    if (entry.opening === null) writeHistoryEntry(false, getEntryState(), location.href);
+    if (entry.opening === null) writeHistoryEntry(false, createHistoryEntry(), location.href);
   };
   addEventListener(BEFORE_RELOAD_EVENT, onBeforeReload, { signal });
 
@@ -192,7 +164,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   const saved = loadUnloadState();
   // Drop what an earlier visit in this tab left, or a reload before the link has opened would restore it instead.
   if (saved === null) clearUnloadState();
-  const state = saved ?? parseEntryState(history.state);
+  const state = saved ?? readHistoryEntry(history.state);
   let mayHaveActed = isStarted;
   const noteInput = (): void => {
     mayHaveActed = true;
@@ -203,7 +175,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   follow();
   // Changes that the user made while this module or the link was loading are not in the URL yet.
   if (mayHaveActed || parseRouteHash(location.hash) !== appStore.getState().route) update(0);
-  await restoreQuestions(state?.questions);
+  if (state?.tab !== undefined) await restoreTab(state.tab);
 }
 
 /** The link of a route opens no run, so nothing else reads its language once the page has loaded. */
@@ -216,15 +188,22 @@ function isSamePage(route: RouteLocation | null, other: RouteLocation | null): b
   return route?.place === other?.place && route?.part === other?.part;
 }
 
-function mayChangeEntry(now: AppState, before: AppState): boolean {
-  return (Object.keys(now) as (keyof AppState)[]).some((name) => now[name] !== before[name] && !isTransientField(name));
+/** Nothing is written during playback, or sooner than the delay allows. */
+function hasUnwrittenChanges({ shown, opening }: CurrentEntry, state: AppState): boolean {
+  if (opening !== null || shown?.runId !== state.runId) return false;
+  return PLACE_FIELDS.some((name) => name !== 'cursor' && state[name] !== shown[name]);
 }
 
-/** Returns whether a navigation is between the picture and a route page and keeps the same run. */
-function canKeepRun(route: RouteLocation | null, state: EntryState | null): boolean {
-  if (state === null) return route !== null && parseResultLink(location.hash) === null;
-  const isSame = JSON.stringify(state.raftlight) === JSON.stringify(getEntryState().raftlight);
-  return isSame && (route ?? appStore.getState().route) !== null;
+/** Follows a navigation between the picture and a route page at once. Returns false unless it keeps the open run. */
+function keepRun(route: RouteLocation | null, state: HistoryEntry | null): boolean {
+  const { editId, route: routeBefore } = appStore.getState();
+  const open = capturePlace();
+  const stored = (route ?? routeBefore) === null ? undefined : state?.place;
+  const place = stored === undefined ? null : restorePlaceInRun(stored, open);
+
+  if (place !== null && !isDeepEqual(place, open)) openPlace(place, { route, editId });
+  else followUrlRoute(route);
+  return state === null ? route !== null && parseResultLink(location.hash) === null : place !== null;
 }
 
 /**
@@ -247,13 +226,15 @@ function needsRetry({ refusedWrites, opening }: CurrentEntry): boolean {
 /** Writes the current moment to the history, followed by the open route, so that "back" returns to the moment. */
 async function sync(entry: CurrentEntry): Promise<void> {
   abandonFailedLink(entry);
+  if (entry.left !== null) writeHistoryEntry(false, createHistoryEntry(entry.left, entry.left.cursor), location.href);
+  entry.left = null;
 
   const write = (isNew: boolean, hash: string): void => {
     if (entry.opening !== null) return;
     // When embedded, do not push entries: the back button belongs to the host page.
     const isAccepted = writeHistoryEntry(
       isNew && !isEmbedded(appStore.getState()),
-      getEntryState(),
+      createHistoryEntry(),
       getBasePath() + hash,
     );
     entry.refusedWrites = isAccepted ? 0 : entry.refusedWrites + 1;
@@ -288,7 +269,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
 
 /** A new edit, run or jump gets a history entry, so that Back undoes it. A seek, or more input to the same edit, does not. */
 function needsNewEntry(shown: AppState | null, now: AppState): boolean {
-  if (shown === null || shown.jumpCount !== now.jumpCount) return true;
+  if (shown === null || shown.runId !== now.runId || shown.jumpCount !== now.jumpCount) return true;
   if (shown.editId === now.editId) return false;
 
   const isSameRun = currentTimeline(shown) === currentTimeline(now) && isDeepEqual(shown.scenario, now.scenario);
@@ -346,49 +327,24 @@ function createSerialScheduler(work: () => Promise<void>): (delayMs: number) => 
   };
 }
 
-function getEntryState(): EntryState {
-  const state = appStore.getState();
-  // The session has the script's line.
-  const { scriptLine: _, ...screen } = getScreen();
-
-  const entry: EntryState = {
-    raftlight: serializeSession(state, appStore.playhead.position()),
-    screen,
-    tools: getKeptFeatureFields(),
-    questions: serializeDebugQueries(state),
-    debug: toLinkDebug({ followedServers: state.followedServers, ...selectQueries(state, 'linked') }),
-  };
-  return state.languageOfLink ? { ...entry, language: state.language } : entry;
-}
-
-async function restoreQuestions(questions: SerializedDebugQueries | undefined): Promise<void> {
-  if (questions === undefined) return;
-  const { restoreDebugQueries } = await loadQueryRestorer();
-  restoreDebugQueries(questions);
-}
-
 async function openEntry(
   hash: string,
-  state: EntryState | null,
+  state: HistoryEntry | null,
   startFresh: () => void,
   navigation: Navigation,
 ): Promise<void> {
-  await loadSessionDependencies(state?.raftlight);
-  if (navigation.isSuperseded()) return;
-  const restored = restoreSession(state?.raftlight);
-  const { recorded } = (state?.raftlight ?? {}) as Partial<SerializedSession>;
-  if (restored === null && recorded !== undefined) followUrlRoute(parseRouteHash(hash) ?? parseRouteHash(recorded));
-  if (restored === null) return openFresh(redirectToResult(hash), startFresh, navigation);
-  await applyLinkLanguage(state?.language);
-  const restorer = state?.debug === undefined ? null : await loadQueryRestorer();
+  const stored = state?.place;
+  if (stored !== undefined) await loadPlaceDependencies(stored);
   if (navigation.isSuperseded()) return;
 
-  if (state?.screen !== undefined && state.screen.panes?.isOpen !== true) ignoreSavedDebugger();
-  appStore.getState().openSession(restored);
-  if (state?.debug !== undefined) restorer?.restoreLinkDebug(state.debug);
-  restoreFeatureFields(state?.tools);
-  const screen = state?.screen;
-  if (screen !== undefined) void waitForSeekToFinish().then(() => showScreen(screen));
+  const place = stored === undefined ? null : restorePlace(stored);
+  if (place === null) {
+    if (stored?.recorded !== undefined) followUrlRoute(parseRouteHash(hash) ?? parseRouteHash(stored.recorded));
+    return openFresh(redirectToResult(hash), startFresh, navigation);
+  }
+
+  await applyLinkLanguage(state?.language);
+  if (!navigation.isSuperseded()) openPlace(place);
 }
 
 /** Returns the hash to open. A page's result replaces the page in the history, so that Back does not lead to it again. */
@@ -396,20 +352,20 @@ function redirectToResult(hash: string): string {
   const result = parseResultLink(hash);
   if (result === null) return hash;
 
-  writeHistoryEntry(false, {}, getBasePath() + result);
+  writeHistoryEntry(false, { version: ENTRY_VERSION }, getBasePath() + result);
   followUrlRoute(parseRouteHash(result));
   return result;
 }
 
 const unloadState = sessionValue<UnloadState>(getStorageKey('left'));
 
-interface UnloadState extends EntryState {
+interface UnloadState extends HistoryEntry {
   /** The tab's history position at the time of unloading. */
   readonly from?: string;
 }
 
 /** Saves the state to sessionStorage on unload, because a history entry written this late does not survive a reload. */
-function saveUnloadState(entry: EntryState, { persisted }: PageTransitionEvent): void {
+function saveUnloadState(entry: HistoryEntry, { persisted }: PageTransitionEvent): void {
   // A page that enters the back/forward cache is being left, not reloaded.
   const saved: UnloadState = { ...entry, ...(!persisted && { from: getHistoryPosition() }) };
   // If this fails, the history entry still holds the last synced state.
@@ -420,22 +376,24 @@ function saveUnloadState(entry: EntryState, { persisted }: PageTransitionEvent):
  * Returns the state saved on unload if this is the same page coming back, even if its URL was not yet up to date. Also
  * compares the history position, because a reload via the browser's offline page is not reported as a reload.
  */
-function loadUnloadState(): EntryState | null {
+function loadUnloadState(): HistoryEntry | null {
   const saved = unloadState.get();
   if (saved === null) return null;
 
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return navigation?.type === 'reload' || saved.from === getHistoryPosition() ? saved : null;
+  return navigation?.type === 'reload' || saved.from === getHistoryPosition() ? readHistoryEntry(saved) : null;
 }
 
 /**
- * Returns whether the saved session is more than an untouched first visit. The URL cannot tell, because it is also `#/`
+ * Returns whether the saved place is more than an untouched first visit. The URL cannot tell, because it is also `#/`
  * for a run that is too long for a link.
  */
-function hasUserProgress(saved: EntryState | null): boolean {
-  const { firstVisit } = (saved?.raftlight ?? {}) as Partial<SerializedSession>;
-  if (firstVisit !== true) return firstVisit === false;
-  const { branches = [] } = restoreSession(saved?.raftlight) ?? {};
+function hasUserProgress(saved: HistoryEntry | null): boolean {
+  if (saved?.place === undefined) return false;
+  const { firstVisit, notes = [], noteDraft = null } = saved.place;
+  if (firstVisit !== true || notes.length > 0 || noteDraft !== null) return true;
+
+  const { branches = [] } = restorePlace(saved.place) ?? {};
   return !branches.every(({ timeline }) => isFirstRunUnchanged(timeline));
 }
 
@@ -443,7 +401,7 @@ function getHistoryPosition(): string {
   return `${history.length} ${location.href}`;
 }
 
-/** If the saved session is being restored, call this only afterwards, since another reload may be needed until then. */
+/** If the saved place is being restored, call this only afterwards, since another reload may be needed until then. */
 function clearUnloadState(): void {
   unloadState.set(null);
 }
@@ -452,7 +410,7 @@ function clearUnloadState(): void {
  * Pushes or replaces a history entry. Browsers may refuse (file URLs, opaque origins, rate or size limits), in which
  * case this retries with the URL alone. Returns false if that is refused too.
  */
-function writeHistoryEntry(isNew: boolean, state: EntryState, address: string): boolean {
+function writeHistoryEntry(isNew: boolean, state: HistoryEntry, address: string): boolean {
   const text = JSON.stringify(state);
   if (!isNew && text === history.state && address === location.href.slice(location.origin.length)) return true;
   for (const data of [text, null]) {
@@ -467,13 +425,9 @@ function writeHistoryEntry(isNew: boolean, state: EntryState, address: string): 
   return false;
 }
 
-/** Entries are stored as JSON text, which browsers clone ten times faster than objects. Objects are accepted too. */
-function parseEntryState(data: unknown): EntryState | null {
-  return (typeof data === 'string' ? JSON.parse(data) : data) as EntryState | null;
-}
-
 async function openFresh(hash: string, startFresh: () => void, navigation: Navigation): Promise<void> {
   const address = location.hash;
+  const { runId } = appStore.getState();
   const wasPresenting = ['presentation', 'speaker'].includes(appStore.getState().view.mode ?? '');
   // A route such as `#/learn` names no run, so open the default run, which shows when the user leaves that page.
   const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/', navigation);
@@ -481,8 +435,7 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
   if (mayNeedNewerVersion(outcome) && !wasPresenting) {
     // The link's history entry is still empty, so the reload would lose the tab's breakpoints and watches.
-    const questions = serializeDebugQueries(appStore.getState());
-    if (questions !== undefined) writeHistoryEntry(false, { questions }, location.href);
+    writeHistoryEntry(false, { version: ENTRY_VERSION, tab: serializeTab(appStore.getState()) }, location.href);
     if (await reloadIfOutdated()) return new Promise(() => undefined);
   }
 
@@ -490,6 +443,8 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   if (!isOpen) startFresh();
 
   const { scenario, view, notes } = appStore.getState();
+  // A link such as `#/task/1` brings no run, so the notes are still those of the place before.
+  const hasLinkedNotes = notes.length > 0 && appStore.getState().runId !== runId;
   const texts = getTexts(appStore.getState().language);
   const notices = [describeLinkProblem(outcome, texts)];
   const request = outcome.kind === 'written' ? outcome.request : null;
@@ -497,7 +452,7 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
     notices.push(summarizeUnusedInput(withoutSecrets(findUnusedLinkInput(scenario, view, request), scenario), texts));
   for (const { openLink } of getFeatures()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
   // A task or an exercise opens the link's run once more, as its own.
-  if (notes.length > 0 && location.hash === address) showLinkedNotes(notes);
+  if (hasLinkedNotes && location.hash === address) showLinkedNotes(notes);
 
   const text = notices.filter(Boolean).join(' ');
   if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });

@@ -92,9 +92,9 @@ export function getCodeExercise(state: Pick<RunState, 'source'>): CodeExercise |
 }
 
 /** Whether the way back leads from an example to the user's own run. A presentation never replaces its run. */
-export function canLeaveExample(state: Pick<AppState, 'source' | 'view'>): boolean {
+export function canLeaveExample(state: Pick<AppState, 'source' | 'view' | 'wayBack'>): boolean {
   const isPresented = state.view.mode === 'presentation' || state.view.mode === 'speaker';
-  return !isPresented && (getExampleRun(state)?.ownRun ?? null) !== null;
+  return !isPresented && getExampleRun(state) !== undefined && state.wayBack?.reason === 'example';
 }
 
 /** Returns the open example if `timeline` is its run as it was opened. */
@@ -122,7 +122,7 @@ interface RunRules {
   readonly headline: 'story' | 'stop' | 'event';
 }
 
-/** The top bar's switch keeps each kind, except that *Script* replaces a run that has no script (`ReplacedRun`). */
+/** The top bar's switch keeps each kind, except that *Script* replaces a run that has no script. */
 const RULES: { readonly [Kind in RunKind]: RunRules } = {
   free: { action: 'join', arrows: 'rows', headline: 'story' },
   whatIf: { action: 'join', arrows: 'rows', headline: 'story' },

@@ -17,10 +17,10 @@ export function beginNavigation(): Navigation {
   const own = Symbol('navigation');
   navigations().latest = own;
 
-  const before = appStore.getState().source;
+  const { runId } = appStore.getState();
   let hasOpened = false;
   const isSuperseded = (): boolean =>
-    own !== navigations().latest || (!hasOpened && appStore.getState().source !== before);
+    own !== navigations().latest || (!hasOpened && appStore.getState().runId !== runId);
   const open: Navigation['open'] = (scenario, source) => {
     if (isSuperseded()) return false;
     hasOpened = true;

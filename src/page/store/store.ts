@@ -4,7 +4,6 @@ import { US_PER_SECOND, usToMs } from '#base/time.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
 import { buildSpec } from '#scenario/build-spec.ts';
-import { defaultScenario } from '#scenario/defaults.ts';
 import { protocolTextsPort } from '#scenario/protocols.ts';
 import { getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
 import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
@@ -15,6 +14,7 @@ import { isStepAmong } from '#timeline/playback/following.ts';
 import { findLastScriptedStep, skipScaffolding } from '#timeline/source-map.ts';
 import { type SceneStop, toCursor } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
+import { toDistinctName, withDistinctNames } from './branches/branch-names.ts';
 import {
   applyActionsAtCursor,
   withCurrentBranch,
@@ -31,22 +31,32 @@ import {
   isRunUnderDiscussion,
   isSceneDraft,
 } from './current-run.ts';
+import { type FieldName, getFieldStorage, readInitialFields } from './fields.ts';
+import { getInheritedFields } from './inheritance.ts';
 import { createPageStore, watchStore } from './page-store.ts';
+import { EMPTY_PLACE, inCurrentMode, pickWork, toPlace, toPlaceUpdate, withoutSavedDebugger } from './place.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
 import { precomputeStepData } from './playback/step-data.ts';
 import { runAnalysis } from './run-analysis.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
-import type { AppActions, AppState, AppStore, Branch, RunCursor, ScenarioOrigin, UndoSnapshot } from './types.ts';
-import { PLAIN_PICTURE } from './view/pane-choice.ts';
+import type {
+  AppActions,
+  AppState,
+  AppStore,
+  Branch,
+  Place,
+  RunCursor,
+  ScenarioOrigin,
+  UndoSnapshot,
+  UndoStep,
+} from './types.ts';
 import { getInitialLanguage } from './view/preferences.ts';
-import type { ViewFieldIn, ViewState } from './view/view.ts';
-import { createViewState, getViewStorage, PER_SCENE_DEFAULTS } from './view/view.ts';
 import type { Selection } from './view/view-types.ts';
 
 /** A forward search gives up after `maxUs` of virtual time, and runs `syncSteps` steps before it first yields. */
 const EVENT_SEARCH_LIMIT = { maxUs: 10 * US_PER_SECOND, syncSteps: 200 };
 export const STOP_SEARCH_LIMIT = { maxUs: 60 * US_PER_SECOND, syncSteps: 1_500 };
-const MAX_UNDO_DEPTH = 200;
+export const MAX_UNDO_DEPTH = 200;
 /** Seeks up to this many steps run synchronously; longer ones are time-sliced and show progress. */
 export const MAX_SYNC_SEEK_STEPS = 2_000;
 /** Maximum number of steps that a search simulates, however little virtual time they cover. */
@@ -69,10 +79,8 @@ onPageStart(() => onPageEnd(appStore.playhead.start()));
 
 // Clear view state once it is stale, such as a notice after the route has changed.
 watchStore(appStore, (state, before) => {
-  if (state.source !== before.source) resetSceneView(state, before);
-  const leavesFirstScreen = before.firstVisit && !state.firstVisit && isSameRun(state, before);
-  if (leavesFirstScreen && state.panes === null) ignoreSavedDebugger();
-  if (state.whyNot !== null && state.selection !== before.selection) appStore.setState({ whyNot: null });
+  if (state.whyNot !== null && state.whyNot === before.whyNot && state.selection !== before.selection)
+    appStore.setState({ whyNot: null });
   if (state.route !== before.route && state.notice !== null && state.notice === before.notice)
     appStore.setState({ notice: null });
   if (state.notice?.holds?.() === false) appStore.setState({ notice: null });
@@ -89,36 +97,6 @@ function getSpeedAfterChange(state: AppState, before: AppState): number | null {
 
   if (scene !== null && !wasWhatIf && state.speed === sceneSpeed) return null;
   return scene === null && wasWhatIf ? (state.speed ?? sceneSpeed) : state.speed;
-}
-
-/** A what-if with other code or settings, or with new stops, has a source of its own, but belongs to the same run. */
-function isSameRun(state: AppState, before: AppState): boolean {
-  const getRootSource = (each: AppState): ScenarioOrigin => (each.branches[0]?.setup ?? each).source;
-  return state.branches === before.branches || getRootSource(state) === getRootSource(before);
-}
-
-/** Keeps a debugger that the user once left open out of this run and those that follow. The stored choice stays. */
-export function ignoreSavedDebugger(): void {
-  if (appStore.getState().savedPanes.isDebuggerOpen) appStore.setState({ panes: PLAIN_PICTURE });
-}
-
-function resetSceneView(state: AppState, before: AppState): void {
-  // A link without the debugger stays without it in the scenes that follow, until the user chooses panes.
-  const staysPlain = state.panes === PLAIN_PICTURE && state.source.kind !== 'first';
-  appStore.setState({ ...PER_SCENE_DEFAULTS, panes: staysPlain ? PLAIN_PICTURE : null });
-
-  if (isSameRun(state, before))
-    appStore.setState({ followedServers: state.followedServers, noteDraft: state.noteDraft });
-  else if (state.linkedQueries.length > 0) appStore.setState({ ...selectQueries(state, 'own'), linkedQueries: [] });
-}
-
-/** Returns the user's own breakpoints and watches, or those that a link has brought. */
-export function selectQueries(state: AppState, owner: 'own' | 'linked'): Pick<AppState, 'breakpoints' | 'watches'> {
-  const wantsLinked = owner === 'linked';
-  return {
-    breakpoints: state.breakpoints.filter(({ trigger }) => state.linkedQueries.includes(trigger) === wantsLinked),
-    watches: state.watches.filter((watch) => state.linkedQueries.includes(watch) === wantsLinked),
-  };
 }
 
 // A small protocol must load with its texts, but the scenario layer knows neither texts nor the current language.
@@ -219,40 +197,27 @@ export function findSteppingLimit(state: AppState): number {
 }
 
 /** Edits a view field that is kept in storage. An embedded page changes it in memory only. */
-export function updateStoredField<F extends ViewFieldIn<'storage'>>(
+export function updateStoredField<F extends FieldName<'browser'>>(
   name: F,
-  edit: (current: ViewState[F]) => ViewState[F],
+  edit: (current: AppState[F]) => AppState[F],
 ): void {
   const state = appStore.getState();
   if (isEmbedded(state)) return appStore.setState({ [name]: edit(state[name]) });
-  const storage = getViewStorage(name);
+  const storage = getFieldStorage(name);
   storage.update(edit);
   appStore.setState({ [name]: storage.get() });
 }
 
 function createInitialState(): AppState {
-  const viewState = createViewState();
-  const initialLanguage = getInitialLanguage(viewState.preferences);
+  const state = readInitialFields('work', 'view', 'tab', 'address', 'browser', 'transient');
+  const initialLanguage = getInitialLanguage(state.preferences);
+  const snapshot = createInitialSnapshot(state.scenario, state.source, getTexts(initialLanguage.language).shell);
+  return { ...state, ...snapshot, ...initialLanguage, ...getFirstVisitFields(state) };
+}
 
-  return {
-    ...createInitialSnapshot(defaultScenario, { kind: 'first' }, getTexts(initialLanguage.language).shell),
-    ...viewState,
-    editId: 0,
-    revision: 0,
-    playing: false,
-    speed: null,
-    hasStepped: false,
-    firstVisit: true,
-    ...initialLanguage,
-    breakpoints: [],
-    watches: [],
-    claims: [],
-    linkedQueries: [],
-    undoStack: [],
-    redoStack: [],
-    progress: null,
-    playUntil: null,
-  };
+/** The first screen shows no debugger, and neither does the run once the user has acted in it. */
+function getFirstVisitFields(state: AppState): Partial<Place> {
+  return { firstVisit: true, panes: withoutSavedDebugger(state) };
 }
 
 /** The compiler of custom rules loads with the code that opens links and files, and so before any scenario that has some. */
@@ -266,10 +231,9 @@ export function createInitialSnapshot(
   { mainBranch }: Texts['shell'],
   timeline = createTimeline(scenario),
 ): UndoSnapshot {
-  const cursor: RunCursor = { step: 0, atUs: 0 };
-  const branch: Branch = { id: 1, name: mainBranch, timeline, parent: null, forkStep: 0, cursor };
-  const progress = { scriptDraft: null, chosenLine: null, guesses: {}, firstGuesses: {}, dismissedStop: null };
-  return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor, notes: [], ...progress };
+  const { branchId, cursor } = EMPTY_PLACE;
+  const branch: Branch = { id: branchId, name: mainBranch, timeline, parent: null, forkStep: 0, cursor };
+  return { ...pickWork(EMPTY_PLACE), scenario, source, branches: [branch] };
 }
 
 function keepIfSticky(notice: AppState['notice']): AppState['notice'] {
@@ -419,57 +383,122 @@ export function* simulateUntilFound<T>(
   return found;
 }
 
-function takeSnapshot(): UndoSnapshot {
-  const cursor = appStore.playhead.settle();
-  const {
-    scenario,
-    source,
-    branches,
-    branchId,
-    besideId,
-    scriptDraft,
-    chosenLine,
-    guesses,
-    firstGuesses,
-    dismissedStop,
-    notes,
-  } = appStore.getState();
-  const progress = { scriptDraft, chosenLine, guesses, firstGuesses, dismissedStop };
-  return { scenario, source, branches, branchId, besideId, cursor, notes, ...progress };
+/** Returns where the user is. */
+export function capturePlace(): Place {
+  return toPlace(appStore.getState(), appStore.playhead.position());
 }
 
-/** Makes a snapshot the current state, without adding an undo step. */
+function takeSnapshot(): UndoSnapshot {
+  appStore.playhead.settle();
+  return pickWork(capturePlace());
+}
+
+/** Resolves when the current long-running seek has finished or been cancelled. */
+export function waitForSeekToFinish(): Promise<void> {
+  return new Promise((resolve) => {
+    const unsubscribe = appStore.subscribe((state) => {
+      if (state.progress === null) finish();
+    });
+    const stop = onPageEnd(unsubscribe);
+    const finish = (): void => {
+      stop();
+      resolve();
+    };
+    if (appStore.getState().progress === null) finish();
+  });
+}
+
+/** Makes a snapshot the current work, in one update together with `overrides`. It adds no undo step. */
 function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   appStore.playhead.settle();
-  // A run restored from a session has not been simulated yet, and the cursor must stay within the simulated steps.
-  const run = next.branches.find((branch) => branch.id === next.branchId)?.timeline;
-  if (run !== undefined && next.cursor.step > run.steps + MAX_SYNC_SEEK_STEPS) {
-    restore({ ...next, cursor: cursorAt(run, run.steps) }, overrides);
-    appStore.playhead.playTo(next.cursor);
+  const run = getSnapshotBranch(next).timeline;
+  const { selection = null, whyNot = null } = overrides;
+  const neededSteps = Math.max(next.cursor.step, selection?.kind === 'event' ? selection.step : 0);
+
+  // A stored run has not been simulated yet, and the cursor and the selection must stay within the simulated steps.
+  if (neededSteps > run.steps + MAX_SYNC_SEEK_STEPS) {
+    restore({ ...next, cursor: cursorAt(run, run.steps) }, { ...overrides, selection: null, whyNot: null });
+    appStore.playhead.playTo({ ...next.cursor, step: neededSteps });
+    const { editId } = appStore.getState();
+    void waitForSeekToFinish().then(() => {
+      const now = appStore.getState();
+      if (now.editId === editId && now.cursor.step === neededSteps)
+        appStore.setState({ cursor: next.cursor, selection, whyNot });
+    });
     return;
   }
 
   // The story, the timeline and the editor's warnings show the whole script, wherever the cursor is.
-  const scriptEnd = run !== undefined && next.scenario.script !== undefined ? findLastScriptedStep(run.spec) : 0;
-  run?.extendTo({ steps: Math.max(next.cursor.step, scriptEnd) });
+  const scriptEnd = next.scenario.script === undefined ? 0 : findLastScriptedStep(run.spec);
+  run.extendTo({ steps: Math.max(neededSteps, scriptEnd) });
   const before = appStore.getState();
   const changes: Partial<AppState> = {
     firstVisit: before.firstVisit && next.source.kind === 'first',
-    ...next,
     editId: before.editId + 1,
     revision: before.revision + 1,
     hasStepped: false,
     notice: keepIfSticky(before.notice),
     ...overrides,
+    ...pickWork(next),
+    branches: withDistinctNames(next.branches),
   };
   appStore.setState({ ...changes, speed: getSpeedAfterChange({ ...before, ...changes }, before) });
   appStore.playhead.refresh();
 }
 
+/** Shows a whole place, paused. It adds no undo step. */
+export function applyPlace(place: Place, overrides: Partial<AppState> = {}): void {
+  const state = appStore.getState();
+  const speed = place.runId === state.runId ? state.speed : (getKeptSpeed() ?? place.scenario.view?.speed ?? null);
+  restore(place, { ...toPlaceUpdate(state, place), playing: false, speed, ...overrides });
+}
+
+/** Returns the update that makes the current place the one to which undo leads. */
+function pushUndoStep(isEdit: boolean): Partial<AppState> {
+  const { undoStack, hasForgottenUndo } = appStore.getState();
+  return {
+    undoStack: [...undoStack, { place: capturePlace(), isEdit }].slice(-MAX_UNDO_DEPTH),
+    redoStack: [],
+    hasForgottenUndo: hasForgottenUndo || undoStack.length === MAX_UNDO_DEPTH,
+  };
+}
+
+/** Like `applyPlace`, but undo returns to the place that the user has left. */
+export function openPlace(place: Place, overrides: Partial<AppState> = {}): void {
+  const { editId, linkEditId, isOpeningLink } = appStore.getState();
+  // Until its first run has opened, the page holds a default one that nobody has seen.
+  const isStart = editId === 0 && (isOpeningLink || place.source.kind === 'first');
+
+  if (editId === linkEditId) applyPlace(place, { ...overrides, linkEditId: editId + 1 });
+  else applyPlace(place, { ...overrides, ...(!isStart && pushUndoStep(false)) });
+}
+
+/**
+ * Begins the undo step of a link, which lasts until `endLink`. The place takes on the link's options, and drops what
+ * the next run would inherit, so that the recipient sees what the sender saw.
+ */
+export function beginLink(view: Place['view']): void {
+  const state = appStore.getState();
+  const { columns, everyEvent } = EMPTY_PLACE;
+  const isBegun = state.editId === state.linkEditId || (state.editId === 0 && state.isOpeningLink);
+  appStore.setState({
+    ...(!isBegun && pushUndoStep(false)),
+    view,
+    columns,
+    everyEvent,
+    panes: withoutSavedDebugger(state),
+    firstVisit: false,
+    linkEditId: state.editId,
+  });
+}
+
+export function endLink(): void {
+  appStore.setState({ linkEditId: null });
+}
+
 /** Like `restore`, but adds an undo step. */
 function commit(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
-  const undoStack = [...appStore.getState().undoStack, takeSnapshot()].slice(-MAX_UNDO_DEPTH);
-  restore(next, { ...overrides, undoStack, redoStack: [] });
+  restore(next, { ...overrides, ...pushUndoStep(true) });
 }
 
 /** Like `restore`, but continues the last `commit`, so that a whole drag is one undo step. */
@@ -477,26 +506,17 @@ function amend(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   restore(next, { ...overrides, editId: appStore.getState().editId });
 }
 
-function undo(): void {
-  const { undoStack, redoStack } = appStore.getState();
-  const target = undoStack.at(-1);
-  if (target === undefined) return;
-  restore(target, {
-    ...PAUSE_AND_DESELECT,
-    undoStack: undoStack.slice(0, -1),
-    redoStack: [...redoStack, takeSnapshot()],
-  });
-}
+/** Undoes or redoes the top step of one stack, and puts its inverse on the other. */
+function revertStep(from: 'undoStack' | 'redoStack', to: 'undoStack' | 'redoStack'): void {
+  const state = appStore.getState();
+  const step = state[from].at(-1);
+  if (step === undefined) return;
 
-function redo(): void {
-  const { undoStack, redoStack } = appStore.getState();
-  const target = redoStack.at(-1);
-  if (target === undefined) return;
-  restore(target, {
-    ...PAUSE_AND_DESELECT,
-    undoStack: [...undoStack, takeSnapshot()],
-    redoStack: redoStack.slice(0, -1),
-  });
+  const inverse: UndoStep = { place: capturePlace(), isEdit: step.isEdit };
+  const stacks = { [from]: state[from].slice(0, -1), [to]: [...state[to], inverse] };
+  // The other window of a presentation may have opened another run since the edit.
+  if (step.isEdit && step.place.runId === state.runId) restore(step.place, { ...PAUSE_AND_DESELECT, ...stacks });
+  else applyPlace(inCurrentMode(step.place, state), stacks);
 }
 
 /** Gives an edited run the texts and stops of the scene that the user is writing, if any. */
@@ -559,22 +579,23 @@ function moveBehindTimedStop(state: AppState, { step, atUs }: RunCursor): RunCur
 
 function editActions() {
   return {
-    openScenario: (scenario, source, timeline) => {
-      const next = createInitialSnapshot(scenario, source, shellTexts(), timeline);
-      const speed = scenario.view?.speed ?? getKeptSpeed();
-      const apply = source.kind === 'first' ? restore : commit;
-      // Starting the same run again keeps its editor and its notes.
-      const before = appStore.getState();
-      const { scriptDraft, notes } = source === before.source ? before : next;
-      apply({ ...next, scriptDraft, notes }, { ...PAUSE_AND_DESELECT, firstVisit: source.kind === 'first', speed });
+    openScenario: (scenario, source, timeline, fields = getInheritedFields(appStore.getState(), 'scene')) => {
+      const place: Place = {
+        ...EMPTY_PLACE,
+        ...createInitialSnapshot(scenario, source, shellTexts(), timeline),
+        runId: Math.random(),
+        ...fields,
+        ...(source.kind === 'first' && getFirstVisitFields(appStore.getState())),
+      };
+      openPlace(place, { speed: scenario.view?.speed ?? getKeptSpeed() });
     },
-    openSession: (restored) => {
-      const speed = getKeptSpeed() ?? restored.scenario.view?.speed ?? null;
-      restore(restored, { ...PAUSE_AND_DESELECT, speed });
+    restartRun: () => {
+      const { scenario, source, scriptDraft, notes } = appStore.getState();
+      commit({ ...createInitialSnapshot(scenario, source, shellTexts()), scriptDraft, notes }, PAUSE_AND_DESELECT);
     },
     reviseRun: (revise, amends) => {
       const now = takeSnapshot();
-      const before = amends ? appStore.getState().undoStack.at(-1) : undefined;
+      const before = amends ? appStore.getState().undoStack.at(-1)?.place : undefined;
       const apply = before === undefined ? commit : amend;
       apply(revise(before ?? now, now), PAUSE_AND_DESELECT);
     },
@@ -582,16 +603,6 @@ function editActions() {
     editNotes: (notes, amends) => {
       const apply = amends ? amend : commit;
       apply({ ...takeSnapshot(), notes }, { hasStepped: appStore.getState().hasStepped });
-    },
-    changeScenario: (change) => {
-      const { scenario, source, notes } = appStore.getState();
-      const changed = change(scenario);
-      // A modified library scene becomes 'custom', because the scene's short link would open the unmodified version.
-      const origin: ScenarioOrigin = source.kind === 'file' ? source : { kind: 'custom' };
-      commit(
-        { ...createInitialSnapshot(changed, origin, shellTexts()), notes },
-        { ...PAUSE_AND_DESELECT, firstVisit: false },
-      );
     },
     applyActions: (...actions) => applyAtCursor(actions),
     repeat: (action, times) => applyAtCursor([action], times),
@@ -617,8 +628,8 @@ function editActions() {
           branch.id === now.branchId ? { ...branch, timeline, forkStep, name } : branch,
         ),
       })),
-    undo,
-    redo,
+    undo: () => revertStep('undoStack', 'redoStack'),
+    redo: () => revertStep('redoStack', 'undoStack'),
     switchBranch: (id) => {
       const next = withCurrentBranch(takeSnapshot(), id);
       if (next !== null) restore(next, PAUSE_AND_DESELECT);
@@ -632,10 +643,14 @@ function editActions() {
         besideId: id === now.besideId ? null : now.besideId,
       });
     },
-    renameBranch: (id, name) =>
-      appStore.setState((state) => ({
-        branches: state.branches.map((branch) => (branch.id === id ? { ...branch, name } : branch)),
-      })),
+    renameBranch: (id, typed) => {
+      const { branches } = appStore.getState();
+      if (typed.trim() === '') return;
+
+      const others = branches.filter((branch) => branch.id !== id);
+      const name = toDistinctName(typed.trim(), others);
+      appStore.setState({ branches: branches.map((branch) => (branch.id === id ? { ...branch, name } : branch)) });
+    },
   } satisfies Partial<AppActions>;
 }
 

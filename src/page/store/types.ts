@@ -2,7 +2,7 @@ import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
-import type { LinkDebug, LinkNote, LinkScreen } from '#scenario/links/link-screen.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Language } from '#texts/index.ts';
@@ -14,7 +14,7 @@ import type { StepMarkName } from '#timeline/step-index.ts';
 import type { RunCursor } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { Preferences } from './view/preferences.ts';
-import type { ViewState } from './view/view.ts';
+import type { PlaceView, ViewState } from './view/view.ts';
 import type { Notice, Selection } from './view/view-types.ts';
 
 export type { RunCursor };
@@ -29,7 +29,7 @@ export interface Branch {
   readonly forkStep: number;
   /** The cursor at the time the user switched away from this branch. */
   readonly cursor: RunCursor;
-  /** The scenario's stops at that time. Absent in sessions from older versions, whose branches shared one list. */
+  /** The scenario's stops at that time. Absent until the user has left it. */
   readonly stops?: readonly StopJson[];
   /** The branch's own settings and rules. Absent as long as all branches share one scenario. */
   readonly setup?: Pick<UndoSnapshot, 'scenario' | 'source'>;
@@ -64,19 +64,7 @@ export interface ScenarioOriginParams {
     readonly isReply?: true;
     readonly editOf?: SceneRef;
     readonly example?: ExampleRun;
-    readonly replaced?: ReplacedRun;
   };
-}
-
-/** What was open before *Script* took its place. It is plain data in the script's origin, and so survives a reload. */
-export interface ReplacedRun {
-  /** The text that the editor opened with. */
-  readonly text: string;
-  /** The serialized session to return to. */
-  readonly session: object;
-  readonly screen: LinkScreen;
-  /** The followed servers, and the breakpoints and watches that came with the run's link. */
-  readonly debug: LinkDebug | undefined;
 }
 
 /**
@@ -90,8 +78,6 @@ export interface ExampleRun {
   readonly code: string | undefined;
   /** The finding's cause, or the forbidden step that the run shows. */
   readonly cause: Deviation | null;
-  /** The serialized session to return to. Null in an exercise, and in a presentation, where the example is a what-if of the lecture. */
-  readonly ownRun: object | null;
   readonly exercise?: CodeExercise | undefined;
 }
 
@@ -112,8 +98,6 @@ export type ScenarioOrigin = {
 }[keyof ScenarioOriginParams] & {
   /** Whether the run belongs to an exercise that asks for one of Raft's rules, so that no diff may show the answer. */
   readonly asksForRule?: boolean;
-  /** The serialized session of the lecture that this scene has interrupted. */
-  readonly interruptedLecture?: object;
 };
 
 /** What a breakpoint waits for: a condition, or a line of the code. */
@@ -152,13 +136,45 @@ export interface Breakpoint {
   readonly firstStop: (timeline: Timeline, from: number, to: number) => number | null;
 }
 
-/** The run, its playback and the scene's progress. `ViewState` has what the page shows of them. */
-export interface AppState extends ViewState, UndoSnapshot {
+export interface DebugQueries {
+  readonly breakpoints: readonly Breakpoint[];
+  /** Evaluated at each step. */
+  readonly watches: readonly Query[];
+}
+
+/** Where the user is: their work, and what the page shows of it. Undo, the history and the ways back hold places. */
+export interface Place extends UndoSnapshot, PlaceView {
+  /** Drawn at random when a run opens. It lasts through edits, what-ifs and reloads. */
+  readonly runId: number;
+  /** The top of the stack of places to return to. Its place has the rest of the stack. */
+  readonly wayBack: WayBack | null;
+  /** The breakpoints and watches that the run's link has brought. The store lists them among the user's own too. */
+  readonly linkedQueries: DebugQueries;
+}
+
+export interface WayBack {
+  /** What has taken its place: a script, a test or counterexample, a scene in a lecture, or the rule editor in one. */
+  readonly reason: 'script' | 'example' | 'lecture' | 'rule';
+  readonly place: Place;
+  /** The text that a script opened with. Closing the editor returns only while the text is unchanged. */
+  readonly text?: string;
+}
+
+export interface UndoStep {
+  readonly place: Place;
+  /** Undoing an edit restores only the work. Any other step restores the whole place. */
+  readonly isEdit: boolean;
+}
+
+/** The place, its playback, and the page around it. Each field has a row in fields.ts. */
+export interface AppState extends ViewState, Place, DebugQueries {
   /**
    * Changes with each edit and each switch to another run, and so starts a history entry. It stays while one edit goes
    * on, such as typing or dragging.
    */
   readonly editId: number;
+  /** While a link opens: the `editId` after its latest part. Further parts continue its undo step. */
+  readonly linkEditId: number | null;
   /**
    * Incremented when the current timeline grows in place. Views that show its extent, like the scrubber, subscribe to
    * it.
@@ -169,20 +185,16 @@ export interface AppState extends ViewState, UndoSnapshot {
   readonly speed: number | null;
   /** True if the cursor was last moved to a particular event, and not by playback, an action or to a time. */
   readonly hasStepped: boolean;
-  /** True during the first visit: free play, with a bet and one suggestion at a time in a strip above the panes. */
-  readonly firstVisit: boolean;
   /** The current UI language. */
   readonly language: Language;
   /** True if a link set the language. Links created on this page then carry it too. */
   readonly languageOfLink: boolean;
-  readonly breakpoints: readonly Breakpoint[];
-  /** Watches are evaluated at each step, claims over the whole run. */
-  readonly watches: readonly Query[];
+  /** Evaluated over the whole run. */
   readonly claims: readonly Query[];
-  /** The triggers and watches among those above that a link has brought. They go when another run opens. */
-  readonly linkedQueries: readonly (BreakpointTrigger | Query)[];
-  readonly undoStack: readonly UndoSnapshot[];
-  readonly redoStack: readonly UndoSnapshot[];
+  readonly undoStack: readonly UndoStep[];
+  readonly redoStack: readonly UndoStep[];
+  /** Whether `undoStack` has dropped its oldest steps. */
+  readonly hasForgottenUndo: boolean;
   /** Progress of the current long-running task from 0 to 1, or null if there is none. */
   readonly progress: number | null;
   /** The position at which playback pauses automatically to reveal a question's answer. */
@@ -199,7 +211,7 @@ export interface RunNote extends LinkNote {
   readonly isOwn?: true;
 }
 
-/** The state that undo restores. References suffice, because navigating never modifies a timeline. */
+/** The work in a place, which an edit changes. References suffice, because navigating never modifies a timeline. */
 export interface UndoSnapshot {
   readonly scenario: Scenario;
   readonly source: ScenarioOrigin;
@@ -225,16 +237,19 @@ export interface UndoSnapshot {
   readonly notes: readonly RunNote[];
 }
 
-/** The app state rebuilt from a stored session. */
-export type RestoredSession = UndoSnapshot & Pick<AppState, 'view' | 'firstVisit'>;
-
 export interface AppActions {
-  /** Opens a scenario at its start and pauses playback. A recorded run passes its own timeline. */
-  readonly openScenario: (scenario: Scenario, source: ScenarioOrigin, timeline?: Timeline) => void;
-  /** Opens a session returned by `restoreSession`. */
-  readonly openSession: (session: RestoredSession) => void;
-  /** Replaces the scenario and all branches, and starts from the beginning. Undoable. `openVariant` keeps the run. */
-  readonly changeScenario: (change: (scenario: Scenario) => Scenario) => void;
+  /**
+   * Opens a scenario at its start, in a fresh place with these fields. By default they are what a scene inherits. A
+   * recorded run passes its own timeline. Code outside the store calls `openTool` instead.
+   */
+  readonly openScenario: (
+    scenario: Scenario,
+    source: ScenarioOrigin,
+    timeline?: Timeline,
+    fields?: Partial<Place>,
+  ) => void;
+  /** Plays the open scenario from its start, without the user's actions and what-ifs. Undoable. */
+  readonly restartRun: () => void;
   /** Changes scenario and branches as one undo step. With `amends`, it goes on with the latest step. */
   readonly reviseRun: (revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot, amends: boolean) => void;
   /** Changes the run without an undo step or a history entry. */
@@ -280,6 +295,7 @@ export interface AppActions {
   readonly switchBranch: (id: number) => void;
   /** Removes a branch other than the current one. Its children are reattached to its parent. */
   readonly removeBranch: (id: number) => void;
+  /** An empty name changes nothing, and one that another branch has gets a number. */
   readonly renameBranch: (id: number, name: string) => void;
   /** Cancels the long-running task and stays at the position reached so far. */
   readonly stopProgress: () => void;

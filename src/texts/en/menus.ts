@@ -160,6 +160,7 @@ export const menus = {
     alone: 'there is no other server',
     notEarlier: 'it cannot happen any earlier',
     nothingToUndo: 'there is nothing to undo',
+    undoLimit: (count: number) => `only the last ${count} changes can be undone`,
     nothingToRedo: 'there is nothing to redo',
   },
   present: 'Present',

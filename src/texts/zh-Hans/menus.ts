@@ -161,6 +161,7 @@ export const menus: Texts['menus'] = {
     alone: '没有其他服务器',
     notEarlier: '不能再早了',
     nothingToUndo: '还没有做过任何操作',
+    undoLimit: (count) => `只能撤销最近的 ${count} 次修改`,
     nothingToRedo: '没有撤销过任何操作',
   },
   present: '演示',

@@ -16,6 +16,7 @@ import { editScript } from '#languages/script/page/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
 import { Headline } from '#page/headline/headline.tsx';
+import { openPane } from '#page/layout/panes.ts';
 import { NotRaftWarning } from '#page/shell/not-raft.tsx';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -136,6 +137,7 @@ it('makes the diff of a broken rule a part of the text', async () => {
 
 it('leaves a scene as it is, with Code in front', async () => {
   await openSceneAt('first-election');
+  openPane('code');
   render(<CodePane />);
   await remove('vote.timer');
   expect(getCurrentRun(app())).toMatchObject({ kind: 'whatIf', base: 'scene' });

@@ -14,8 +14,7 @@ import { listEventCommands } from '#page/commands/event-commands.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
 import { showRuleInCode, toggleDebugger } from '#page/layout/panes.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
-import { restoreDebugQueries } from '#page/sharing/restore-debug-queries.ts';
-import { serializeDebugQueries } from '#page/store/breakpoints/debug-queries.ts';
+import { restoreTab, serializeTab } from '#page/sharing/history-entry.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { lineBreakpointsPort } from '#page/store/ports.ts';
 import { followServers, jumpToStep } from '#page/store/view/view-actions.ts';
@@ -124,14 +123,14 @@ it('a card cites the paper, and overrides the decision at its line', async () =>
   expect(called('count.win')).not.toHaveAttribute('data-mark');
 });
 
-it('a breakpoint is for the followed servers, and survives a reload', () => {
+it('a breakpoint is for the followed servers, and survives a reload', async () => {
   openDefaultRun();
   act(() => followServers([4]));
   act(() => toggleLineBreakpoint('append.timer'));
 
-  const stored = JSON.stringify(serializeDebugQueries(app()));
+  const stored = JSON.stringify(serializeTab(app()));
   expect(stored).toContain('{"line":{"id":"append.timer","servers":[4]},"isOn":true,"fromHit":1}');
-  act(() => restoreDebugQueries(JSON.parse(stored) as never));
+  await act(() => restoreTab(JSON.parse(stored) as never));
 
   act(() => app().play());
   playUntilPaused();

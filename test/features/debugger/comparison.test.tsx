@@ -10,12 +10,11 @@ import { withScriptVersion } from '#languages/script/page/versions.ts';
 import { HeadlineActions, WhatIfActions } from '#page/headline/headline-actions.tsx';
 import { askWhyNot, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
-import { getScreen } from '#page/sharing/link-screen.ts';
+import { getSharedScreen } from '#page/sharing/link-screen.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { compareWith, getComparedBranches } from '#page/store/branches/comparison.ts';
-import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
+import { openVariant, showVariantBeside, withRaftRules } from '#page/store/branches/variants.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import { appendLinkScreen } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -24,6 +23,7 @@ import { fillTemplate } from '#texts/template.ts';
 import {
   app,
   applyActions,
+  copyPlaceThroughJson,
   openDefaultRun,
   openSceneAt,
   renderDialog,
@@ -84,9 +84,9 @@ describe('a change of settings', () => {
   it('survives in a stored session, with the comparison', () => {
     shrink();
     act(() => compareWith(1));
-    const restored = restoreSession(JSON.parse(JSON.stringify(serializeSession(app(), app().cursor))));
-    expect(restored?.branches.map((branch) => branch.timeline.spec.servers)).toEqual([5, 3]);
-    expect(restored?.besideId).toBe(1);
+    const restored = copyPlaceThroughJson();
+    expect(restored.branches.map((branch) => branch.timeline.spec.servers)).toEqual([5, 3]);
+    expect(restored.besideId).toBe(1);
   });
 });
 
@@ -102,7 +102,8 @@ it('offers the 2015 fix once the membership bug has struck, and shows it beside 
 
 it('shows a bug beside Raft as two stories with one beginning, and steps through both', async () => {
   const { beats: _, ...scenario } = await openSceneAt('figure-8', 'off');
-  act(() => void openBesideVariant({ scenario, change: withRaftRules, names: ['bug', 'Raft'] }));
+  act(() => app().openScenario(scenario, { kind: 'custom' }));
+  act(() => void showVariantBeside(withRaftRules, ['bug', 'Raft']));
   act(() => app().jump(['violation'], 1));
   render(<ComparisonView />);
   const first = await screen.findByRole('button', { name: startingWith(en.branches.side.part(ANY, ANY)) });
@@ -202,9 +203,9 @@ describe('a link', () => {
 
   it('carries the panes', async () => {
     act(() => openPane('list-whatIfs'));
-    const view = getScreen();
+    const view = getSharedScreen(app(), {});
     await reopen(await buildLinkHash());
-    expect(getScreen()).toEqual(view);
+    expect(getSharedScreen(app(), {})).toEqual(view);
   });
 });
 

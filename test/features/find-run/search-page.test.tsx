@@ -2,14 +2,18 @@ import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
-import { openSearchPage, type SearchPageRequest, stopSearch } from '#features/find-run/state/search-store.ts';
+import {
+  openSearchPage,
+  requestSearch,
+  type SearchPageRequest,
+  stopSearch,
+} from '#features/find-run/state/search-store.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { currentBranch } from '#page/store/store.ts';
-import { getKeptFeatureFields, restoreFeatureFields } from '#page/store/view/view-actions.ts';
 import {
   app,
   getFirstPaletteResult,
@@ -88,12 +92,12 @@ it('still has its result when Back returns from the run that it found', async ()
   act(stopSearch);
   const open = await screen.findByRole('button', { name: en.story.counterexample.openScript });
   const result = screen.getByRole('status').textContent;
-  const entry = getKeptFeatureFields();
+  const entry = app().searchRequest;
   await userEvent.click(open);
   cleanup();
 
   await renderRoute('experiment', 'search');
-  act(() => restoreFeatureFields(entry));
+  act(() => requestSearch(entry));
   expect(screen.getByRole('status')).toHaveTextContent(result);
   expect(screen.queryByRole('progressbar')).toBeNull();
 });

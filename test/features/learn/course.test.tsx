@@ -61,7 +61,7 @@ it('counts the answers, tasks and rules that are already stored', async () => {
   expect(screen.getByTitle(step(kinds.scene, 'Same log, same state', results.missed))).toHaveTextContent('✗');
   expect(screen.getByRole('button', { name: en.learn.askAgain(1) })).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: en.course.goOn(3) }));
-  await expect.poll(() => app().overlay).toHaveProperty('ruleEditor.name', 'win');
+  await expect.poll(() => app().ruleEditor?.name).toBe('win');
 });
 
 it('goes on after a task that was skipped, without calling it done', async () => {

@@ -81,7 +81,7 @@ it('stays in the link of each of its scenes until the user changes the cluster',
     await openPlaylist(NAMED_PLAYLISTS.lecture, place);
     expect(await buildLinkHash()).toBe(`#/scene/${id}?list=lecture`);
   }
-  app().changeScenario((scenario) => ({ ...scenario, seed: 99 }));
+  app().openScenario({ ...app().scenario, seed: 99 }, { kind: 'custom' });
   expect(await buildLinkHash()).toMatch(/^#\/run\//);
 });
 

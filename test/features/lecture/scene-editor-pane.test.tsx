@@ -22,14 +22,21 @@ import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { closeScriptEditor } from '#page/store/script/script.ts';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { usePins } from '#page/timeline/pin-list.ts';
 import { NAMED_PLAYLISTS, type SceneRef } from '#scenario/library/playlist.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { app, applyActions, goToNextStop, openDefaultRun, replaceFieldText, seekToMs } from '../../page/page.tsx';
+import {
+  app,
+  applyActions,
+  copyPlaceThroughJson,
+  goToNextStop,
+  openDefaultRun,
+  replaceFieldText,
+  seekToMs,
+} from '../../page/page.tsx';
 import { ANY, patternOf, startingWith } from '../../text-patterns.ts';
 
 beforeEach(() => {
@@ -269,7 +276,7 @@ it('keeps a half-written question in the session that a reload restores', async 
   render(<SceneEditorPane />);
   await click(lectureTexts.author.askHere);
   await userEvent.keyboard('Who');
-  const restored = restoreSession(JSON.parse(JSON.stringify(serializeSession(app(), app().cursor))));
+  const restored = copyPlaceThroughJson();
   expect(restored).toMatchObject({
     source: { isDraft: true },
     scenario: { beats: [{ question: { en: en.figureLabels.who } }] },

@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { NAIVE_RULES } from '#features/rules/model/exercises.ts';
-import { changeRule, closeEditor, openExercise, resumeExercise, setSource } from '#features/rules/state/editor.ts';
+import { changeRule, closeEditor, openExercise, setSource } from '#features/rules/state/editor.ts';
 import { getRuleEditor } from '#features/rules/state/editor-store.ts';
 import { solvedRules } from '#features/rules/state/solved-rules.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
@@ -24,7 +24,6 @@ it('keeps a half-typed answer through a reload, and for the next visit', async (
   for (const text of ['votes', '', 'votes > (']) setSource(text);
   await tab.settle();
   await tab.reload();
-  resumeExercise();
   expect([getSource(), listSaved()]).toEqual(['votes > (', ['votes > (']]);
 
   await tab.load('#/practise');

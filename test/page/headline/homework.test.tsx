@@ -6,10 +6,9 @@ import { REVEALED_WITHOUT_GUESS, resetQuestion, submitGuess } from '#page/scene/
 import LivePicture from '#page/shell/live-picture.tsx';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
-import { app } from '../page.tsx';
+import { app, copyPlaceThroughJson } from '../page.tsx';
 
 const { homework } = en.quiz;
 const SCRIPT = '# Week 3\nservers: A B C\nA wins\nA commits x=1\nis x=1 committed?';
@@ -61,7 +60,7 @@ it.each([
 it('remembers the first try after a reload', () => {
   openHomework(SCRIPT);
   answer([NO, YES]);
-  expect(restoreSession(serializeSession(app(), app().cursor))?.firstGuesses).toEqual({ [QUESTION_STOP]: NO });
+  expect(copyPlaceThroughJson().firstGuesses).toEqual({ [QUESTION_STOP]: NO });
 });
 
 it('has no result in a presentation', () => {

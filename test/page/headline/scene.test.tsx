@@ -9,7 +9,6 @@ import { selectAndOpenMenu } from '#page/input/pointing.ts';
 import { persistedAnswers } from '#page/scene/answers.ts';
 import { advanceScene, isAtSceneEnd } from '#page/scene/presenting.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore } from '#page/store/store.ts';
 import type { PageTextContext } from '#page/store/texts.ts';
 import { en } from '#texts/en/index.ts';
@@ -17,7 +16,15 @@ import { getTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { sampleCases } from '../../level.ts';
 import { ANY, anyOf, consecutive, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
-import { app, applyActions, goToNextStop, openSceneAt, playUntilPaused, timeline } from '../page.tsx';
+import {
+  app,
+  applyActions,
+  copyPlaceThroughJson,
+  goToNextStop,
+  openSceneAt,
+  playUntilPaused,
+  timeline,
+} from '../page.tsx';
 
 const headline = () => screen.getByRole('region', { name: en.narration.region });
 const right = () => document.querySelector('.answer.right');
@@ -207,9 +214,8 @@ it('persists answers across a reload', async () => {
   await openAt('figure-3-5', 0);
   await userEvent.click(screen.getByRole('button', { name: en.quiz.index(5) }));
   await userEvent.click(screen.getByRole('button', { name: en.quiz.commit }));
-  const kept: unknown = JSON.parse(JSON.stringify(serializeSession(app(), appStore.playhead.position())));
-  const restored = restoreSession(kept);
-  expect(restored?.guesses).toEqual({ 0: 5 });
+  const restored = copyPlaceThroughJson();
+  expect(restored.guesses).toEqual({ 0: 5 });
 });
 
 it.each(sampleCases(SCENES, 8, 'release'))('shows every text of $id to a reader who only advances', async ({ id }) => {

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { computeLayout, type Layout, type PaneSlot, type SceneFacts } from '#page/layout/layout.ts';
+import { readInitialFields } from '#page/store/fields.ts';
 import type { PaneId } from '#page/store/view/pane-choice.ts';
-import { createViewState, type ViewState } from '#page/store/view/view.ts';
+import type { ViewState } from '#page/store/view/view.ts';
 import type { ScreenSize } from '#page/store/view/view-types.ts';
+
+const INITIAL_VIEW = readInitialFields('view', 'address', 'browser', 'transient');
 
 const SCENE: SceneFacts = {
   needs: null,
@@ -35,7 +38,7 @@ function layOut(
   { scene, isTall = true, isVeryTall = false, isSpacious = false, ...view }: Given,
 ): Layout {
   return computeLayout(
-    { ...createViewState(), ...view },
+    { ...INITIAL_VIEW, ...view },
     { ...SCENE, ...scene },
     { screen, isTall, isVeryTall, isSpacious },
   );
@@ -180,7 +183,7 @@ describe.each(CASES)('%s', (_, given, desktop, phone, sideways) => {
 it.each<[string, Given, landscape: string, portrait: string]>([
   ["none of the user's panes", { ...DEBUGGER, ...opened('details') }, 'cluster | logs', 'cluster | logs'],
   ['only the table of a scene about logs', TABLE_ALONE, 'logs', 'logs'],
-  ['the story so far', { overlay: { ...createViewState().overlay, showsStory: true } }, 'story', 'story'],
+  ['the story so far', { overlay: { ...INITIAL_VIEW.overlay, showsStory: true } }, 'story', 'story'],
   ['an unfolded table', { ...FOLDED, table: 'unfolded' }, 'cluster | logs', 'cluster | logs'],
   ['no table beside a diagram', { ...DIAGRAM, table: 'unfolded' }, 'cluster | picture', 'cluster/*picture'],
 ])('the presentation shows %s', (_, given, landscape, portrait) => {
@@ -217,7 +220,7 @@ it.each<[string, ScreenSize, Given, Partial<Layout>]>([
   [
     'the story so far',
     'projector',
-    { ...PRESENTED, overlay: { ...createViewState().overlay, showsStory: true } },
+    { ...PRESENTED, overlay: { ...INITIAL_VIEW.overlay, showsStory: true } },
     { hasHeadline: false, hasLowTimeline: false },
   ],
   ['a frame', 'tablet', frame(), { shell: 'embed', hasSwitch: true, hasLowTimeline: true }],
@@ -273,7 +276,7 @@ describe('an ordinary stop of a scene with questions', () => {
 it("shares a pane between a script's story and its picture, unless three panes fit", () => {
   const layOutScript = (fitsThreePanes: boolean) =>
     computeLayout(
-      createViewState(),
+      INITIAL_VIEW,
       { ...SCENE, isScriptOpen: true },
       { screen: 'laptop', isTall: true, isVeryTall: false, isSpacious: false, fitsThreePanes },
     );

@@ -19,7 +19,7 @@ const PAGES = [
   '#/diagnose',
 ] as const;
 
-const ADDRESSES = [
+export const ADDRESSES = [
   ...SCRIPTS.map((script) => `#/run?script=${encodeURIComponent(script)}`),
   '#/scene/first-election',
   '#/scene/shared-voter',
@@ -42,7 +42,7 @@ export type Input =
   | { readonly kind: 'act' | 'drop' | 'override' | 'drag' | 'clickLine' | 'seek' | 'answer'; readonly pick: number }
   | { readonly kind: 'removeLine' | 'follow' | 'breakpoint' | 'watch' | 'note'; readonly pick: number }
   | { readonly kind: 'showCode' | 'backToRaft' | 'nextHit' | 'showTest' }
-  | { readonly kind: 'togglePreVote' | 'play' | 'present' | 'addQuestion' }
+  | { readonly kind: 'wait' | 'togglePreVote' | 'play' | 'present' | 'addQuestion' }
   | { readonly kind: 'switch'; readonly to: (typeof WORKSPACES)[number] }
   | { readonly kind: 'reload' }
   | { readonly kind: 'back' }

@@ -17,7 +17,8 @@ import { listPageCommands } from '#page/commands/page-commands.ts';
 import { getScenarioSettings, withSettings } from '#page/commands/settings-form.ts';
 import { switchWorkspace, type Workspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts';
+import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
+import { startPresenting } from '#page/scene/presenting.ts';
 import { getAnswerKeyHandler } from '#page/scene/quiz.ts';
 import { createNoteAtCursor, goToNote, locateNotes } from '#page/sharing/note-moments.ts';
 import { ActionEdit } from '#page/store/branches/action-edit.ts';
@@ -194,6 +195,8 @@ type InstantInput = Exclude<Input, { kind: 'open' | 'clickLink' | 'type' | 'relo
 
 function playAtOnce(input: InstantInput): void {
   switch (input.kind) {
+    case 'wait':
+      return;
     case 'setServers':
       return changeSettings({ servers: input.count });
     case 'setSeed':
@@ -249,7 +252,7 @@ export async function playInput(tab: Tab, input: Input): Promise<void> {
   else if (input.kind === 'back') await tab.go(-1);
   else if (input.kind === 'forward') await tab.go(1);
   // The other inputs need the picture, so on another page the user goes back to it instead.
-  else if (app().route !== null) closeRoute();
+  else if (app().route !== null && input.kind !== 'wait') closeRoute();
   else if (input.kind === 'type') await typeLine(tab, input.line);
   else playAtOnce(input);
 

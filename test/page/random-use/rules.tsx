@@ -20,6 +20,7 @@ import { en } from '#texts/en/index.ts';
 import { app, timeline, world } from '../page.tsx';
 import type { Tab } from '../tab.ts';
 import { pressKey } from './play-input.ts';
+import { readPlace } from './read-place.ts';
 
 /** The five things that hold after any sequence of inputs (docs/contributing/architecture.md). */
 
@@ -98,9 +99,11 @@ export function expectVerdictsOfShownRun(): void {
 
 /** Rule 2. */
 export async function expectHistoryKeepsPage(tab: Tab, now: Observation): Promise<void> {
-  if ((await tab.go(-1)) && (await tab.go(1))) expect(observe(), 'rule 2: Back, then Forward').toEqual(now);
+  const expected = { ...now, place: readPlace() };
+  if ((await tab.go(-1)) && (await tab.go(1)))
+    expect({ ...observe(), place: readPlace() }, 'rule 2: Back, then Forward').toEqual(expected);
   await tab.reload();
-  expect(observe(), 'rule 2: reload').toEqual(now);
+  expect({ ...observe(), place: readPlace() }, 'rule 2: reload').toEqual(expected);
 }
 
 /** Rule 3, after an input that has changed the run or its text. The mode, a form and the debugger's setup are not part of the work. */

@@ -4,12 +4,11 @@ import { advanceScene, rewindToPreviousStop } from '#page/scene/presenting.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { getLastReachedStop, getStopFinder } from '#page/store/scene/scene-stops.ts';
-import { loadSessionDependencies, restoreSession, serializeSession } from '#page/store/session.ts';
-import { appStore } from '#page/store/store.ts';
+import { applyPlace, appStore } from '#page/store/store.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { LECTURE_PLAYLIST } from '#scenario/library/playlist.ts';
 import { loadScene } from '../../scenes/support.ts';
-import { allowMotion, openRun } from '../page.tsx';
+import { allowMotion, copyPlaceThroughJson, openRun } from '../page.tsx';
 import { startTestPage } from '../test-page.ts';
 
 beforeEach(() => {
@@ -110,13 +109,10 @@ describe('the ninety-minute lecture', () => {
         appStore.getState().dismissedStop,
         appStore.getState().view,
       ];
-      const kept: unknown = structuredClone(serializeSession(appStore.getState(), appStore.playhead.position()));
-      await loadSessionDependencies(kept);
-      const restored = restoreSession(kept);
-      if (restored === null) throw new Error('a session was not read');
+      const restored = copyPlaceThroughJson();
       await startTestPage();
       allowMotion();
-      appStore.getState().openSession(restored);
+      applyPlace(restored);
       expect([
         describePosition(),
         getActiveQuestion(appStore.getState()),

@@ -5,10 +5,11 @@ import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.t
 import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { isPaneInView, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
-import { exitPresentationMode, startPresenting } from '#page/scene/presenting.ts';
+import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
+import { startPresenting } from '#page/scene/presenting.ts';
+import { restoreTab } from '#page/sharing/history-entry.ts';
 import { toLinkDebug } from '#page/sharing/link-debug.ts';
-import { getScreen, showScreen } from '#page/sharing/link-screen.ts';
-import { restoreDebugQueries } from '#page/sharing/restore-debug-queries.ts';
+import { getSharedScreen, showScreen } from '#page/sharing/link-screen.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { lineBreakpointsPort } from '#page/store/ports.ts';
 import { resizeViewport } from '#page/store/view/page-actions.ts';
@@ -50,7 +51,7 @@ async function startDebugging(address = RUN): Promise<void> {
   await tab.load(address);
   openPane('code');
   followServers(DEBUG.follow);
-  restoreDebugQueries({ ...DEBUG, claims: [] });
+  await restoreTab({ breakpoints: DEBUG.breakpoints, watches: DEBUG.watches, claims: [] });
 }
 
 it.each([RUN, '#/scene/split-vote?stop=1'])(
@@ -147,7 +148,7 @@ it('shows a phone the fields of the message that was shared from the debugger', 
   const [envelope] = messagesInFlight(world());
   assert(envelope !== undefined);
   app().select({ kind: 'message', ref: toMessageRef(envelope) });
-  const screen = getScreen();
+  const screen = getSharedScreen(app(), {});
 
   const { viewport } = app();
   resizeViewport({ ...viewport, screen: 'phone' });

@@ -5,7 +5,7 @@ import { openPane, toggleDebugger } from '#page/layout/panes.ts';
 import { showScreen } from '#page/sharing/link-screen.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { appStore } from '#page/store/store.ts';
-import { readStoredView } from '#page/store/view/view.ts';
+import { reloadStoredView } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { openDefaultRun, openSceneAt, seekToFirstEvent, select } from '../page.tsx';
 
@@ -113,7 +113,7 @@ it.each([
   [{ closed: [], first: 'details' }, code],
 ])('opens the debugger for the stored choice %j, at %s', async (kept, tab) => {
   localStorage.setItem('raftlight.panels', JSON.stringify(kept));
-  appStore.setState(readStoredView());
+  reloadStoredView();
   await openSceneAt('first-election');
   render(<LivePicture screen="laptop" />);
   await waitFor(() => expect(shown()).toEqual([tab, cluster, logs]));
@@ -121,7 +121,7 @@ it.each([
 
 it('ignores a damaged stored choice', () => {
   localStorage.setItem('raftlight.panels', JSON.stringify({ open: 7 }));
-  appStore.setState(readStoredView());
+  reloadStoredView();
   openDefaultRun();
   render(<LivePicture />);
   expect(shown()).toEqual([cluster, logs]);

@@ -12,7 +12,7 @@ beforeEach(() => openDefaultRun({}, 300));
 it('shows a notice while a rule is broken on purpose', async () => {
   render(<TopBar />);
   expect(screen.queryByText(en.topbar.notRaft)).not.toBeInTheDocument();
-  act(() => app().changeScenario((scenario) => ({ ...scenario, broken: ['voteTwice', 'longerLogWins'] })));
+  act(() => app().openScenario({ ...app().scenario, broken: ['voteTwice', 'longerLogWins'] }, { kind: 'custom' }));
   expect((await screen.findByText(en.topbar.notRaft)).parentElement).toHaveTextContent(
     `${en.topbar.notRaft} one vote per term, vote rule`,
   );

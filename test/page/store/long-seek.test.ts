@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
+import { restorePlace, serializePlace } from '#page/store/stored-place.ts';
 import type { Branch } from '#page/store/types.ts';
 import { allowMotion, openRun } from '../page.tsx';
 
@@ -52,8 +52,8 @@ it('a session stores the actions of a scenario once, and restores each branch’
   state().seekTime(900_000);
   state().seekStep(5);
   state().applyActions({ do: 'crash', server: 1 });
-  const kept = serializeSession(state(), state().cursor);
+  const kept = serializePlace(capturePlace());
   expect(JSON.stringify(kept).match(/"at":777\b/g)).toHaveLength(1);
   const actionsIn = (branches: readonly Branch[] = []) => branches.map(({ timeline }) => timeline.spec.actions);
-  expect(actionsIn(restoreSession(kept)?.branches)).toEqual(actionsIn(state().branches));
+  expect(actionsIn(restorePlace(kept)?.branches)).toEqual(actionsIn(state().branches));
 });

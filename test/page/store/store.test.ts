@@ -7,8 +7,8 @@ import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '#page/store/breakpoints/condition-trigger.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
 import { DEFAULT_SPEED } from '#page/store/playback/playback-speed.ts';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
-import { appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
+import { applyPlace, appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
+import { restorePlace, serializePlace } from '#page/store/stored-place.ts';
 import type { Breakpoint } from '#page/store/types.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -16,7 +16,7 @@ import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
-import { allowMotion, openRun } from '../page.tsx';
+import { allowMotion, copyPlaceThroughJson, openRun } from '../page.tsx';
 import { startTestPage } from '../test-page.ts';
 
 const SCENARIO: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
@@ -347,12 +347,11 @@ describe('a session', () => {
     state().seekStep(60);
     state().applyActions({ do: 'crash', server: 1 });
     state().seekStep(150);
-    const kept: unknown = JSON.parse(JSON.stringify(serializeSession(state(), state().cursor)));
+    const restored = copyPlaceThroughJson();
     const hash = stateHash(currentTimeline(state()).worldAt(150));
     const { branches, cursor } = state();
     await startTestPage();
-    const restored = restoreSession(kept);
-    if (restored !== null) state().openSession(restored);
+    applyPlace(restored);
     expect(state().branches.map(({ name }) => name)).toEqual(branches.map(({ name }) => name));
     expect(state().cursor).toEqual(cursor);
     expect(stateHash(currentTimeline(state()).worldAt(150))).toBe(hash);
@@ -361,7 +360,8 @@ describe('a session', () => {
   });
 
   it('with invalid content is rejected', () => {
-    for (const kept of [{ session: 1, branches: [] }, 'x', null, undefined]) expect(restoreSession(kept)).toBeNull();
+    expect(restorePlace({ scenario: state().scenario, branches: [] })).toBeNull();
+    expect(restorePlace({ ...serializePlace(state()), scenario: { raftlight: 1, servers: 0 } })).toBeNull();
   });
 });
 

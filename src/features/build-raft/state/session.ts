@@ -18,11 +18,10 @@ import { compileProgram } from '#languages/code/model/program.ts';
 import { switchWorkspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { openTool } from '#page/scene/tools.ts';
-import { waitForSeekToFinish } from '#page/sharing/share.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { appStore, currentTimeline, waitForSeekToFinish } from '#page/store/store.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { applyLinkView } from '#page/store/view/page-actions.ts';
 import { interpreterPort } from '#scenario/code.ts';
@@ -75,7 +74,6 @@ export async function openStep(step: number, isReceived: boolean, received?: Rec
   if (navigation.isSuperseded()) return;
 
   cancelPendingRun();
-  openTool('lab');
 
   let row = 1;
   if (isFlawless(judgement)) {
@@ -167,9 +165,10 @@ export async function replaceLabProgram(text: string, step = getLastOpenedStep()
 
 /** Leaves the lab for free play, in which the servers run the user's code. */
 export function runOwnRaft(code: string): void {
-  const { language, openScenario, play } = appStore.getState();
+  const { language, play } = appStore.getState();
   cancelPendingRun();
-  openScenario({ ...defaultScenario, title: getBuildTexts(language).build.ownRaft, code }, { kind: 'custom' });
+  const scenario = { ...defaultScenario, title: getBuildTexts(language).build.ownRaft, code };
+  openTool('scene', { scenario, source: { kind: 'custom' } });
   switchWorkspace('watch');
   play();
 }

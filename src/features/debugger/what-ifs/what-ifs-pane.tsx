@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import './branches.css';
 import '#page/styles/dialogs.css';
@@ -29,13 +30,19 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
   const parentName = useAppState((state) => state.branches.find((other) => other.id === parent)?.name);
   const isShown = useAppState((state) => state.branchId === id);
   const { renameBranch, switchBranch, removeBranch } = appStore.getState();
+  // A name may be empty or taken while it is being typed.
+  const [typed, setTyped] = useState<string | null>(null);
 
   return (
     <li className="branch-row">
       <input
         aria-label={labels.name(name)}
-        value={name}
-        onChange={(event) => renameBranch(id, event.target.value)}
+        value={typed ?? name}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          renameBranch(id, target.value);
+        }}
+        onBlur={() => setTyped(null)}
         aria-current={isShown ? 'true' : undefined}
       />
       {isShown ? (

@@ -1,10 +1,11 @@
 import { omit } from '#base/omit.ts';
 import { openPane } from '#page/layout/panes.ts';
+import { openTool } from '#page/scene/tools.ts';
 import { getNextBranchId, withDetour } from '#page/store/branches/branching.ts';
-import { getCodeExercise, getExampleRun, getSnapshotBranch } from '#page/store/current-run.ts';
-import { serializeSession } from '#page/store/session.ts';
+import { getCodeExercise, getSnapshotBranch } from '#page/store/current-run.ts';
 import { appStore, createInitialSnapshot, isPresentationMode } from '#page/store/store.ts';
 import type { CodeExercise, ScenarioOrigin } from '#page/store/types.ts';
+import { createWayBack } from '#page/store/ways-back.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { Deviation } from '#story/deviation-kinds.ts';
 import type { CodeFinding } from '../model/code/finding.ts';
@@ -68,28 +69,24 @@ export function replaceRunByExample(
   const step = cause?.step ?? finding?.step ?? 0;
   timeline.extendTo({ steps: finding?.step ?? step });
 
-  state.reviseRun((_, now) => {
-    const isDetour = isPresentationMode(state);
-    const branchId = isDetour ? getNextBranchId(now) : opened.branchId;
-    const ownRun =
-      isDetour || exercise !== undefined ? null : (getExampleRun(now)?.ownRun ?? serializeSession(state, now.cursor));
-    const source: ScenarioOrigin = {
-      kind: 'custom',
-      example: {
-        finding,
-        cause,
-        branchId,
-        actionCount: timeline.spec.actions.length,
-        code: scenario.code,
-        ownRun,
-        exercise,
-      },
-    };
+  const entersExercise = exercise !== getCodeExercise(state);
+  const isDetour = isPresentationMode(state) && !entersExercise;
+  const branchId = isDetour ? getNextBranchId(state) : opened.branchId;
+  const actionCount = timeline.spec.actions.length;
+  const source: ScenarioOrigin = {
+    kind: 'custom',
+    example: { finding, cause, branchId, actionCount, code: scenario.code, exercise },
+  };
+  const cursor = { step, atUs: timeline.index.atUs(step) };
 
-    const notes = exercise === getCodeExercise(now) ? now.notes : [];
-    const example = { ...opened, source, notes, cursor: { step, atUs: timeline.index.atUs(step) } };
-    return isDetour ? withDetour(now, example, title) : example;
-  }, false);
+  if (isDetour) state.reviseRun((_, now) => withDetour(now, { ...opened, source, cursor }, title), false);
+  else if (entersExercise) openTool('lab', { scenario: opened.scenario, source, timeline, fields: { cursor } });
+  else {
+    // All runs of an exercise are examples, so it has no run of the user's to return to.
+    const wayBack = exercise === undefined ? createWayBack('example') : null;
+    const fields = { cursor, wayBack, notes: state.notes, noteDraft: state.noteDraft };
+    openTool('result', { scenario: opened.scenario, source, timeline, fields });
+  }
   state.seekStep(step);
 }
 
@@ -100,7 +97,7 @@ export function adoptAsExercise(exercise: CodeExercise): void {
     const run = { branchId: now.branchId, actionCount: actions.length, code: code?.text };
     const source: ScenarioOrigin = {
       kind: 'custom',
-      example: { ...run, finding: null, cause: null, ownRun: null, exercise },
+      example: { ...run, finding: null, cause: null, exercise },
     };
     const branches = now.branches.map((branch) =>
       branch.setup ? { ...branch, setup: { ...branch.setup, source } } : branch,

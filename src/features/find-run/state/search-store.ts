@@ -46,14 +46,14 @@ export interface SearchPageRequest {
 }
 
 declare module '#page/store/view/view.ts' {
-  interface ViewState {
+  interface PlaceView {
     /** It refers to the current position, so it is cleared when the user navigates away. */
     readonly searchRequest?: SearchPageRequest | undefined;
   }
 }
 
 /** Shows a search on the search page, or none. */
-export const requestSearch = createFeatureFieldAction('searchRequest', { isKept: true });
+export const requestSearch = createFeatureFieldAction('searchRequest');
 
 watchStore(appStore, ({ route }, before) => {
   if (route !== before.route) requestSearch(undefined);

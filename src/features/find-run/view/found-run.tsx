@@ -117,7 +117,7 @@ function createFoundTimeline(task: SearchTask, found: FoundScenario): Timeline {
  */
 export function openFoundRun(task: SearchTask, found: FoundScenario, name: string): void {
   const { aim, breaking } = task;
-  const { changeScenario, openBranch, seekStep, language } = appStore.getState();
+  const { openBranch, seekStep, language } = appStore.getState();
   const run = createFoundTimeline(task, found);
   openTool('result');
   if (isMinimizationObjective(aim)) {
@@ -132,7 +132,8 @@ export function openFoundRun(task: SearchTask, found: FoundScenario, name: strin
     const own = listStopsReachedBy(currentTimeline(appStore.getState()), getStops(task.scenario), task.step);
     openBranch(run, task.step, name, [...own, ...stops]);
   } else {
-    changeScenario(() => withStops({ ...scenario, title: texts.brokenRules[breaking] }, stops));
+    const narrated = withStops({ ...scenario, title: texts.brokenRules[breaking] }, stops);
+    openTool('result', { scenario: narrated, source: { kind: 'custom' } });
   }
 
   const timeline = currentTimeline(appStore.getState());

@@ -9,8 +9,8 @@ import { showRuleInCode, toggleDebugger } from '#page/layout/panes.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { applyPlace, appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
+import { restorePlace, serializePlace } from '#page/store/stored-place.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -137,9 +137,8 @@ export function openNextLabExercise(after?: LabBrokenRule): void {
 
 /** Plays the run that violates an invariant. Playback stops at the violation by itself. */
 function playFailingRun(rule: LabBrokenRule, end: LabOutcome): void {
-  appStore
-    .getState()
-    .openScenario(createFailingLabScenario(getPractiseTexts('en').lab.title, rule), { kind: 'lab', end });
+  const scenario = createFailingLabScenario(getPractiseTexts('en').lab.title, rule);
+  openTool('result', { scenario, source: { kind: 'lab', end } });
   appStore.getState().play();
 }
 
@@ -159,16 +158,14 @@ function hasViolation(state: AppState): boolean {
 }
 
 /**
- * Reveals which rule is broken. It reopens the session without the scenario's `secret` flag, so that the rule also
+ * Reveals which rule is broken. It reopens the place without the scenario's `secret` flag, so that the rule also
  * shows in past events.
  */
 function revealBrokenRule(end: LabOutcome): void {
   const state = appStore.getState();
   const { secret: _, ...scenario }: Scenario = state.scenario;
-  const session = restoreSession(
-    serializeSession({ ...state, scenario, source: { kind: 'lab', end } }, appStore.playhead.settle()),
-  );
-  if (session !== null) state.openSession(session);
+  const place = restorePlace(serializePlace({ ...capturePlace(), scenario, source: { kind: 'lab', end } }));
+  if (place !== null) applyPlace(place);
   const rule = findLabBrokenRule(scenario);
   if (rule !== undefined && end !== 'gaveUp') labRulesFoundByUser.update((found) => [...new Set([...found, rule])]);
 }

@@ -1,10 +1,9 @@
 import type { CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import type { ScriptedCounterexample } from '#features/find-run/model/counterexample-script.ts';
 import type { RuleVerdict } from '#features/find-run/model/rule-verdict.ts';
-import type { serializeSession } from '#page/store/session.ts';
 import type { AppState } from '#page/store/types.ts';
 
-/** What is known about the rule as it was when it was tried. */
+/** What is known about the rule as it was when it was tried. It is sent to the other window of a lecture. */
 export interface RuleTrial {
   readonly source: string;
   /** Each further search for the same rule has the next seed. */
@@ -23,25 +22,37 @@ export interface RuleTrial {
   readonly offset: number;
 }
 
-/** Plain data, because it is sent to the other window of a lecture. */
-export interface RuleEditorState {
+/** What the place keeps of the editor. */
+interface OpenRule {
   readonly name: CustomRuleName;
   readonly source: string;
   readonly isExercise: boolean;
   /** The editor fills the window, or leaves room for the run. */
   readonly layout: 'full' | 'side';
+}
+
+export interface RuleEditorState extends OpenRule {
   readonly trial: RuleTrial | null;
-  /** The moment of the lecture at which the editor was opened. */
-  readonly lecture: ReturnType<typeof serializeSession> | null;
+  /** Whether closing the editor returns to a lecture. */
+  readonly interruptsLecture: boolean;
+}
+
+declare module '#page/store/view/view.ts' {
+  interface PlaceView {
+    readonly ruleEditor?: OpenRule | undefined;
+  }
 }
 
 declare module '#page/store/view/view-types.ts' {
   interface OverlayState {
-    readonly ruleEditor?: RuleEditorState | undefined;
+    /** A search does not outlast the page, so the trial is no part of the place. */
+    readonly ruleTrial?: RuleTrial | null;
   }
 }
 
-/** Returns the open editor. It has a file of its own, because the feature reads it before the editor has loaded. */
-export function getRuleEditor({ overlay }: AppState): RuleEditorState | undefined {
-  return overlay.ruleEditor;
+/** Returns the open editor, as a new object. */
+export function getRuleEditor({ ruleEditor, overlay, wayBack }: AppState): RuleEditorState | undefined {
+  return (
+    ruleEditor && { ...ruleEditor, trial: overlay.ruleTrial ?? null, interruptsLecture: wayBack?.reason === 'rule' }
+  );
 }

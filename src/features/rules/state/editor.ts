@@ -9,16 +9,17 @@ import { getLayout } from '#page/layout/use-layout.ts';
 import { takeWindowSyncLead } from '#page/scene/audience.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
 import { openTool } from '#page/scene/tools.ts';
-import { openBesideVariant, openVariant, withRaftRules } from '#page/store/branches/variants.ts';
+import { openVariant, showVariantBeside, withRaftRules } from '#page/store/branches/variants.ts';
 import { findSettingsRefusal } from '#page/store/code-refusals.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
-import type { ScenarioOrigin } from '#page/store/types.ts';
+import type { Place, ScenarioOrigin } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { updateOverlay } from '#page/store/view/presentation-overlay.ts';
 import { closeRoute, openRoute } from '#page/store/view/route.ts';
+import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
+import { createWayBack, setWayBack, takeWayBack } from '#page/store/ways-back.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { BackgroundJobHandle } from '#scheduler/background-job.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
@@ -34,29 +35,40 @@ const background = pageState<{ job: BackgroundJobHandle | null }>(() => ({ job: 
 
 const getEditor = (): RuleEditorState | undefined => getRuleEditor(appStore.getState());
 
-function setEditor(ruleEditor: RuleEditorState | undefined): void {
-  const trial = ruleEditor?.trial;
+const setOpenRule = createFeatureFieldAction('ruleEditor');
+
+function setTrial(ruleTrial: RuleTrial | null): void {
   const texts = getRuleTexts(appStore.getState().language);
-  updateOverlay({ ruleEditor, question: trial?.prediction ? toClassQuestion(trial, texts) : undefined });
+  updateOverlay({ ruleTrial, question: ruleTrial?.prediction ? toClassQuestion(ruleTrial, texts) : undefined });
 }
 
-function update(change: Partial<RuleEditorState>): void {
-  const editor = getEditor();
-  if (editor !== undefined) setEditor({ ...editor, ...change });
+function endTrial(): void {
+  background().job?.stop();
+  if (appStore.getState().overlay.ruleTrial) setTrial(null);
+}
+
+function update(change: Partial<NonNullable<Place['ruleEditor']>>): void {
+  const { ruleEditor } = appStore.getState();
+  if (ruleEditor !== undefined) setOpenRule({ ...ruleEditor, ...change });
 }
 
 function updateTrial(change: Partial<RuleTrial>): void {
   const trial = getEditor()?.trial;
-  if (trial) update({ trial: { ...trial, ...change } });
+  if (trial) setTrial({ ...trial, ...change });
 }
 
 function openEditor(name: CustomRuleName, source: string, isExercise: boolean): void {
-  background().job?.stop();
-  const state = appStore.getState();
-  const isLecture = isPresentationMode(state);
-  const lecture = isLecture ? (getEditor()?.lecture ?? serializeSession(state, state.cursor)) : null;
-  setEditor({ name, source, isExercise, layout: isExercise || isLecture ? 'full' : 'side', trial: null, lecture });
+  endTrial();
+  const isLecture = isPresentationMode(appStore.getState());
+  if (isLecture) setWayBack(createWayBack('rule'));
+  setOpenRule({ name, source, isExercise, layout: isExercise || isLecture ? 'full' : 'side' });
   endFirstVisit();
+}
+
+/** The runs that the editor opens itself keep it open, and keep its way back to a lecture. */
+function getEditorFields(): Partial<Place> {
+  const { ruleEditor, wayBack } = appStore.getState();
+  return { ruleEditor, wayBack: wayBack?.reason === 'rule' ? wayBack : null };
 }
 
 /** Opens the editor for the current run, with the rule that its servers use. */
@@ -87,20 +99,6 @@ export function openSavedRule(text: string, id: string | undefined): void {
   update({ source: text });
 }
 
-/** Shows the editor of the exercise that the current cluster belongs to, if it belongs to one. */
-export function resumeExercise(): void {
-  const state = appStore.getState();
-  const name = state.source.kind === 'rule' ? state.source.exercise : undefined;
-  if (name === undefined || isPresentationMode(state)) return;
-
-  const source = state.scenario.rules?.[name] ?? NAIVE_RULES[name];
-  const editor = getEditor();
-  const isOpen = editor?.name === name && (editor.trial === null || editor.trial.source === source);
-  if (isOpen) update({ layout: 'full' });
-  // After a reload, the cluster has only the rule that was tried last.
-  else openEditor(name, (editor === undefined ? findLatestAnswer(name) : undefined) ?? source, true);
-}
-
 /** Opens the editor for the rule that a link names, with its verdict. A link to a moment of a run keeps that in view. */
 export function openLinkedRule(written: string): void {
   const name = CUSTOM_RULE_NAMES.find((ruleName) => ruleName === written);
@@ -116,23 +114,23 @@ export function closeEditor(): void {
   if (getEditor()?.isExercise === true && !isPresentationMode(state))
     openRoute(isCourseActive(state) ? 'learn' : 'practise');
 
-  const lecture = restoreSession(getEditor()?.lecture);
+  if (getEditor()?.interruptsLecture === true) takeWayBack('rule');
   discardEditor();
-  if (lecture !== null) appStore.getState().openSession({ ...lecture, view: appStore.getState().view });
 }
 
+/** Closes the editor, and stays in the current run. */
 export function discardEditor(): void {
-  background().job?.stop();
-  setEditor(undefined);
+  const { wayBack } = appStore.getState();
+  if (wayBack?.reason === 'rule') setWayBack(wayBack.place.wayBack);
+  setOpenRule(undefined);
 }
 
 /** In a lecture, typing ends the last trial, so that the presentation shows the rule again. */
 export function setSource(source: string): void {
   const editor = getEditor();
   if (editor !== undefined) saveTypedRule(editor, source);
-  if (!editor?.trial?.prediction) return update({ source });
-  background().job?.stop();
-  update({ source, trial: null });
+  if (editor?.trial?.prediction) endTrial();
+  update({ source });
 }
 
 export function showFullEditor(): void {
@@ -147,7 +145,8 @@ export function withTitle(scenario: Scenario): Scenario {
 /** An exercise has a cluster that uses the rule, so that the page's link is one to the user's answer. */
 function openPlainCluster(name: CustomRuleName, source: string): void {
   const scenario = withTitle({ raftlight: 1, servers: 3, rules: { [name]: source } });
-  openTool('exercise', { scenario, source: { kind: 'rule', exercise: name, asksForRule: true } });
+  const origin: ScenarioOrigin = { kind: 'rule', exercise: name, asksForRule: true };
+  openTool('exercise', { scenario, source: origin, fields: getEditorFields() });
 }
 
 /** Searches for a run in which the editor's rule fails. The rule must be valid. */
@@ -178,7 +177,8 @@ export function searchOn(): void {
 function startSearch(name: CustomRuleName, trial: RuleTrial): void {
   background().job?.stop();
   appStore.getState().pause();
-  update({ trial, layout: 'full' });
+  update({ layout: 'full' });
+  setTrial(trial);
 
   const controller = new AbortController();
   background().job = { stop: () => controller.abort() };
@@ -275,9 +275,10 @@ export function playCounterexample(): void {
   const shown = getShownCounterexample(getEditor()?.trial);
   if (shown === null) return;
   const { counterexample, timeline, deciding } = shown;
-  const { openScenario, seekStep, play } = appStore.getState();
+  const { seekStep, play } = appStore.getState();
+  const scenario = withTitle(counterexample.scenario);
+  openTool('result', { scenario, source: getCounterexampleOrigin(), fields: getEditorFields() });
   update({ layout: 'side' });
-  openScenario(withTitle(counterexample.scenario), getCounterexampleOrigin());
   seekStep(deciding === null ? 0 : deciding.rowStart - 1);
   play();
   const { step, isStuck = false } = counterexample;
@@ -288,7 +289,6 @@ export function playCounterexample(): void {
 export function editCounterexample(): void {
   const script = getShownCounterexample(getEditor()?.trial)?.script?.own.script;
   if (script === undefined) return;
-  discardEditor();
   openScriptInEditor(script.scenario, script.world.step);
 }
 
@@ -298,22 +298,14 @@ export function debugCounterexample(): void {
   if (shown === null) return;
   const { scenario, step } = shown.counterexample;
   const { yours, raftName } = getRuleTexts(appStore.getState().language).rules;
-  const source = getCounterexampleOrigin();
-  // The debugger needs the whole width, and leads back here from the decision.
-  discardEditor();
-  openBesideVariant({
-    scenario: withTitle(scenario),
-    source,
-    change: withRaftRules,
-    names: [yours, raftName],
-    step: shown.deciding?.step ?? step,
-  });
+  // The debugger needs the whole width, so the editor stays behind. The decision leads back to it.
+  openTool('result', { scenario: withTitle(scenario), source: getCounterexampleOrigin() });
+  showVariantBeside(withRaftRules, [yours, raftName]);
+  appStore.getState().openAt(shown.deciding?.step ?? step, 0);
   if (!getLayout(appStore.getState()).isDebugging) toggleDebugger();
 }
 
-// The editor belongs to the run that it was opened in, and to the runs that it opens itself.
-watchStore(appStore, ({ source }, before) => {
-  const isChangedRun = source.kind === 'custom' && before.route === null && getEditor()?.isExercise === false;
-  const isOwn = source.kind === 'rule' || isChangedRun;
-  if (source !== before.source && !isOwn && getEditor() !== undefined) discardEditor();
+// A trial belongs to the rule that is open. The other window of a lecture may send both at once.
+watchStore(appStore, ({ ruleEditor, overlay }, before) => {
+  if (ruleEditor?.name !== before.ruleEditor?.name && overlay.ruleTrial === before.overlay.ruleTrial) endTrial();
 });

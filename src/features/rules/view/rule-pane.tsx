@@ -8,7 +8,7 @@ import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useFollowUp } from '#page/scene/follow-up.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
-import { useAppState } from '#page/store/hooks.ts';
+import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { isAudienceWindow, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getRuleCompletions, type ParsedRule, parseRule } from '#scenario/conditions/rule.ts';
@@ -35,7 +35,7 @@ import { TrialResult } from './trial-result.tsx';
 /** The editor of a custom rule. While a lecture shows a run, only the ways back remain of it. */
 export default function RulePane() {
   const { rules } = useFeatureTexts(getRuleTexts);
-  const editor = useAppState(getRuleEditor);
+  const editor = useAppStateShallow(getRuleEditor);
   const isLecture = useAppState(isPresentationMode);
   const isAudience = useAppState(isAudienceWindow);
   if (editor === undefined) return null;
@@ -56,8 +56,8 @@ export default function RulePane() {
 function CloseButton({ editor }: { readonly editor: RuleEditorState }) {
   const { rules } = useFeatureTexts(getRuleTexts);
   return (
-    <Button variant={editor.lecture === null ? 'quiet' : 'secondary'} onClick={closeEditor}>
-      {editor.lecture === null ? rules.close : rules.backToLecture}
+    <Button variant={editor.interruptsLecture ? 'secondary' : 'quiet'} onClick={closeEditor}>
+      {editor.interruptsLecture ? rules.backToLecture : rules.close}
     </Button>
   );
 }
@@ -181,7 +181,7 @@ function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; r
     </Button>
   );
 
-  if (editor.layout === 'side' && editor.lecture === null)
+  if (editor.layout === 'side' && !editor.interruptsLecture)
     return (
       <>
         <PaneHeader title={rules.title} onClose={closeEditor}>
@@ -237,7 +237,7 @@ interface RuleFormProps extends InputTableProps {
 
 function RuleForm({ id, editor, asked, children }: RuleFormProps) {
   const { rules } = useFeatureTexts(getRuleTexts);
-  const { name, source, isExercise, lecture } = editor;
+  const { name, source, isExercise, interruptsLecture } = editor;
   const isRecorded = useAppState((state) => getCurrentRun(state).base === 'recording');
   const parsed = useMemo(() => parseRule(name, source), [name, source]);
   const isSolved = editor.trial?.verdict?.kind === 'sameAsRaft' && editor.trial.source === source;
@@ -247,7 +247,7 @@ function RuleForm({ id, editor, asked, children }: RuleFormProps) {
     if (!parsed.ok) return;
     tryRule();
     // The field would swallow the keys of a clicker.
-    if (lecture !== null) document.getElementById(id)?.blur();
+    if (interruptsLecture) document.getElementById(id)?.blur();
   };
 
   return (

@@ -1,13 +1,14 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getSourceSceneRef } from '#page/scene/playlist.ts';
-import { getInheritedScenario, inheritsOpenRun, openTool, type Tool } from '#page/scene/tools.ts';
+import { getInheritedScenario, inheritsOpenRun, openTool } from '#page/scene/tools.ts';
 import { withCurrentBranch } from '#page/store/branches/branching.ts';
 import { getCurrentRun, listLineage } from '#page/store/current-run.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
+import type { Tool } from '#page/store/inheritance.ts';
 import { saveScript } from '#page/store/saved-work.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
 import { appStore, createInitialSnapshot, currentTimeline } from '#page/store/store.ts';
-import type { AppState, ScenarioOrigin, UndoSnapshot } from '#page/store/types.ts';
+import type { AppState, ScenarioOrigin, UndoSnapshot, WayBack } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
@@ -31,9 +32,9 @@ export function getExample(name: ExampleName): string {
 /** Replaces typed logs by the script that leads to them. */
 export function openStepsToLogs(text: string): void {
   const logs = appStore.getState().scriptDraft ?? '';
-  openText(text);
+  openText(text, 'scriptEditor');
   const { replacedLogs, backToLogs } = getTexts(appStore.getState().language).scriptEditor;
-  offerWayBack(replacedLogs, { label: backToLogs, run: () => openText(logs) });
+  offerWayBack(replacedLogs, { label: backToLogs, run: () => openText(logs, 'scriptEditor') });
 }
 
 /** The offer ends with the next change. */
@@ -49,18 +50,15 @@ export function offerWayBack(text: string, action: { readonly label: string; rea
 
 export function openEditorWithLogs(): void {
   const logs = inheritsOpenRun('scriptEditor') ? writeStartingLogs(getWorldAtCursor(appStore.getState())) : null;
-  openText(logs ?? getExample('logs'), 'otherScript');
+  openText(logs ?? getExample('logs'));
 }
 
 export type ScriptTool = Extract<Tool, 'scriptEditor' | 'otherScript'>;
 
-export function openText(
-  text: string,
-  tool: ScriptTool = 'scriptEditor',
-  source: ScenarioOrigin = { kind: 'custom' },
-): void {
-  const { language } = appStore.getState();
-  openTool(tool, { scenario: getDraft(text, language, getInheritedScenario(tool)).scenario, source });
+/** Opens a text in the editor. By default it is a script of its own, which runs under Raft's code. */
+export function openText(text: string, tool: ScriptTool = 'otherScript', wayBack: WayBack | null = null): void {
+  const { scenario } = getDraft(text, appStore.getState().language, getInheritedScenario(tool));
+  openTool(tool, { scenario, source: { kind: 'custom' }, fields: { wayBack } });
   showScriptDraft(text);
   goToLine(text.split('\n').length);
 }
@@ -118,9 +116,6 @@ function reviseScript(revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoS
   lastTypedEdit().id = appStore.getState().editId;
 }
 
-/** The same object for every keystroke, because a new origin resets the panes. */
-const EDITED: ScenarioOrigin = { kind: 'custom' };
-
 function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   const { scenario } = getDraft(text);
   const { shell, scriptEditor } = getTexts(appStore.getState().language);
@@ -130,7 +125,7 @@ function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   const isSaved = version.source.kind === 'own';
   if (isSaved || getCurrentRun(version).kind === 'scene') {
     const editOf = getCurrentRun(version).kind === 'script' ? getSourceSceneRef(version.source) : null;
-    const source: ScenarioOrigin = editOf === null ? EDITED : { kind: 'custom', editOf };
+    const source: ScenarioOrigin = editOf === null ? { kind: 'custom' } : { kind: 'custom', editOf };
     return { ...createInitialSnapshot(scenario, source, shell), scriptDraft: text, notes: snapshot.notes };
   }
 

@@ -5,7 +5,7 @@ import type { EditorRequest } from '#page/store/ports.ts';
 import { withProgressBar } from '#page/store/resource-loading.ts';
 import { savedScripts } from '#page/store/saved-work.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import { runWork } from '#scheduler/run-work.ts';
@@ -14,7 +14,7 @@ import { normalizeLineBreaks } from '../model/source-lines.ts';
 import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../model/transcription/write-run.ts';
 import { getScriptTexts } from '../texts/index.ts';
 import { getExample, offerWayBack, openEditorWithLogs, openText, type ScriptTool } from './editing.ts';
-import { findClosedDraft, saveReplacedRun } from './leaving.ts';
+import { findClosedDraft } from './leaving.ts';
 import { prepareDraft } from './script-drafts.ts';
 
 /** Decides which text the editor opens with. */
@@ -71,7 +71,7 @@ export async function prepareOpening(): Promise<Result<InitialEditorText, Unwrit
 
 /** A run that cannot be written stays as it is. One that *Script* replaces returns if the script is left untouched. */
 function openEditor(opening: Result<InitialEditorText, Unwritable>, tool: ScriptTool): void {
-  const { language, setNotice, undo, undoStack } = appStore.getState();
+  const { language, setNotice, undo, undoStack, firstVisit } = appStore.getState();
   const texts = getScriptTexts(language);
   const { scriptEditor, scriptTexts, actionBar, betweenSentences } = texts;
   if (!opening.ok) {
@@ -86,10 +86,10 @@ function openEditor(opening: Result<InitialEditorText, Unwritable>, tool: Script
     return showScriptDraft(text);
   }
 
-  openText(text, tool, tool === 'scriptEditor' ? { kind: 'custom', replaced: saveReplacedRun(text) } : undefined);
+  openText(text, tool, tool === 'scriptEditor' ? { reason: 'script', text, place: capturePlace() } : null);
   // The script takes the run's place, so the user's earlier work would seem lost.
   const wayBack = { label: scriptEditor.backToRun, run: undo };
   const differences = written === undefined ? [] : describeRunDifferences(written, texts);
   if (origin === 'run') offerWayBack([scriptEditor.writtenRun, ...differences].join(betweenSentences), wayBack);
-  else if (undoStack.length > 0) offerWayBack(scriptEditor.replacedRun, wayBack);
+  else if (!firstVisit || undoStack.length > 0) offerWayBack(scriptEditor.replacedRun, wayBack);
 }

@@ -2,7 +2,7 @@ import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'reac
 import { Icon } from '#picture/svg/icons.tsx';
 import { Button } from '../../controls/button.tsx';
 import { useLayout } from '../../layout/use-layout.ts';
-import { toggleFullScreen } from '../../scene/presenting.ts';
+import { toggleFullScreen } from '../../scene/presentation-exit.ts';
 import { buildShareUrl } from '../../sharing/share.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { useScenarioTitle, useTexts } from '../../store/texts.ts';

@@ -13,8 +13,7 @@ import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
 import { openScenarioFile } from '../../sharing/open-file.ts';
-import { waitForSeekToFinish } from '../../sharing/share.ts';
-import { appStore, currentTimeline, isEmbedded } from '../../store/store.ts';
+import { appStore, currentTimeline, isEmbedded, waitForSeekToFinish } from '../../store/store.ts';
 
 /** A message from the embedding page (docs/guides/embedding.md), sent by src/package/element.ts. */
 interface HostCommand {

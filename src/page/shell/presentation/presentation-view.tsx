@@ -7,7 +7,7 @@ import { usePointerRest } from '../../input/use-pointer-rest.ts';
 import { togglePresentedCode } from '../../layout/panes.ts';
 import { useLayout } from '../../layout/use-layout.ts';
 import { syncPresentationWindows } from '../../scene/audience.ts';
-import { exitPresentationMode } from '../../scene/presenting.ts';
+import { exitPresentationMode } from '../../scene/presentation-exit.ts';
 import { isAwaitingAnswer } from '../../scene/quiz.ts';
 import { toggleScriptEditor } from '../../script/open.ts';
 import { useAppState } from '../../store/hooks.ts';

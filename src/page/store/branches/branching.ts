@@ -8,6 +8,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { getCurrentRun, getSnapshotBranch } from '../current-run.ts';
 import { withStopsOrNone } from '../scene/stop-list.ts';
 import type { Branch, RunCursor, UndoSnapshot } from '../types.ts';
+import { getNextBranchName } from './branch-names.ts';
 
 /** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
 export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnapshot | null {
@@ -95,7 +96,7 @@ export function applyActionsAtCursor(
     return { ...snapshot, branches, cursor };
   }
 
-  const name = getBranchName(snapshot.branches.length + 1);
+  const name = getNextBranchName(snapshot.branches, getBranchName);
   return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, []);
 }
 

@@ -6,7 +6,6 @@ import { createVariant } from '#timeline/editing/variant.ts';
 import { findOriginalSceneBranch } from '../current-run.ts';
 import { listMisfitStops } from '../scene/edited-scene.ts';
 import { appStore, currentBranch, currentTimeline } from '../store.ts';
-import type { ScenarioOrigin } from '../types.ts';
 import { describeLapses } from './action-edit.ts';
 import { compareWith } from './comparison.ts';
 
@@ -46,33 +45,24 @@ export function openVariant(change: ScenarioChange, name: string): readonly Scen
   return [];
 }
 
-interface ComparisonRequest {
-  readonly scenario: Scenario;
-  readonly source?: ScenarioOrigin;
-  /** Makes the second run's scenario from the first one's. */
-  readonly change: ScenarioChange;
-  readonly names: readonly [first: string, second: string];
-  /** The step of the first run at which both are shown. */
-  readonly step?: number;
-}
-
 /**
- * Opens a scenario beside a variant of it, such as a counterexample beside Raft. The first run is the current one.
- * Returns the problems of the changed scenario; with any, the first run opens alone.
+ * Shows a variant beside the run that has just opened, such as Raft beside a counterexample. Returns the problems of
+ * the changed scenario; with any, the run stays alone.
  */
-export function openBesideVariant(request: ComparisonRequest): readonly ScenarioProblem[] {
-  const { scenario, source = { kind: 'custom' }, change, names, step = 0 } = request;
-  const { openScenario, renameBranch } = appStore.getState();
-  openScenario(scenario, source);
-  const { id, timeline } = currentBranch(appStore.getState());
-  renameBranch(id, names[0]);
-  const variant = createVariant(scenario, timeline, change);
-  if (variant.ok) appStore.getState().addBesideBranch(variant.value, names[1]);
-  appStore.getState().openAt(step, 0);
+export function showVariantBeside(
+  change: ScenarioChange,
+  names: readonly [current: string, variant: string],
+): readonly ScenarioProblem[] {
+  const state = appStore.getState();
+  const { id, timeline } = currentBranch(state);
+  state.renameBranch(id, names[0]);
+
+  const variant = createVariant(state.scenario, timeline, change);
+  if (variant.ok) state.addBesideBranch(variant.value, names[1]);
   return variant.ok ? [] : variant.error;
 }
 
-/** A change for `openVariant` and `openBesideVariant`: no broken rules and no custom ones. */
+/** A change for `openVariant` and `showVariantBeside`: no broken rules and no custom ones. */
 export function withRaftRules({ broken: _, rules: __, secret: ___, ...scenario }: Scenario): Scenario {
   return scenario;
 }

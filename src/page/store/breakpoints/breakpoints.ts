@@ -8,19 +8,28 @@ import { extendTimeline } from '../playback/playhead.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../store.ts';
 import type { AppState, Breakpoint, BreakpointTrigger } from '../types.ts';
 
+/** Where a breakpoint was set. */
+interface BreakpointOrigin {
+  readonly runId: number;
+  readonly isPresenting: boolean;
+}
+
+function getCurrentOrigin(): BreakpointOrigin {
+  const state = appStore.getState();
+  return { runId: state.runId, isPresenting: isPresentationMode(state) };
+}
+
 /** Creates a breakpoint. By default it is enabled and stops at every hit. */
 export function createBreakpoint(
   trigger: BreakpointTrigger,
   isOn = true,
   fromHit = 1,
-  isSetWhilePresenting = isPresentationMode(appStore.getState()),
+  origin = getCurrentOrigin(),
 ): Breakpoint {
-  const { source } = appStore.getState();
-
   // A breakpoint that is left over must not interrupt a lecture, or a scene in which it is out of sight.
   const pausesPlayback = (state: AppState): boolean => {
-    if (isPresentationMode(state)) return isSetWhilePresenting && state.source === source;
-    return state.source === source || !hasStops(state) || isDebuggerOpen(state);
+    if (isPresentationMode(state)) return origin.isPresenting && state.runId === origin.runId;
+    return state.runId === origin.runId || !hasStops(state) || isDebuggerOpen(state);
   };
 
   return {

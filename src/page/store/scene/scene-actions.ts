@@ -1,16 +1,17 @@
 import type { StopJson } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { withNewBranch } from '../branches/branching.ts';
+import type { FieldName } from '../fields.ts';
 import { appStore } from '../store.ts';
 import type { AppState, Branch, GuessesByStop, RunCursor, ScenarioOrigin } from '../types.ts';
 import type { LeaderBet } from '../view/view-types.ts';
 
 /** Actions that change a scene, its playback and its answers. None of them adds an undo step. */
 
-/** What the two windows of a presentation share, apart from the run and the cursor. */
-type PresentationProgress = Pick<
-  AppState,
-  'guesses' | 'dismissedStop' | 'chosenLine' | 'speed' | 'hasStepped' | 'playing' | 'playUntil' | 'overlay'
+/** What the two windows of a presentation share, apart from the mode and the motion of the cursor. */
+type PresentationProgress = Omit<
+  Pick<AppState, FieldName<'work' | 'view' | 'transient', 'audience'>>,
+  'cursor' | 'view' | 'glide'
 >;
 
 /** Makes playback pause when it reaches a position. */

@@ -1,7 +1,9 @@
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { Language } from '#texts/index.ts';
+import { type FieldName, readInitialFields } from '../fields.ts';
 import { appStore } from '../store.ts';
-import { readStoredView, type ViewState } from './view.ts';
+import type { AppState } from '../types.ts';
+import type { ViewState } from './view.ts';
 import type { RouteLocation, Viewport } from './view-types.ts';
 
 /** Actions that concern the whole page: its link, mode, language and size. */
@@ -56,7 +58,11 @@ export function showInLanguage(language: Language): void {
 
 /** Reads the stored view fields again, after another tab has changed them. */
 export function reloadStoredView(): void {
-  appStore.setState(readStoredView());
+  appStore.setState(readInitialFields('browser'));
+}
+
+export function restoreTabFields(fields: Partial<Pick<AppState, FieldName<'tab'>>>): void {
+  appStore.setState(fields);
 }
 
 export function resizeViewport(viewport: Viewport): void {

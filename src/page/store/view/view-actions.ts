@@ -5,7 +5,7 @@ import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
 import type { RunNote } from '../types.ts';
 import type { PaneChoice } from './pane-choice.ts';
-import type { FeatureViewField, ViewState } from './view.ts';
+import type { ViewState } from './view.ts';
 import type { JumpSubject, QueryKind } from './view-types.ts';
 
 /** Actions that change which panes are open and what they show. */
@@ -18,8 +18,8 @@ export function choosePanes(panes: PaneChoice, contents: PaneContents): void {
   appStore.setState({ panes, firstVisit: false, ...contents });
 }
 
-export function showLinkedPanes(panes: PaneChoice, contents: PaneContents): void {
-  appStore.setState({ panes, ...contents });
+export function showLinkedPanes(fields: PaneContents & Pick<ViewState, 'panes'>): void {
+  appStore.setState(fields);
 }
 
 export function showEveryEvent(everyEvent: boolean): void {
@@ -106,31 +106,12 @@ export function clearCommandDraft(): void {
   appStore.setState({ commandDraft: null });
 }
 
-export type KeptFeatureFields = Partial<Pick<ViewState, FeatureViewField>>;
+/** Only the fields that features add are optional. */
+type FeatureField = { [Name in keyof ViewState]-?: undefined extends ViewState[Name] ? Name : never }[keyof ViewState];
 
-const keptFields = new Set<string>();
-
-/**
- * Creates the action for a field that a feature has added to `ViewState`. The page's own fields are not accepted. A field
- * that `isKept` must be plain data, and comes back after a reload and with Back and Forward.
- */
-export function createFeatureFieldAction<F extends FeatureViewField>(
-  field: F,
-  { isKept = false } = {},
-): (value: ViewState[F]) => void {
-  if (isKept) keptFields.add(field);
-  return (value) => appStore.setState({ [field]: value });
-}
-
-export function getKeptFeatureFields(): KeptFeatureFields {
-  return Object.fromEntries(Object.entries(appStore.getState()).filter(([field]) => keptFields.has(field)));
-}
-
-export function restoreFeatureFields(stored: KeptFeatureFields = {}): void {
-  // A feature may declare its field in a chunk that has not loaded yet.
-  for (const field of Object.keys(stored)) keptFields.add(field);
-  const closed = Object.fromEntries([...keptFields].map((field) => [field, undefined]));
-  appStore.setState({ ...closed, ...stored });
+/** Creates the action for a field that a feature has added to the store. */
+export function createFeatureFieldAction<Name extends FeatureField>(name: Name): (value: ViewState[Name]) => void {
+  return (value) => appStore.setState({ [name]: value });
 }
 
 export function unfoldActions(): void {

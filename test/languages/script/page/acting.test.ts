@@ -11,10 +11,9 @@ import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { closeScriptEditor, getScriptLine, getStepAfterLine } from '#page/store/script/script.ts';
-import { restoreSession, serializeSession } from '#page/store/session.ts';
-import { appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
+import { applyPlace, appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
-import { openRun } from '../../../page/page.tsx';
+import { copyPlaceThroughJson, openRun } from '../../../page/page.tsx';
 
 const { getState } = appStore;
 const STALE =
@@ -225,9 +224,7 @@ it('keeps one earlier version for a typed change, and shows the text of the vers
   typeLine(2, ['with: reads=l', 'with: reads=log', 'with: reads=lease', 'with: reads=readIndex']);
   expect([getState().branches.length, getState().undoStack.length]).toEqual([2, length + 1]);
 
-  const session = restoreSession(JSON.parse(JSON.stringify(serializeSession(getState(), getState().cursor))));
-  assert(session !== null);
-  getState().openSession(session);
+  applyPlace(copyPlaceThroughJson());
   getState().switchBranch(1);
   expect([getState().scriptDraft, getScriptLine(getState())]).toEqual([STALE, 2]);
 });

@@ -1,4 +1,3 @@
-import { omit } from '#base/omit.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { describeGaps } from '#languages/code/describe/code-lines.ts';
 import { withAuthorship } from '#languages/code/model/authorship.ts';
@@ -10,10 +9,9 @@ import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
-import { getExampleRun } from '#page/store/current-run.ts';
-import { restoreSession } from '#page/store/session.ts';
 import { appStore, createInitialSnapshot, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
+import { takeWayBack } from '#page/store/ways-back.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import {
@@ -60,7 +58,7 @@ function reportGaps(removedId?: string): boolean {
 function openBasicRaft(removedId?: string): void {
   const state = appStore.getState();
   if (!isPresentationMode(state)) {
-    state.openScenario(defaultScenario, { kind: 'custom' });
+    openTool('codeEditor', { scenario: defaultScenario, source: { kind: 'custom' } });
     openPane('code');
     return;
   }
@@ -221,13 +219,9 @@ export function closeCodeEditor(): void {
 
 /** Returns from a test or a counterexample to the user's own run. The code comes along as it is now. */
 export function leaveExample(): void {
-  const state = appStore.getState();
-  const ownRun = restoreSession(getExampleRun(state)?.ownRun);
-  if (ownRun === null) return;
-
   const text = getProgramText(getSpec());
   const draft = findDraft();
-  state.reviseRun(() => omit(ownRun, 'view', 'firstVisit'), false);
+  takeWayBack('example');
   openPane('code');
 
   const running = getProgramText(getSpec());

@@ -3,7 +3,6 @@ import { ok } from '#base/result.ts';
 import type { Work } from '#base/work.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { listChangedSettings } from '#page/commands/settings-form.ts';
-import { openPane } from '#page/layout/panes.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
 import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { getCodeExercise, getExampleRun, getRunRules } from '#page/store/current-run.ts';
@@ -165,9 +164,8 @@ function showRun(
   { isTyped = false, isCatchingUp = false }: EditOptions,
 ): void {
   const state = appStore.getState();
-  const { editId, source } = state;
   const draft = findDraft();
-  const amends = isTyped && editId === latest().typedEditId;
+  const amends = isTyped && state.editId === latest().typedEditId;
 
   endFirstVisit();
   if (isCatchingUp) state.amendRun((now) => keepEditedScene(revise(now)));
@@ -178,9 +176,6 @@ function showRun(
   if (!isCatchingUp && before !== undefined) runsBeforeEdit.set(timeline, before);
   latest().typedEditId = isTyped && !isCatchingUp ? appStore.getState().editId : -1;
   if (draft !== null) setOpenProgram({ ...draft, running: getProgramText(timeline.spec) });
-
-  // Leaving a scene resets the panes.
-  if (appStore.getState().source !== source) openPane('code');
 }
 
 function notify(sentences: readonly string[]): void {

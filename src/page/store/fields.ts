@@ -1,0 +1,188 @@
+import { defaultScenario } from '#scenario/defaults.ts';
+import type { Persisted } from './persisted.ts';
+import type { AppState, Place, UndoSnapshot } from './types.ts';
+import { persistedPanes } from './view/pane-choice.ts';
+import { persistedPreferences } from './view/preferences.ts';
+
+/** One row for each field of the store, including those that features add. See "State" in src/page/README.md. */
+
+/**
+ * How long a value lasts.
+ *
+ * - `work` and `view` make up the place, and so last as long as the run. An edit changes the work, and undoing it leaves
+ *   the view alone.
+ * - `tab` stays when another place opens, and survives a reload.
+ * - `address` is read from the URL.
+ * - `browser` is shared by all tabs.
+ * - `transient` ends with the page.
+ */
+type Scope = 'work' | 'view' | 'tab' | 'address' | 'browser' | 'transient';
+
+/** The widest circle that may see a value: the audience of a presentation, the recipient of a link, or only its owner. */
+type Viewer = 'audience' | 'recipient' | 'owner';
+
+interface Row<Value, S extends Scope, V extends Viewer = Viewer> {
+  readonly scope: S;
+  readonly seenBy: V;
+  readonly initial: Value;
+}
+
+interface BrowserRow<Value> {
+  readonly scope: 'browser';
+  readonly seenBy: 'owner';
+  readonly persisted: Persisted<Value>;
+}
+
+type RowFor<Name, Value> = Name extends keyof UndoSnapshot
+  ? Row<Value, 'work'>
+  : Name extends keyof Place
+    ? Row<Value, 'view'>
+    : Row<Value, 'tab' | 'address' | 'transient'> | BrowserRow<Value>;
+
+/** The table of a state. The rows of a feature that has been removed may stay. */
+export type FieldTable<State> = { readonly [Name in keyof State]-?: RowFor<Name, State[Name]> } & {
+  readonly [name: string]: unknown;
+};
+
+function row<S extends Scope, V extends Viewer, const Value>(scope: S, seenBy: V, initial: Value): Row<Value, S, V> {
+  return { scope, seenBy, initial };
+}
+
+export const FIELDS = {
+  scenario: row('work', 'audience', defaultScenario),
+  source: row('work', 'audience', { kind: 'first' }),
+  // A timeline grows in place, so each run makes its own first branch.
+  branches: row('work', 'audience', []),
+  branchId: row('work', 'audience', 1),
+  besideId: row('work', 'audience', null),
+  cursor: row('work', 'audience', { step: 0, atUs: 0 }),
+  scriptDraft: row('work', 'audience', null),
+  chosenLine: row('work', 'audience', null),
+  guesses: row('work', 'audience', {}),
+  firstGuesses: row('work', 'audience', {}),
+  dismissedStop: row('work', 'audience', null),
+  notes: row('work', 'recipient', []),
+
+  runId: row('view', 'audience', 0),
+  wayBack: row('view', 'audience', null),
+  view: row('view', 'audience', {}),
+  selection: row('view', 'recipient', null),
+  whyNot: row('view', 'recipient', null),
+  panes: row('view', 'recipient', null),
+  tabs: row('view', 'recipient', []),
+  columns: row('view', 'recipient', {}),
+  followedServers: row('view', 'recipient', []),
+  linkedQueries: row('view', 'recipient', { breakpoints: [], watches: [] }),
+  firstVisit: row('view', 'owner', false),
+  bet: row('view', 'owner', { after: 0, server: null }),
+  table: row('view', 'owner', null),
+  diagram: row('view', 'owner', null),
+  timestamps: row('view', 'owner', null),
+  everyEvent: row('view', 'owner', null),
+  lastJump: row('view', 'owner', null),
+  noteDraft: row('view', 'owner', null),
+
+  breakpoints: row('tab', 'recipient', []),
+  watches: row('tab', 'recipient', []),
+  claims: row('tab', 'owner', []),
+  commandDraft: row('tab', 'owner', null),
+
+  route: row('address', 'recipient', null),
+  resultLinks: row('address', 'recipient', []),
+  language: row('address', 'recipient', 'en'),
+  languageOfLink: row('address', 'owner', false),
+
+  preferences: { scope: 'browser', seenBy: 'owner', persisted: persistedPreferences },
+  savedPanes: { scope: 'browser', seenBy: 'owner', persisted: persistedPanes },
+
+  playing: row('transient', 'audience', false),
+  speed: row('transient', 'audience', null),
+  hasStepped: row('transient', 'audience', false),
+  playUntil: row('transient', 'audience', null),
+  glide: row('transient', 'audience', null),
+  overlay: row('transient', 'audience', {
+    blank: false,
+    frozen: false,
+    hand: 'none',
+    pointer: null,
+    strokes: [],
+    showsStory: false,
+  }),
+  editId: row('transient', 'owner', 0),
+  linkEditId: row('transient', 'owner', null),
+  revision: row('transient', 'owner', 0),
+  progress: row('transient', 'owner', null),
+  undoStack: row('transient', 'owner', []),
+  redoStack: row('transient', 'owner', []),
+  hasForgottenUndo: row('transient', 'owner', false),
+  viewport: row('transient', 'owner', {
+    screen: 'wide',
+    isTall: true,
+    isVeryTall: true,
+    isSpacious: true,
+    fitsThreePanes: true,
+  }),
+  discLines: row('transient', 'owner', null),
+  isOpeningLink: row('transient', 'owner', false),
+  dialog: row('transient', 'owner', null),
+  menu: row('transient', 'owner', null),
+  notice: row('transient', 'owner', null),
+  hover: row('transient', 'owner', null),
+  isLegendOpen: row('transient', 'owner', false),
+  isCodeEditorOpen: row('transient', 'owner', false),
+  areActionsUnfolded: row('transient', 'owner', false),
+  isChoosing: row('transient', 'owner', false),
+  jumpCount: row('transient', 'owner', 0),
+  clickedCard: row('transient', 'owner', null),
+  storySubject: row('transient', 'owner', null),
+  insertionPoint: row('transient', 'owner', null),
+  firstDifferenceUs: row('transient', 'owner', null),
+  requestedRule: row('transient', 'owner', null),
+  requestedField: row('transient', 'owner', null),
+
+  // The fields of features. Each declares its type by augmenting `PlaceView` or `ViewState`.
+  sceneEditor: row('view', 'owner', undefined),
+  ruleEditor: row('view', 'audience', undefined),
+  searchRequest: row('view', 'owner', undefined),
+  scriptSearch: row('transient', 'owner', undefined),
+  foundEvent: row('transient', 'owner', undefined),
+} as const satisfies FieldTable<AppState>;
+
+type Fields = typeof FIELDS;
+
+/** The names of the fields that have one of these scopes, and one of these circles. */
+export type FieldName<S extends Scope = Scope, V extends Viewer = Viewer> = {
+  [Name in keyof AppState]-?: Fields[Name] extends { scope: S; seenBy: V } ? Name : never;
+}[keyof AppState];
+
+export function listFields<S extends Scope, V extends Viewer = Viewer>(
+  scopes: readonly S[],
+  seenBy?: V,
+): readonly FieldName<S, V>[] {
+  const rows = Object.entries(FIELDS).filter(
+    ([, field]) => scopes.some((scope) => scope === field.scope) && (seenBy === undefined || seenBy === field.seenBy),
+  );
+  return rows.map(([name]) => name as FieldName<S, V>);
+}
+
+/** The result has each of the names, also those that `source` lacks, so that setting it clears them. */
+export function pickFields<Source, Name extends keyof Source>(
+  source: Source,
+  names: readonly Name[],
+): Pick<Source, Name> {
+  return Object.fromEntries(names.map((name) => [name, source[name]])) as Pick<Source, Name>;
+}
+
+/** Returns the values with which the page starts. */
+export function readInitialFields<S extends Scope>(...scopes: readonly S[]): Pick<AppState, FieldName<S>> {
+  const entries = listFields(scopes).map((name: FieldName) => {
+    const field = FIELDS[name];
+    return [name, field.scope === 'browser' ? field.persisted.get() : field.initial];
+  });
+  return Object.fromEntries(entries) as Pick<AppState, FieldName<S>>;
+}
+
+export function getFieldStorage<Name extends FieldName<'browser'>>(name: Name): Persisted<AppState[Name]> {
+  const stored: { readonly [Each in FieldName<'browser'>]: BrowserRow<AppState[Each]> } = FIELDS;
+  return stored[name].persisted;
+}

@@ -1,0 +1,230 @@
+import fc from 'fast-check';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { omit } from '#base/omit.ts';
+import { narrator } from '#page/scene/narration.ts';
+import { isShownToOthers } from '#page/store/current-run.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
+import { appStore } from '#page/store/store.ts';
+import { closeRoute } from '#page/store/view/route.ts';
+import { firstSeed, sampleSize } from '../../level.ts';
+import { app } from '../page.tsx';
+import { Tab } from '../tab.ts';
+import { ADDRESSES, INPUTS, type Input } from './inputs.ts';
+import { playInput } from './play-input.ts';
+import { type PlainPlace, readPlace, toJson } from './read-place.ts';
+import { OPENERS, TOOL_INPUT, TOOLS, type ToolInput, WORK_FIELDS } from './tools.ts';
+
+/**
+ * Plays random sequences through every tool, and types a unique token into each field that holds work. No token may be
+ * lost, every way back must restore the whole place, and nothing may leak from one place into the next.
+ */
+
+// A verdict would take many seconds for each edit.
+vi.mock('#features/find-run/state/code-verdict-store.ts', async (load) => ({
+  ...(await load<object>()),
+  requestCodeVerdict: () => undefined,
+}));
+
+const SEQUENCES = sampleSize(3, 2000, 40);
+const INPUTS_PER_SEQUENCE = 20;
+
+type AnyInput = Input | ToolInput;
+
+/** A run with a breakpoint, a watch, a followed server and a column, made by `createDebuggingLink`. */
+const DEBUGGING_LINK = 'debugging link';
+const LINKS = [...ADDRESSES, DEBUGGING_LINK];
+
+const ANY_INPUT = fc.oneof<fc.WeightedArbitrary<AnyInput>[]>(
+  { weight: 9, arbitrary: fc.oneof(...INPUTS) },
+  { weight: 6, arbitrary: TOOL_INPUT },
+  { weight: 3, arbitrary: fc.constant({ kind: 'write' }) },
+  { weight: 1, arbitrary: fc.constantFrom(...LINKS).map((address) => ({ kind: 'open', address })) },
+  { weight: 2, arbitrary: fc.constantFrom<Input>({ kind: 'reload' }, { kind: 'back' }, { kind: 'press', key: 'R' }) },
+);
+
+const SEQUENCE = fc.record({
+  address: fc.constantFrom(...LINKS, '#/'),
+  inputs: fc.array(ANY_INPUT, { minLength: INPUTS_PER_SEQUENCE, maxLength: INPUTS_PER_SEQUENCE }),
+});
+
+/** What a scene or a tool may take over from the place in which it is opened. A link takes over nothing. */
+const INHERITED = ['view', 'panes', 'columns', 'everyEvent'];
+
+const without = (place: PlainPlace, ...names: readonly string[]): PlainPlace => omit(place, ...names);
+
+/** Undo and the ways back neither start nor end a presentation. */
+function withoutMode(place: PlainPlace): PlainPlace {
+  return { ...place, view: (place['view'] as { list?: string }).list };
+}
+
+/** The side panes that the user has left open are a preference of the browser. */
+function readOpenedPlace(): PlainPlace {
+  const { runId: _, panes, scenario, ...place } = readPlace();
+  // The course gives its tasks another title.
+  return {
+    ...place,
+    scenario: without(scenario as PlainPlace, 'title'),
+    panes: (panes as { isDebuggerOpen: boolean }).isDebuggerOpen,
+  };
+}
+
+class Session {
+  private readonly tab: Tab;
+  private readonly openedInNewTab = new Map<string, PlainPlace>();
+  private debuggingLink = '';
+  private tokenCount = 0;
+  private tokens = new Set<string>();
+  /** Back has left these behind. A browser drops them with its Forward entries, and undo ends with a reload. */
+  private forwardTokens = new Set<string>();
+
+  constructor(tab: Tab) {
+    this.tab = tab;
+  }
+
+  async prepare(): Promise<void> {
+    this.debuggingLink = await this.createDebuggingLink();
+    for (const address of LINKS) {
+      await this.start(address);
+      this.openedInNewTab.set(address, readOpenedPlace());
+    }
+    for (const [name, open] of Object.entries(OPENERS)) {
+      await this.start(ADDRESSES[0]);
+      await this.run(open);
+      this.openedInNewTab.set(name, readOpenedPlace());
+    }
+  }
+
+  async start(address: string): Promise<void> {
+    localStorage.clear();
+    this.tokens = new Set();
+    this.forwardTokens = new Set();
+    await this.tab.load(this.resolve(address));
+    await playInput(this.tab, { kind: 'wait' });
+  }
+
+  async play(input: AnyInput): Promise<void> {
+    const before = { place: readPlace(), state: app() };
+    await this.perform(input);
+
+    const names = app().branches.map(({ name }) => name);
+    expect([...new Set(names)], 'the names of the what-ifs').toEqual(names);
+    this.checkTokens(input);
+    if (input.kind === 'reload') expect(readPlace(), 'after a reload').toEqual(before.place);
+
+    const isUndo = input.kind === 'press' && input.key.startsWith('Ctrl');
+    const hasOpened = readPlace()['runId'] !== before.place['runId'] && !isUndo && input.kind !== 'reload';
+    if (!hasOpened) return;
+
+    this.checkOpenedPlace(input);
+    this.checkUndo(before.place);
+  }
+
+  /** Back and Forward, and then a reload, lead to the same place. */
+  async finish(): Promise<void> {
+    const place = readPlace();
+    if ((await this.tab.go(-1)) && (await this.tab.go(1))) expect(readPlace(), 'after Back and Forward').toEqual(place);
+    await this.play({ kind: 'reload' });
+  }
+
+  private async createDebuggingLink(): Promise<string> {
+    await this.start('#/run?servers=3&at=400ms');
+    for (const kind of ['follow', 'breakpoint', 'watch'] as const) await playInput(this.tab, { kind, pick: 0 });
+    await this.run(TOOLS.chooseColumns);
+    return location.hash;
+  }
+
+  private resolve(address: string): string {
+    return address === DEBUGGING_LINK ? this.debuggingLink : address;
+  }
+
+  private async run(action: () => unknown): Promise<void> {
+    await Promise.all([action(), this.tab.settle()]);
+    await playInput(this.tab, { kind: 'wait' });
+  }
+
+  private async perform(input: AnyInput): Promise<void> {
+    if (input.kind === 'tool') return this.run(app().route === null ? TOOLS[input.name] : closeRoute);
+    if (input.kind === 'write') return this.run(app().route === null ? () => this.typeTokens() : closeRoute);
+    await playInput(this.tab, input.kind === 'open' ? { ...input, address: this.resolve(input.address) } : input);
+  }
+
+  private typeTokens(): void {
+    for (const [field, type] of Object.entries(WORK_FIELDS)) {
+      const token = `${field}${++this.tokenCount}z`;
+      if (type(token)) this.tokens.add(token);
+    }
+  }
+
+  private checkTokens(input: AnyInput): void {
+    if (this.tokens.size === 0) return;
+
+    const { undoStack, redoStack, overlay, commandDraft } = app();
+    const shown = JSON.stringify([readPlace(), overlay, commandDraft]);
+    const saved = JSON.stringify(Object.entries(localStorage));
+    const kept = shown + saved + toJson([undoStack, redoStack]) + this.tab.readHistory();
+
+    const isDeletion =
+      (input.kind === 'press' && input.key.startsWith('Ctrl')) ||
+      (input.kind === 'tool' && input.name === 'removeWhatIf');
+    for (const token of this.tokens) {
+      if (shown.includes(token) || saved.includes(token)) continue;
+      if (isDeletion) this.tokens.delete(token);
+      if (input.kind === 'back') this.forwardTokens.add(token);
+      if (input.kind === 'reload' && this.forwardTokens.has(token)) this.tokens.delete(token);
+    }
+
+    const lost = [...this.tokens].filter((token) => !kept.includes(token));
+    expect(lost, 'lost tokens').toEqual([]);
+  }
+
+  private checkOpenedPlace(input: AnyInput): void {
+    const linked = input.kind === 'open' ? this.openedInNewTab.get(input.address) : undefined;
+    if (linked !== undefined) expect(readOpenedPlace(), 'a link, against a new tab').toEqual(linked);
+
+    // In a presentation, a scene has a way back to the lecture.
+    const opened = input.kind === 'tool' && !isShownToOthers(app()) ? this.openedInNewTab.get(input.name) : undefined;
+    if (opened === undefined) return;
+    expect(without(readOpenedPlace(), ...INHERITED), 'a tool, against a new tab').toEqual(
+      without(opened, ...INHERITED),
+    );
+  }
+
+  private checkUndo(before: PlainPlace): void {
+    const state = app();
+    const opened = readPlace();
+    state.undo();
+    expect(withoutMode(readPlace()), 'after undo').toEqual(withoutMode(before));
+    state.redo();
+    expect(readPlace(), 'after redo').toEqual(opened);
+    appStore.setState(state, true);
+  }
+}
+
+it(`loses no work and restores whole places in ${SEQUENCES} random sequences`, { timeout: 0 }, async () => {
+  // Modules stay loaded, so without this a sequence would play differently the first time.
+  await scriptRuntimePort.load();
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  // The story's sentences are not compared, and take most of the time.
+  vi.spyOn(narrator, 'peek').mockReturnValue(null);
+  const session = new Session(tab);
+  await session.prepare();
+
+  // Each sequence has a seed of its own, so `SEED=7 SAMPLES=1` repeats one.
+  for (let seed = firstSeed(); seed < firstSeed() + SEQUENCES; seed++) {
+    for (const { address, inputs } of fc.sample(fc.noBias(SEQUENCE), { seed, numRuns: 1 })) {
+      const played: AnyInput[] = [];
+      try {
+        await session.start(address);
+        for (const input of inputs) {
+          played.push(input);
+          await session.play(input);
+        }
+        await session.finish();
+      } catch (error) {
+        (error as Error).message += `\nSeed ${seed}, from ${address}: ${JSON.stringify(played)}`;
+        throw error;
+      }
+    }
+  }
+});

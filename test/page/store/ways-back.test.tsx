@@ -1,0 +1,230 @@
+import { render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { openOwnWork } from '#features/build-raft/state/session.ts';
+import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
+import { changeRule, closeEditor, setSource } from '#features/rules/state/editor.ts';
+import { listPageCommands } from '#page/commands/page-commands.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
+import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
+import { openSceneByRef } from '#page/scene/playlist.ts';
+import { buildShareUrl } from '#page/sharing/share.ts';
+import { createCommandContext } from '#page/store/command.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
+import { MAX_UNDO_DEPTH } from '#page/store/store.ts';
+import { setNoteDraft } from '#page/store/view/view-actions.ts';
+import { takeWayBack } from '#page/store/ways-back.ts';
+import { en } from '#texts/en/index.ts';
+import { app, applyActions, openDefaultRun, seekStep, world } from '../page.tsx';
+import type { Input } from '../random-use/inputs.ts';
+import { playInput } from '../random-use/play-input.ts';
+import { readPlace } from '../random-use/read-place.ts';
+import { TOOLS } from '../random-use/tools.ts';
+import { Tab } from '../tab.ts';
+
+vi.mock('#features/find-run/state/code-verdict-store.ts', async (load) => ({
+  ...(await load<object>()),
+  requestCodeVerdict: () => undefined,
+}));
+
+const RUN = '#/run?servers=3&at=400ms';
+const UNDO = { kind: 'press', key: 'Ctrl Z' } as const;
+
+describe('in a tab', () => {
+  let tab: Tab;
+  beforeEach(async () => {
+    await scriptRuntimePort.load();
+    tab = new Tab();
+  });
+  afterEach(() => tab.close());
+
+  async function play(...inputs: readonly (Input | (() => unknown))[]): Promise<void> {
+    for (const input of inputs) {
+      if (typeof input === 'function') await Promise.all([input(), tab.settle()]);
+      await playInput(tab, typeof input === 'function' ? { kind: 'wait' } : input);
+    }
+  }
+
+  async function openDebuggingLink(): Promise<void> {
+    await tab.load(RUN);
+    await play({ kind: 'follow', pick: 0 }, { kind: 'breakpoint', pick: 0 });
+    await tab.load(location.hash);
+    expect([app().followedServers, app().linkedQueries.breakpoints.length]).toEqual([[1], 1]);
+  }
+
+  it('keeps a reply as a draft through a reload, and behind another link', async () => {
+    await tab.load(RUN);
+    await play(() => setNoteDraft('Why S2?'), { kind: 'reload' });
+    expect([app().noteDraft, app().notes]).toEqual(['Why S2?', []]);
+
+    await play({ kind: 'open', address: '#/scene/split-vote' });
+    expect(app().noteDraft).toBeNull();
+    await play({ kind: 'back' });
+    expect(app().noteDraft).toBe('Why S2?');
+  });
+
+  it('stores what was changed just before another run opened', async () => {
+    await tab.load(RUN);
+    await play(() => {
+      setNoteDraft('Why S2?');
+      TOOLS.task();
+    });
+    await play({ kind: 'reload' }, { kind: 'back' });
+    expect(app().noteDraft).toBe('Why S2?');
+  });
+
+  it('undoes Back, so that a new action does not take the later work with it', async () => {
+    await tab.load(RUN);
+    await play(TOOLS.scene, () => setNoteDraft('Why S2?'), { kind: 'back' }, TOOLS.task, UNDO, UNDO);
+    expect([app().source, app().noteDraft]).toEqual([{ kind: 'scene', id: 'split-vote', variant: null }, 'Why S2?']);
+  });
+
+  it('returns from the lab to the course by undo, without the lab’s debugger', async () => {
+    await tab.load('#/scene/up-to-date-log?list=course');
+    const course = readPlace();
+    await play(() => openOwnWork(1));
+    expect([app().view.list, getLayout(app()).isDebugging]).toEqual([undefined, true]);
+
+    await play(UNDO);
+    expect(readPlace()).toEqual(course);
+  });
+
+  it.each<[string, Input | (() => unknown)]>([
+    ['from the page', TOOLS.task],
+    ['by its link', { kind: 'open', address: '#/task/two-leaders' }],
+  ])('restores a link’s breakpoint and Follow when a task that was opened %s is undone', async (_, open) => {
+    await openDebuggingLink();
+    const linked = readPlace();
+    await play(open);
+    expect([app().source.kind, app().followedServers, app().breakpoints]).toEqual(['task', [], []]);
+
+    await play(UNDO);
+    expect(readPlace()).toEqual(linked);
+  });
+
+  it('restores them on the way back from a test of edited code, also after a reload', async () => {
+    await openDebuggingLink();
+    await play({ kind: 'removeLine', pick: 0 });
+    const own = readPlace();
+
+    await play({ kind: 'showTest' }, { kind: 'showTest' }, { kind: 'reload' }, { kind: 'press', key: 'R' });
+    expect(readPlace()).toEqual(own);
+  });
+
+  it('leaves the panes alone when an edit is undone', async () => {
+    await tab.load('#/scene/split-vote?stop=2');
+    await play({ kind: 'setServers', count: 3 }, { kind: 'showCode' }, TOOLS.showTimestamps, UNDO);
+    expect(app()).toMatchObject({ source: { kind: 'scene' }, tabs: ['code'], timestamps: 'lamport' });
+  });
+
+  it('leaves a question behind when another scene opens', async () => {
+    await tab.load(RUN);
+    await play(TOOLS.askWhyNot, () => openSceneByRef({ id: 'split-vote', variant: null }));
+
+    const [{ url }] = await Promise.all([buildShareUrl(''), tab.settle()]);
+    await tab.load(url);
+    expect([app().source.kind, app().whyNot]).toEqual(['scene', null]);
+  });
+
+  it('keeps the chosen columns for the next scene, but shows a link as its sender saw it', async () => {
+    await tab.load(RUN);
+    await play(TOOLS.chooseColumns, TOOLS.scene);
+    expect(app().columns).toEqual({ votedFor: true });
+
+    await play({ kind: 'open', address: '#/scene/first-election' });
+    expect(app().columns).toEqual({});
+  });
+
+  it('keeps every event and the timestamps through a reload', async () => {
+    await tab.load(RUN);
+    await play(TOOLS.showEveryEvent, TOOLS.showTimestamps, { kind: 'reload' });
+    expect(app()).toMatchObject({ everyEvent: true, timestamps: 'lamport' });
+  });
+
+  it('leaves a run’s notes behind when a task opens by its link', async () => {
+    await tab.load(RUN);
+    await play({ kind: 'note', pick: 0 }, { kind: 'open', address: '#/task/two-leaders' });
+    expect(app().notes).toEqual([]);
+  });
+
+  it('runs an example script under Raft’s code', async () => {
+    await tab.load(RUN);
+    await play({ kind: 'removeLine', pick: 0 }, { kind: 'switch', to: 'script' });
+    expect(app().scenario.code).toBeDefined();
+
+    await play(TOOLS.exampleScript);
+    expect([app().scenario.script === undefined, app().scenario.code]).toEqual([false, undefined]);
+  });
+
+  it('returns through a rule and a scene to the lecture that they have interrupted, after a reload', async () => {
+    await tab.load('#/scene/up-to-date-log?list=course&stop=2');
+    await play({ kind: 'present' });
+    const lecture = readPlace();
+
+    await play(() => openSceneAside({ id: 'lease', variant: null }));
+    const aside = readPlace();
+    await play(
+      () => changeRule('win'),
+      () => setSource('votes > 1'),
+      { kind: 'reload' },
+    );
+    expect(app().ruleEditor?.source).toBe('votes > 1');
+
+    await play(closeEditor);
+    expect(readPlace()).toEqual(aside);
+    await play(() => takeWayBack('lecture'));
+    expect(readPlace()).toEqual(lecture);
+  });
+
+  it('does not end a presentation by undo', async () => {
+    await tab.load(RUN);
+    await play(TOOLS.scene, { kind: 'present' }, UNDO);
+    expect([app().source.kind, app().view.mode]).toEqual(['link', 'presentation']);
+  });
+});
+
+it('says that the limit is reached when undo cannot go further back', () => {
+  const findReason = () =>
+    listPageCommands(createCommandContext(world(), app())).find(({ id }) => id === 'undo')?.reasonIfNot;
+  openDefaultRun();
+  expect(findReason()).toBe(en.menus.why.nothingToUndo);
+
+  for (let count = 0; count <= MAX_UNDO_DEPTH; count++) applyActions({ do: 'crash', server: 1 });
+  while (app().undoStack.length > 0) app().undo();
+  expect(findReason()).toBe(en.menus.why.undoLimit(MAX_UNDO_DEPTH));
+});
+
+describe('the names of what-ifs', () => {
+  const listNames = () => app().branches.map(({ name }) => name);
+
+  function addWhatIf(): void {
+    app().switchBranch(1);
+    seekStep(10);
+    applyActions({ do: 'crash', server: 1 });
+  }
+
+  beforeEach(() => {
+    openDefaultRun({}, 300);
+    addWhatIf();
+    addWhatIf();
+  });
+
+  it('stay distinct after one has been deleted', () => {
+    app().removeBranch(2);
+    addWhatIf();
+    expect(listNames()).toEqual(['original', 'what if 2', 'what if 3']);
+  });
+
+  it('are never empty or taken, whatever the user types', async () => {
+    render(<WhatIfsPane />);
+    const field = screen.getByRole('textbox', { name: en.branches.name('what if 2') });
+    await userEvent.clear(field);
+    await userEvent.tab();
+    expect(field).toHaveValue('what if 2');
+
+    await userEvent.clear(field);
+    await userEvent.type(field, 'what if 1');
+    await userEvent.tab();
+    expect(listNames()).toEqual(['original', 'what if 1', 'what if 1 (2)']);
+  });
+});
