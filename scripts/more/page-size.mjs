@@ -20,9 +20,9 @@ function measureChunks(...names) {
 
 /** In kB. A ceiling is a budget with room for a release's growth. Update `released` with each release. */
 const BUDGETS = [
-  { what: 'before the controls work', size: measureChunks('index'), released: 350.1, ceiling: 357 },
-  { what: 'before a link opens', size: measureChunks('index', 'links'), released: 496.4, ceiling: 505 },
-  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4206.5, ceiling: 4284 },
+  { what: 'before the controls work', size: measureChunks('index'), released: 351.9, ceiling: 359 },
+  { what: 'before a link opens', size: measureChunks('index', 'links'), released: 500.3, ceiling: 510 },
+  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4234.2, ceiling: 4319 },
 ];
 
 for (const { what, size, released, ceiling } of BUDGETS) {
