@@ -56,7 +56,7 @@ export async function* openBeside(beside: Beside): AsyncWork<'fine' | 'damaged' 
   const isSame = (yield* stateHashIncrementally(timeline.worldAt(reached))) === fingerprint;
   // The user may have opened something else in the meantime.
   if (currentTimeline(appStore.getState()) !== first.timeline) return 'fine';
-  appStore.getState().renameBranch(first.id, names[0]);
+  appStore.getState().renameBranch(first.id, names[0], true);
   appStore.getState().addBesideBranch({ scenario, timeline, leftOut: [] }, names[1]);
   if (isCurrent) switchSides(reached);
   return isSame ? 'fine' : 'differs';

@@ -376,7 +376,7 @@ async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<Op
   const original = typeof loaded === 'string' || revealsSecretRule(loaded.scenario, link.scenario) ? null : loaded;
   if (!navigation.open(original?.scenario ?? link.scenario, original?.source ?? getOrigin(link))) return SUPERSEDED;
   if (original !== null) branchFromOriginal(original, link);
-  else if (link.branch !== null) appStore.getState().renameBranch(1, link.branch);
+  else if (link.branch !== null) appStore.getState().renameBranch(1, link.branch, true);
   const { step, offsetUs } = link.position;
   appStore.getState().openAt(step, offsetUs);
 

@@ -577,6 +577,12 @@ function moveBehindTimedStop(state: AppState, { step, atUs }: RunCursor): RunCur
   return { step, atUs: hasStop && isBetweenSteps ? atUs + 1 : atUs };
 }
 
+/** An edit of notes or names, which leaves the moment and its headline as they are. */
+function editLabels(next: UndoSnapshot, amends: boolean): void {
+  const apply = amends ? amend : commit;
+  apply(next, { hasStepped: appStore.getState().hasStepped });
+}
+
 function editActions() {
   return {
     openScenario: (scenario, source, timeline, fields = getInheritedFields(appStore.getState(), 'scene')) => {
@@ -600,10 +606,7 @@ function editActions() {
       apply(revise(before ?? now, now), PAUSE_AND_DESELECT);
     },
     amendRun: (revise) => amend(revise(takeSnapshot()), PAUSE_AND_DESELECT),
-    editNotes: (notes, amends) => {
-      const apply = amends ? amend : commit;
-      apply({ ...takeSnapshot(), notes }, { hasStepped: appStore.getState().hasStepped });
-    },
+    editNotes: (notes, amends) => editLabels({ ...takeSnapshot(), notes }, amends),
     applyActions: (...actions) => applyAtCursor(actions),
     repeat: (action, times) => applyAtCursor([action], times),
     openBranch: (timeline, forkStep, name, stops) => {
@@ -643,13 +646,14 @@ function editActions() {
         besideId: id === now.besideId ? null : now.besideId,
       });
     },
-    renameBranch: (id, typed) => {
-      const { branches } = appStore.getState();
+    renameBranch: (id, typed, amends) => {
       if (typed.trim() === '') return;
 
-      const others = branches.filter((branch) => branch.id !== id);
+      const now = takeSnapshot();
+      const others = now.branches.filter((branch) => branch.id !== id);
       const name = toDistinctName(typed.trim(), others);
-      appStore.setState({ branches: branches.map((branch) => (branch.id === id ? { ...branch, name } : branch)) });
+      const branches = now.branches.map((branch) => (branch.id === id ? { ...branch, name } : branch));
+      editLabels({ ...now, branches }, amends);
     },
   } satisfies Partial<AppActions>;
 }

@@ -295,8 +295,8 @@ export interface AppActions {
   readonly switchBranch: (id: number) => void;
   /** Removes a branch other than the current one. Its children are reattached to its parent. */
   readonly removeBranch: (id: number) => void;
-  /** An empty name changes nothing, and one that another branch has gets a number. */
-  readonly renameBranch: (id: number, name: string) => void;
+  /** Like `editNotes`. An empty name changes nothing, and one that another branch has gets a number. */
+  readonly renameBranch: (id: number, name: string, amends: boolean) => void;
   /** Cancels the long-running task and stays at the position reached so far. */
   readonly stopProgress: () => void;
   readonly select: (selection: Selection | null) => void;

@@ -92,7 +92,7 @@ export const WORK_FIELDS = {
   },
   whatIfName: (text: string): boolean => {
     const { id = 0, name = '' } = choose(app().branches, text.length) ?? {};
-    app().renameBranch(id, `${name} ${text}`);
+    app().renameBranch(id, `${name} ${text}`, false);
     return true;
   },
   command: (text: string): boolean => {

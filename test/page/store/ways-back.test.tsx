@@ -1,4 +1,4 @@
-import { render, screen } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openOwnWork } from '#features/build-raft/state/session.ts';
@@ -226,5 +226,8 @@ describe('the names of what-ifs', () => {
     await userEvent.type(field, 'what if 1');
     await userEvent.tab();
     expect(listNames()).toEqual(['original', 'what if 1', 'what if 1 (2)']);
+
+    act(() => app().undo());
+    expect(field).toHaveValue('what if 2');
   });
 });

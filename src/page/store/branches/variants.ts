@@ -55,7 +55,7 @@ export function showVariantBeside(
 ): readonly ScenarioProblem[] {
   const state = appStore.getState();
   const { id, timeline } = currentBranch(state);
-  state.renameBranch(id, names[0]);
+  state.renameBranch(id, names[0], true);
 
   const variant = createVariant(state.scenario, timeline, change);
   if (variant.ok) state.addBesideBranch(variant.value, names[1]);
