@@ -21,6 +21,14 @@ import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { BLANK_TEXT } from './editing.ts';
 import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';
+import {
+  type CheckedField,
+  getChoiceField,
+  getTapField,
+  getWrongAnswerField,
+  setFieldText,
+  useFieldText,
+} from './unfinished-inputs.ts';
 
 type Tap = NonNullable<StopJson['tap']>;
 type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
@@ -68,7 +76,7 @@ export function QuestionAnswerEditor(props: {
 }) {
   const { author } = useFeatureTexts(getLectureTexts);
   const { stop } = props;
-  const { choices, answer, tap } = stop;
+  const { choices, tap } = stop;
   const mode = getAnswerMode(stop);
   const change = (answers: Answers): void => props.onChange({ ...omit(stop, 'choices', 'answer', 'tap'), ...answers });
   // Remember the input for each answer mode, so that it is restored when the author switches back.
@@ -76,8 +84,8 @@ export function QuestionAnswerEditor(props: {
 
   return (
     <>
-      {choices !== undefined && <ChoiceListEditor key={mode} choices={choices} answer={answer} onChange={change} />}
-      {tap !== undefined && <TapFields key={mode} tap={tap} onChange={(next) => change({ tap: next })} />}
+      {choices !== undefined && <ChoiceListEditor key={mode} stop={stop} onChange={change} />}
+      {tap !== undefined && <TapFields key={mode} stop={stop} tap={tap} onChange={(next) => change({ tap: next })} />}
       {tap !== undefined && <AnswerKey stop={stop} index={props.index} />}
       <SelectField
         label={author.answeredBy}
@@ -107,14 +115,10 @@ function keepKeys(event: KeyboardEvent): void {
   if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
 }
 
-function ChoiceListEditor(props: {
-  readonly choices: readonly AnswerChoiceJson[];
-  readonly answer: number | undefined;
-  readonly onChange: (answers: Answers) => void;
-}) {
+function ChoiceListEditor(props: { readonly stop: StopJson; readonly onChange: (answers: Answers) => void }) {
   const { author } = useFeatureTexts(getLectureTexts);
   const labels = useAppState(({ scenario }) => getChoiceLabels(scenario));
-  const { choices, answer } = props;
+  const { choices = [], answer } = props.stop;
   const group = useId();
   const hasFormulas = choices.some(isClaimChoice);
   const [addedIndex, setAddedIndex] = useState(-1);
@@ -139,9 +143,8 @@ function ChoiceListEditor(props: {
         const letter = formatChoiceLabel(labels, index);
         const set = (next: AnswerChoiceJson): void => change(choices.with(index, next), answer);
         return (
-          // The key includes the count, so that a choice that moves up does not inherit a half-typed formula.
           // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index
-          <div key={`${index} of ${choices.length}`} className="author-choice">
+          <div key={index} className="author-choice">
             {hasFormulas ? (
               <b>{letter}</b>
             ) : (
@@ -169,7 +172,9 @@ function ChoiceListEditor(props: {
             >
               <Icon name="close" size={16} />
             </Button>
-            {isClaimChoice(choice) && <ClaimFields letter={letter} claim={choice} onChange={set} />}
+            {isClaimChoice(choice) && (
+              <ClaimFields letter={letter} field={getChoiceField(props.stop, index)} claim={choice} onChange={set} />
+            )}
           </div>
         );
       })}
@@ -187,6 +192,7 @@ function ChoiceListEditor(props: {
 
 function ClaimFields(props: {
   readonly letter: string;
+  readonly field: CheckedField;
   readonly claim: ClaimChoiceJson;
   readonly onChange: (claim: ClaimChoiceJson) => void;
 }) {
@@ -197,7 +203,7 @@ function ClaimFields(props: {
     <>
       <ConditionField
         label={author.holds(letter)}
-        value={claim.holds}
+        field={props.field}
         example={author.holdsExample}
         kind="flag"
         onChange={(holds) => onChange({ ...claim, holds })}
@@ -212,7 +218,15 @@ function ClaimFields(props: {
 }
 
 /** Edits the correct answer for a question answered in the diagram, and the replies to specific wrong answers. */
-function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (tap: Tap) => void }) {
+function TapFields({
+  stop,
+  tap,
+  onChange,
+}: {
+  readonly stop: StopJson;
+  readonly tap: Tap;
+  readonly onChange: (tap: Tap) => void;
+}) {
   const { author } = useFeatureTexts(getLectureTexts);
   const isIndex = 'index' in tap;
   const replies: readonly Reply[] = tap.replies ?? [];
@@ -227,7 +241,7 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
       <div>
         <ConditionField
           label={isIndex ? author.rightIndex : author.rightServers}
-          value={isIndex ? tap.index : tap.servers}
+          field={getTapField(stop)}
           example={isIndex ? DEFAULT_TAPS.index.index : DEFAULT_TAPS.servers.servers}
           kind={isIndex ? 'number' : 'flag'}
           isPerServer={!isIndex}
@@ -236,8 +250,13 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
       </div>
       {replies.map((reply, position) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a reply is identified by its index
-        <div key={`${position} of ${replies.length}`}>
-          <WrongAnswerField reply={reply} isIndex={isIndex} onChange={(next) => set(replies.with(position, next))} />
+        <div key={position}>
+          <WrongAnswerField
+            field={getWrongAnswerField(stop, position)}
+            reply={reply}
+            isIndex={isIndex}
+            onChange={(next) => set(replies.with(position, next))}
+          />
           <SceneTextField
             label={author.replyToIt}
             text={reply.says}
@@ -260,13 +279,14 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
 
 /** An input for a wrong answer: a log index, or servers such as `S1, S3`. */
 function WrongAnswerField(props: {
+  readonly field: CheckedField;
   readonly reply: Reply;
   readonly isIndex: boolean;
   readonly onChange: (reply: Reply) => void;
 }) {
   const { author } = useFeatureTexts(getLectureTexts);
   const { reply, isIndex } = props;
-  const [written, setWritten] = useState(() => (Array.isArray(reply.to) ? reply.to.join(', ') : String(reply.to)));
+  const written = useFieldText(props.field);
 
   const read = (text: string): Reply['to'] | null => {
     const plain = text.normalize('NFKC').trim().toUpperCase();
@@ -282,8 +302,8 @@ function WrongAnswerField(props: {
         value={written}
         aria-invalid={read(written) === null}
         onChange={(event) => {
-          setWritten(event.target.value);
           const to = read(event.target.value);
+          setFieldText(props.field, event.target.value, to === null ? null : [to].flat().join(', '));
           if (to !== null) props.onChange({ ...reply, to } as Reply);
         }}
       />
@@ -293,7 +313,7 @@ function WrongAnswerField(props: {
 
 interface ConditionFieldProps {
   readonly label: string;
-  readonly value: string;
+  readonly field: CheckedField;
   readonly example: string;
   /** The type that the expression must evaluate to. */
   readonly kind: 'flag' | 'number';
@@ -304,10 +324,10 @@ interface ConditionFieldProps {
 }
 
 /** An input for an expression about the run, with live validation. */
-function ConditionField({ label, value, example, kind, isPerServer, onChange }: ConditionFieldProps) {
+function ConditionField({ label, field, example, kind, isPerServer, onChange }: ConditionFieldProps) {
   const texts = useFeatureTexts(getLectureTexts);
   const { servers } = useCurrentTimeline().spec;
-  const [written, setWritten] = useState(value);
+  const written = useFieldText(field);
 
   const read = (text: string) => parseQuestionQuery(text, servers, kind, isPerServer);
   const parsed = written === '' ? null : read(written);
@@ -323,8 +343,9 @@ function ConditionField({ label, value, example, kind, isPerServer, onChange }: 
           spellCheck={false}
           aria-invalid={parsed !== null && 'problem' in parsed}
           onChange={({ target: { value: next } }) => {
-            setWritten(next);
-            if (next !== '' && 'query' in read(next)) onChange(next);
+            const isValid = next !== '' && 'query' in read(next);
+            setFieldText(field, next, isValid ? next : null);
+            if (isValid) onChange(next);
           }}
         />
       </label>

@@ -51,6 +51,7 @@ import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { getLectureTexts } from './texts/index.ts';
+import { hasInvalidInput } from './unfinished-inputs.ts';
 import { findUnsavedEdit, getSavedScriptText, setUnsavedEdit } from './unsaved-edits.ts';
 
 /** The actions of the scene editor. They change the stops of the open scenario, never its run. */
@@ -280,13 +281,14 @@ export function changeScene(
   return parsed.ok;
 }
 
-/** Lists the fields that the author has left empty. */
+/** Lists the fields that the author has left empty or invalid. */
 function listGaps(state: AppState): string[] {
   const { scenario, language } = state;
   const { gaps } = getLectureTexts(language).author;
 
   const found: string[] = [];
-  for (const [index, { question, choices = [], answer }] of getStops(scenario).entries()) {
+  for (const [index, json] of getStops(scenario).entries()) {
+    const { question, choices = [], answer } = json;
     const stop = toRunStopIndex(state, index) + 1;
     const hasEmptyChoice = choices.some((choice) => getChoiceText(choice).en.trim() === '');
     const needsAnswer = choices.length > 0 && !choices.some(isClaimChoice);
@@ -294,6 +296,7 @@ function listGaps(state: AppState): string[] {
     if (question?.en.trim() === '') found.push(gaps.question(stop));
     else if (hasEmptyChoice) found.push(gaps.choice(stop));
     else if (needsAnswer && answer === undefined) found.push(gaps.answer(stop));
+    else if (hasInvalidInput(state, json)) found.push(gaps.invalid(stop));
   }
   return found;
 }

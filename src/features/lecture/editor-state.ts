@@ -9,6 +9,10 @@ interface SceneEditorState {
   /** Counts the requests to move the focus into that stop's first field. */
   readonly focusRequests: number;
   readonly problems: readonly string[];
+  /** What was typed into each field that checks its input, and the value that the stop had afterwards. */
+  readonly inputs?: Readonly<
+    Record<string, { readonly text: string; readonly value: string; readonly isValid: boolean }>
+  >;
 }
 
 declare module '#page/store/view/view.ts' {

@@ -78,7 +78,7 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
   return (
     <ol className="author-stops" aria-label={author.stops}>
       {stops.map((stop, index) => (
-        // The key includes the count, so that a stop that moves to this index does not inherit half-typed formulas.
+        // The key includes the count, so that a stop that moves to this index does not inherit the other answer types' drafts.
         // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its index
         <li key={`${index} of ${stops.length}`}>
           <div className="author-head">

@@ -113,7 +113,7 @@ export default function WorkDialog() {
       <PieceList kind="scripts" pieces={scripts.map(toListedScript)} />
       <PieceList kind="scenes" pieces={scenes} />
       <PieceList kind="rules" pieces={rules} />
-      <div className="live-buttons">
+      <div className="live-buttons work-file">
         <Button variant="secondary" onClick={downloadWorkFile}>
           {missing.saveWork}
         </Button>

@@ -204,6 +204,7 @@ export const dialogs = {
     download: 'Save file',
     delete: 'Delete',
     undo: 'Undo',
+    sceneIsKept: 'This is a new cluster. The scene that you were writing is kept in Your work.',
     aboutFile: 'The file also has your playlist and your progress. Opening it adds its work to this browser’s.',
     fileAdded: 'The file’s work and progress have been added to this browser.',
     unreadableFile:

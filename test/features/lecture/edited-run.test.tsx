@@ -1,4 +1,4 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
@@ -12,6 +12,7 @@ import {
   openSceneEditor,
   saveToPlaylist,
 } from '#features/lecture/editing.ts';
+import { updateSceneEditor } from '#features/lecture/editor-state.ts';
 import SceneEditorPane from '#features/lecture/scene-editor-pane.tsx';
 import { author } from '#features/lecture/texts/en/author.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
@@ -20,12 +21,22 @@ import { applySettings } from '#page/commands/apply-settings.ts';
 import { openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { seekToStop, togglePresentationMode } from '#page/scene/presenting.ts';
 import { editActions } from '#page/store/branches/action-edit.ts';
+import { savedScenes } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { getStops, type StopJson } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { app, applyActions, factTypesAtCursor, openDefaultRun, seekToMs, timeline } from '../../page/page.tsx';
+import {
+  app,
+  applyActions,
+  factTypesAtCursor,
+  openDefaultRun,
+  renderDialog,
+  replaceFieldText,
+  seekToMs,
+  timeline,
+} from '../../page/page.tsx';
 
 const QUESTION = { question: { en: 'Who leads?' }, choices: [{ en: 'S1' }, { en: 'Nobody' }], answer: 1 };
 
@@ -145,4 +156,29 @@ it('undoes the deletion of a question or a stop, but not the typing before it', 
   expect(app().notice?.text).toBe(author.removed(1));
   app().notice?.action?.run();
   expect([stops(), app().notice]).toEqual([typed, null]);
+});
+
+it('keeps a half-typed formula while its stop is folded, and does not save the scene without it', async () => {
+  const getField = () => screen.getByRole('textbox', { name: author.holds('A') });
+  updateSceneEditor({ openStop: 1 });
+  render(<SceneEditorPane />);
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: author.answeredBy }), 'formulas');
+  await replaceFieldText(getField(), 'leader(S2');
+
+  cleanup();
+  saveToPlaylist();
+  expect(app().sceneEditor?.problems).toEqual([author.gaps.invalid(2)]);
+  render(<SceneEditorPane />);
+  expect(getField()).toHaveValue('leader(S2');
+
+  await userEvent.type(getField(), ')');
+  act(saveToPlaylist);
+  expect(getSaved().own?.scenario.beats?.[1]?.choices?.[0]).toMatchObject({ holds: 'leader(S2)' });
+});
+
+it('says where the scene is when the settings start a new cluster', async () => {
+  const dialog = await renderDialog({ kind: 'settings' }, en.dialogs.settings.title);
+  await userEvent.click(dialog.querySelector('.new-clusters button') ?? dialog);
+  expect([stops(), app().notice?.text]).toEqual([[], en.dialogs.work.sceneIsKept]);
+  expect(savedScenes.get()[0]?.text).toContain(QUESTION.question.en);
 });

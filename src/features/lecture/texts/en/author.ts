@@ -62,6 +62,7 @@ export const author = {
     question: (stop: number) => `Stop ${stop}: type the question.`,
     choice: (stop: number) => `A choice at stop ${stop} is empty. Fill it in or delete it.`,
     answer: (stop: number) => `Stop ${stop}: tick the correct choice.`,
+    invalid: (stop: number) => `Stop ${stop}: a formula or a wrong answer is not valid yet. Correct it.`,
   },
   save: 'Save as a file',
   addToPlaylist: 'Add to your playlist',

@@ -64,6 +64,7 @@ export const author: typeof english = {
     question: (stop) => `第 ${stop} 站：请输入问题。`,
     choice: (stop) => `第 ${stop} 站：有一个选项是空的，请填写或删除。`,
     answer: (stop) => `第 ${stop} 站：请勾选正确的选项。`,
+    invalid: (stop) => `第 ${stop} 站：有一个公式或错误答案还无效，请更正。`,
   },
   save: '存为文件',
   addToPlaylist: '加入播放列表',
