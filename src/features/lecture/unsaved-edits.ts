@@ -1,9 +1,10 @@
 import { getPlaylistPosition, getSourceSceneRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
-import { findOriginalSceneBranch, isSceneDraft } from '#page/store/current-run.ts';
+import { findOriginalSceneBranch } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { persistedWork } from '#page/store/persisted-work.ts';
 import { savedScenes, savePiece } from '#page/store/saved-work.ts';
+import { hasSceneWork } from '#page/store/scene/edited-scene.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { formatPlaylist, formatSceneRef, type SceneRef } from '#scenario/library/playlist.ts';
@@ -75,13 +76,13 @@ function recordEdit(state: AppState, before: AppState): void {
 
 /** Empty unless the user is writing a scene. */
 function formatDraft(state: AppState): string {
-  return isSceneDraft(state) ? JSON.stringify(toScenarioWithActions(state.scenario, currentTimeline(state))) : '';
+  return hasSceneWork(state) ? JSON.stringify(toScenarioWithActions(state.scenario, currentTimeline(state))) : '';
 }
 
 function saveDraft(state: AppState, before: AppState): void {
   const { scenario } = state;
   const isChanged = scenario !== before.scenario || currentTimeline(state).spec !== currentTimeline(before).spec;
-  if (!isChanged || !isSceneDraft(state)) return;
+  if (!isChanged || !hasSceneWork(state)) return;
 
   const [first] = getStops(scenario);
   const title = [scenario.title, (first?.question ?? first?.text)?.en].filter(Boolean).join(': ');

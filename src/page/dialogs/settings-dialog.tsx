@@ -19,8 +19,8 @@ import { DialogFooter, ModalDialog } from '../controls/modal-dialog.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { createCommandContext, type UiCommand } from '../store/command.ts';
-import { isSceneDraft } from '../store/current-run.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
+import { hasSceneWork } from '../store/scene/edited-scene.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
 import { useSceneTextLocalizer, useTexts } from '../store/texts.ts';
 import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
@@ -113,7 +113,7 @@ function NewClusters() {
     closeDialog();
     closeRoute();
     run();
-    if (!isSceneDraft(store) || isPresentationMode(store)) return;
+    if (!hasSceneWork(store) || isPresentationMode(store)) return;
 
     const action = { label: context.texts.menus.work, run: () => openDialog({ kind: 'work' }) };
     store.setNotice({ kind: 'info', text: context.texts.dialogs.work.sceneIsKept, action });

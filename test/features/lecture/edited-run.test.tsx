@@ -182,3 +182,10 @@ it('says where the scene is when the settings start a new cluster', async () => 
   expect([stops(), app().notice?.text]).toEqual([[], en.dialogs.work.sceneIsKept]);
   expect(savedScenes.get()[0]?.text).toContain(QUESTION.question.en);
 });
+
+it('keeps the title of a scene that has no stops yet', () => {
+  openDefaultRun();
+  changeScene({ title: 'Only a title' });
+  applySettings((scenario) => ({ ...scenario, broken: ['voteTwice'] }), 'broken');
+  expect([app().scenario.title, savedScenes.get()[0]?.title]).toEqual(['Only a title', 'Only a title']);
+});

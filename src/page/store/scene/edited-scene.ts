@@ -2,13 +2,21 @@ import type { ScenarioProblem } from '#scenario/problem.ts';
 import { getStops, type Scenario, withStops } from '#scenario/types.ts';
 import { validateScenario } from '#scenario/validate.ts';
 import { carryStops, sortTimedStops } from '#timeline/editing/carry-stops.ts';
-import { getSnapshotBranch, isSceneDraft, isShownToOthers } from '../current-run.ts';
+import { findOriginalSceneBranch, getSnapshotBranch, isSceneDraft, isShownToOthers } from '../current-run.ts';
 import type { AppState, UndoSnapshot } from '../types.ts';
+import { withStopsOrNone } from './stop-list.ts';
 
 /** A what-if leaves a scene's texts behind, because they tell of the old run. A scene that is being edited keeps them. */
 
+/** A title is work too, so unlike `isSceneDraft` this holds before the first stop. */
+export function hasSceneWork(state: AppState): boolean {
+  const { source, scenario } = state;
+  const isTitled = source.kind === 'custom' && source.isDraft === true && Boolean(scenario.title);
+  return isSceneDraft(state) || (isTitled && findOriginalSceneBranch(state) === null);
+}
+
 function isSceneEdited(state: AppState): boolean {
-  return isSceneDraft(state) && !isShownToOthers(state);
+  return hasSceneWork(state) && !isShownToOthers(state);
 }
 
 /** Every edit of the run, its settings or its code passes through here. `next` is what the edit makes of `state`. */
@@ -23,7 +31,7 @@ export function withEditedScene(state: AppState, next: UndoSnapshot): UndoSnapsh
   const added = isNewBranch ? getStops(next.scenario).filter((stop) => !own.includes(stop)) : [];
 
   const scenario = { ...next.scenario, ...(title !== undefined && { title }), ...(about !== undefined && { about }) };
-  return { ...next, scenario: withStops(scenario, sortTimedStops([...carried, ...added])) };
+  return { ...next, scenario: withStopsOrNone(scenario, sortTimedStops([...carried, ...added])) };
 }
 
 /** Lists what keeps the edited scene's stops from fitting other settings, such as a server that these lack. */
