@@ -334,7 +334,7 @@ test('a rule that merely survives the figure’s run says so, and leads to a run
   await page.goto('./article/');
   const figure = await wake(page, 'stale-candidate');
   const link = figure.getByRole('link', { name: 'Let the simulator search for one.' });
-  await figure.getByRole('button', { name: 'Raft’s log check' }).click();
+  await figure.getByRole('button', { name: 'Raft’s comparison' }).click();
   await expect(link).toBeHidden();
   await figure.getByRole('textbox').fill('lastLogTerm >= myLastLogTerm');
   await expect(link).not.toHaveAttribute('href', /practise/);

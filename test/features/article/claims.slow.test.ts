@@ -107,6 +107,15 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     { says: 'Ask for too many, and neither does', at: [2, 3], and: [4, 5], holds: `${leaders} == 0` },
   ],
   majorities: [{ says: 'Any two majorities overlap', holds: '$first < 3 || $second < 3 || $shared > 0' }],
+  'new-leader': [
+    {
+      says: 'it ends up with 9, and the new leader with 3',
+      at: [20, 61],
+      holds: `${x('S2')} == 9 && ${x('S3')} == 3`,
+    },
+    { says: 'If only S2 has run that command', at: [0, 19], holds: `${x('S2')} == ${x('S3')}` },
+    { says: 'If only S2 got the first command', at: [62, 99], holds: `${x('S2')} == ${x('S3')}` },
+  ],
   log: [
     { says: 'S3 lags behind', atMs: 110, holds: 'S3.lastLogIndex < S2.lastLogIndex' },
     { says: 'not a different story', holds: 'S1.lastLogIndex == 3 && S3.lastLogIndex == 1 && !logsDiffer' },
@@ -127,6 +136,11 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   ],
   'crash-window': [
     { says: 'lost and unanswered', at: [0, 25], holds: 'C1.waiting == 1 && all(lastLogIndex == 0)' },
+    {
+      says: 'a committed entry that no server knows to be committed',
+      at: [55, 55],
+      holds: 'safeIndex(S3) == 1 && all(commitIndex == 0)',
+    },
     { says: 'kept and unanswered', at: [26, 65], holds: 'C1.waiting == 1 && leader(S3) && safeIndex(S3) == 1' },
     {
       says: 'A client that got an answer never loses its entry',

@@ -61,11 +61,15 @@ function createMarkdown({ source, part }: Article): Marked {
   });
 }
 
-/** A paragraph that consists of `![description](figures/NAME.json)` is a figure. */
-async function expandFigure(token: Token): Promise<Token> {
-  const [, description = '', name] = /^!\[(.+)\]\(figures\/([\w-]+)\.json\)\s*$/.exec(token.raw) ?? [];
+/** A paragraph that consists of `![description](figures/NAME.json)` is a figure. A second line is its legend. */
+async function expandFigure(token: Token, markdown: Marked): Promise<Token> {
+  const [, description = '', name, legend] =
+    /^!\[(.+)\]\(figures\/([\w-]+)\.json\)(?:\n(.+))?\s*$/.exec(token.raw) ?? [];
   if (name === undefined) return token;
-  return { type: 'html', raw: token.raw, block: true, pre: false, text: await renderFigure(name, description) };
+
+  const legendHtml = legend === undefined ? undefined : await markdown.parseInline(legend);
+  const text = await renderFigure(name, description, legendHtml);
+  return { type: 'html', raw: token.raw, block: true, pre: false, text };
 }
 
 /** Renders a page for each part of the article. */
@@ -80,7 +84,7 @@ async function renderArticlePage(article: Article): Promise<StaticPage> {
   const tokens = markdown.lexer(source).filter(({ type }) => type !== 'space');
   const [{ text: title }, { text: description }] = tokens as [Tokens.Heading, Tokens.Paragraph];
   const sections = tokens.filter((token): token is Tokens.Heading => token.type === 'heading' && token.depth === 2);
-  const blocks = await Promise.all(tokens.map(expandFigure));
+  const blocks = await Promise.all(tokens.map((token) => expandFigure(token, markdown)));
   const first = blocks.indexOf(sections[0] as Token);
   const html = [
     markdown.parser(blocks.slice(0, first)),

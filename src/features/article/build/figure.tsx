@@ -9,7 +9,7 @@ import { Control, Overlay } from './controls.tsx';
 import { Panels } from './layout.tsx';
 
 /** Renders a figure at rest. live/live-figure.ts takes it over. */
-export async function renderFigure(name: string, description: string): Promise<string> {
+export async function renderFigure(name: string, description: string, legendHtml?: string): Promise<string> {
   const file = await loadFigure(name);
   const { controls = [], picture, question } = file.figure;
   const run = runFigure(file);
@@ -44,6 +44,10 @@ export async function renderFigure(name: string, description: string): Promise<s
       <p className="figure-failure" hidden>
         This figure could not be started. Check your connection and reload the page.
       </p>
+      {legendHtml !== undefined && (
+        // biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the project's own Markdown
+        <figcaption className="figure-legend" dangerouslySetInnerHTML={{ __html: legendHtml }} />
+      )}
     </figure>,
   );
 }
