@@ -278,7 +278,7 @@ export const markKinds = {
   matchedIndex: {
     name: '在此匹配',
     title: '{server} 的日志在索引 {index} 处匹配',
-    sentence: '{server} 在这个索引处通过了日志检查，于是接受了其后的内容。',
+    sentence: '{server} 在这个索引处通过了一致性检查，于是接受了其后的内容。',
   },
   catchUp: {
     name: '发送快照的原因',

@@ -37,7 +37,7 @@ const TITLES: { readonly [R in RuleName]: string } = {
 
   appendResponse: '对追加的应答',
   staleAppendRequest: '旧的追加请求',
-  logMatchingCheck: '日志匹配检查',
+  logMatchingCheck: '一致性检查',
   snapshotMatchesLog: '快照与日志相符',
   conflictRule: '冲突规则',
   committedEntriesStay: '已提交的条目不删除',
@@ -198,7 +198,7 @@ export const brokenRules = {
   commitOldTerm: '领导者靠统计副本数来提交旧任期的条目',
   countUnwritten: '领导者在自己的条目落盘之前就把它们计入',
   commitGoesBack: '跟随者把自己的 commitIndex 调回去',
-  commitToLastLogIndex: '跟随者一直提交到自己的最后一个条目',
+  commitToLastLogIndex: '跟随者把 commitIndex 一直提高到自己的最后一个条目',
   forgetVoteOnRestart: '重启后的服务器忘了自己投过的票',
   forgetTailOnRestart: '重启后的服务器忘了自己日志的最后一个条目',
   replyBeforeDurable: '服务器在写入落盘之前就应答',

@@ -87,7 +87,7 @@ test('the counterexample of each naive rule opens at its beginning, and opens in
   await expect(page.getByText(rules.yours).filter({ visible: true }).first()).toBeVisible();
 });
 
-test('the log check alone lacks a clause, and its story stands beside Raft’s run', { tag: '@release' }, async ({
+test('the consistency check alone lacks a clause, and its story stands beside Raft’s run', { tag: '@release' }, async ({
   page,
 }) => {
   const field = await openExercise(page, 'vote');

@@ -210,7 +210,7 @@ const violations = {
     '{server} removed entries from its log while it was the leader: the log ended at index {from}, and then at {to}.',
   committedRemoved: '{server} removed the entry at index {index}, which had been committed.',
   entriesDiffer:
-    'Two logs have an entry with index {index} and term {term}, but differ there or just before. The log matching check should prevent this.',
+    'Two logs have an entry with index {index} and term {term}, but differ there or just before. The consistency check should prevent this.',
   twoCommitted:
     'Two different entries were committed at index {index}: one from term {term} and one from term {other}.',
   committedMissing:

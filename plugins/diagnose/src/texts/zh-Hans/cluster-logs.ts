@@ -194,7 +194,7 @@ const violations = {
   leaderRemovedEntries: '{server} 在担任领导者时删除了自己日志中的条目：日志原先到索引 {from}，后来只到 {to}。',
   committedRemoved: '{server} 删除了索引 {index} 处的条目，而这个条目已经提交。',
   entriesDiffer:
-    '两份日志都有索引为 {index}、任期为 {term} 的条目，但这个条目或它前面的条目不同。日志匹配检查本应防止这种情况。',
+    '两份日志都有索引为 {index}、任期为 {term} 的条目，但这个条目或它前面的条目不同。一致性检查本应防止这种情况。',
   twoCommitted: '索引 {index} 处提交了两个不同的条目：一个属于任期 {term}，一个属于任期 {other}。',
   committedMissing: '{server} 在任期 {term} 担任领导者，但它的日志缺少索引 {index} 处此前已经提交的条目。',
   olderTermCommitted:

@@ -20,7 +20,8 @@ export const causes: Record<BrokenRuleName, { readonly sign: string; readonly ch
   },
   commitToLastLogIndex: {
     sign: 'A follower or old leader that rejoins after a partition applies its own stale, uncommitted entry, often right after a heartbeat.',
-    check: 'After a successful log check, raise commitIndex to min(leaderCommit, prevLogIndex + number of entries).',
+    check:
+      'After a successful consistency check, raise commitIndex to min(leaderCommit, prevLogIndex + number of entries).',
   },
   trustHeartbeats: {
     sign: 'A follower that was disconnected replies with success to heartbeats, but its log is not repaired, or it applies a wrong entry.',
@@ -76,7 +77,8 @@ export const causes: Record<BrokenRuleName, { readonly sign: string; readonly ch
   },
   refusalKeepsTimer: {
     sign: 'A follower that is far behind starts elections while the leader backs up nextIndex to repair its log.',
-    check: 'Reset the election timer on every AppendEntries from the current leader, even if the log check fails.',
+    check:
+      'Reset the election timer on every AppendEntries from the current leader, even if the consistency check fails.',
   },
   ignoreTermInAnswers: {
     sign: 'An old leader does not step down. It keeps retrying and lowering nextIndex for a follower with a higher term.',

@@ -19,7 +19,7 @@ export const causes: typeof english = {
   },
   commitToLastLogIndex: {
     sign: '分区后重新加入的跟随者或旧领导者应用了自己过期且未提交的条目，常常紧接在心跳之后。',
-    check: '日志检查通过后，才把 commitIndex 提高到 min(leaderCommit, prevLogIndex + 条目数)。',
+    check: '一致性检查通过后，才把 commitIndex 提高到 min(leaderCommit, prevLogIndex + 条目数)。',
   },
   trustHeartbeats: {
     sign: '曾断开的跟随者对心跳回复成功，但日志没有被修复，或应用了错误的条目。',
@@ -75,7 +75,7 @@ export const causes: typeof english = {
   },
   refusalKeepsTimer: {
     sign: '领导者回退 nextIndex 修复日志时，落后很多的跟随者发起选举。',
-    check: '收到当前领导者的任何 AppendEntries 都重置选举定时器，即使日志检查失败。',
+    check: '收到当前领导者的任何 AppendEntries 都重置选举定时器，即使一致性检查失败。',
   },
   ignoreTermInAnswers: {
     sign: '旧领导者不退位，对任期更高的跟随者不断重试并降低 nextIndex。',

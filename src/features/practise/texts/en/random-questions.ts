@@ -39,7 +39,7 @@ export const randomQuestions = {
       'Entry {index} would be from an older term than the entry before it, but terms never decrease within a log.',
     newerThanTerm: 'Entry {index} would be from term {entryTerm}, but the newest term is {term}.',
     logsDiffer:
-      'Both logs would have entry {index} from term {entryTerm}, but different entries before it. The log matching check prevents this.',
+      'Both logs would have entry {index} from term {entryTerm}, but different entries before it. The consistency check prevents this.',
     twoLeaders: 'Two leaders would have appended entries in term {entryTerm}, but a term has at most one leader.',
   },
   /** Explains why each common misconception is wrong. */

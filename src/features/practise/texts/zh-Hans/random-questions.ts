@@ -32,7 +32,7 @@ export const randomQuestions = {
   impossible: {
     termsGoBack: '条目{index}的任期会比前一个条目更旧，但沿着日志，任期从不下降。',
     newerThanTerm: '条目{index}会属于任期{entryTerm}，但最新的任期是{term}。',
-    logsDiffer: '两份日志都会有任期{entryTerm}的条目{index}，但它前面的条目不同。日志匹配检查不允许这样。',
+    logsDiffer: '两份日志都会有任期{entryTerm}的条目{index}，但它前面的条目不同。一致性检查不允许这样。',
     twoLeaders: '会有两位领导者在任期{entryTerm}追加条目，但一个任期最多有一位领导者。',
   },
   /** 人们相信的规则错在哪里。 */

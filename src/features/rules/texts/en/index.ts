@@ -15,7 +15,7 @@ const rules = {
     accept: 'When does a follower accept new entries?',
     truncate: 'When does a follower delete an entry and all that follow it?',
     commit: 'When may a leader commit an entry?',
-    followerCommit: 'How far does a follower commit?',
+    followerCommit: 'How far does a follower raise its commitIndex?',
   },
   about:
     'Write the condition with <, <=, >, >=, == (equal), != (not equal), “and” and “or”. All servers will use it, and Raftlight will look for a run where it fails.',

@@ -15,7 +15,7 @@ const rules: (typeof english)['rules'] = {
     accept: '跟随者什么时候接受新条目？',
     truncate: '跟随者什么时候删除一个条目及其后的所有条目？',
     commit: '领导者什么时候可以提交一个条目？',
-    followerCommit: '跟随者提交到哪里？',
+    followerCommit: '跟随者把 commitIndex 提高到哪里？',
   },
   about:
     '用 <、>、==（等于）、!=（不等于）、and 和 or 写出条件。所有服务器都会使用它，Raftlight 会寻找因此出错的运行。',

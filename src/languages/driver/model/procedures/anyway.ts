@@ -154,7 +154,7 @@ export function refuseAnyway(driver: ScriptDriver, instruction: InstructionArgum
 }
 
 /**
- * A leader backtracks after a mismatch, unless the reply deposes it. Only then is the log matching check overruled too,
+ * A leader backtracks after a mismatch, unless the reply deposes it. Only then is the consistency check overruled too,
  * and only if the entries would land at their own indexes.
  */
 function getAnswersToEntries(driver: ScriptDriver, { to, message }: ClusterEnvelope): Answers {
