@@ -28,7 +28,7 @@ describe('the course', async () => {
     [/\bheartbeat/, /heartbeats: regular messages/],
     [/\bvotedFor/, /votedFor column shows/],
     [/\bAppendEntries/, /sends the entry to all followers in an AppendEntries request/],
-    [/\bcommitIndex/, /the index of its last committed entry/],
+    [/\bcommitIndex/, /the last index that it knows to be committed/],
   ])('explains %s where it first uses it', (word, explanation) => {
     expect(texts.find((text) => word.test(text))).toMatch(explanation);
   });

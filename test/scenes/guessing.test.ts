@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { getChoiceText, isClaimChoice } from '#scenario/types.ts';
 import { ALL_SCENES, getAnswerKeys } from './answer-keys.ts';
@@ -74,15 +75,29 @@ describe('guessing in the library', () => {
   });
 });
 
-it('every wrong answer in the course has a reply of its own', () => {
-  const courseScenes = [...NAMED_PLAYLISTS.course, ...NAMED_PLAYLISTS['course-2']];
-  const inCourse = QUESTIONS.filter(({ name }) => courseScenes.some(({ id }) => id === name));
-  const replies = inCourse.flatMap(({ name, stopIndex, choices, right }) =>
+const TAUGHT_SCENES = new Set([
+  ...COURSE_CHAPTERS.flatMap(({ scene, sequel }) => [scene, sequel ?? []].flat()),
+  ...(['short-lecture', 'short-lecture-2', 'lecture'] as const).flatMap((name) =>
+    NAMED_PLAYLISTS[name].map(({ id }) => id),
+  ),
+]);
+
+it('every wrong choice in the course and the lectures has a reply of its own', () => {
+  const taught = QUESTIONS.filter(({ name }) => TAUGHT_SCENES.has(name));
+  const replies = taught.flatMap(({ name, stopIndex, choices, right }) =>
     choices
       .filter((_, position) => position !== right)
       .map((choice) => ({ name, stopIndex, reply: isClaimChoice(choice) ? choice.reply?.en : undefined })),
   );
-  expect(replies.length).toBeGreaterThan(30);
+  expect(replies.length).toBeGreaterThan(100);
   expect(replies.filter(({ reply }) => reply === undefined)).toEqual([]);
   expect(new Set(replies.map(({ reply }) => reply)).size).toBe(replies.length);
+});
+
+it('every question of the course and the lectures that is answered by a tap has replies', () => {
+  const taps = scenes
+    .filter(({ name }) => TAUGHT_SCENES.has(name))
+    .flatMap(({ name, scenario: { beats = [] } }) => beats.flatMap(({ tap }) => (tap ? { name, tap } : [])));
+  expect(taps).not.toEqual([]);
+  expect(taps.filter(({ tap }) => tap.replies === undefined)).toEqual([]);
 });

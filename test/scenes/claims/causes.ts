@@ -1,4 +1,6 @@
-import { assert } from '#base/assert.ts';
+import { assert, at } from '#base/assert.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import type { World } from '#engine/cluster/types.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
 import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
@@ -6,7 +8,7 @@ import { findFalseClaimAfterChange } from './check.ts';
 import type { SceneRun } from './scene-run.ts';
 import type { Annotations, TranscribedRun } from './transcript.ts';
 
-const CAUSE_KINDS = ['crash', 'restart', 'cut', 'repair', 'loss', 'delay', 'freeze', 'timeout'] as const;
+const CAUSE_KINDS = ['crash', 'restart', 'cut', 'repair', 'loss', 'delay', 'freeze', 'timeout', 'forced'] as const;
 type CauseKind = (typeof CAUSE_KINDS)[number];
 
 const CAUSE_KIND_BY_ACTION: Partial<Record<ScheduledActionJson['do'], CauseKind>> = {
@@ -24,6 +26,9 @@ const CAUSE_KIND_BY_ACTION: Partial<Record<ScheduledActionJson['do'], CauseKind>
   pause: 'freeze',
   fireTimer: 'timeout',
 };
+
+/** A mention of the election does not admit that its timer was fired by hand. These words do. */
+const ADMISSION = /\bby hand\b|\bwe (?:make|made|let)\b/i;
 
 /** Something that the author of a scene has made happen. */
 interface StagedEvent {
@@ -48,9 +53,9 @@ export function listUntoldCauses(transcribed: TranscribedRun, annotations: Annot
   const tellings = listTellings(transcribed, annotations);
   const untold = listStagedEvents(transcribed.run).filter((event) => !tellings.some((told) => covers(told, event)));
 
-  return untold.flatMap(({ source, scenarioWithout }) => {
+  return untold.flatMap(({ kind, source, scenarioWithout }) => {
     const failure = findFalseClaimAfterChange(transcribed, scenarioWithout, annotations);
-    return failure === null ? [] : `No text tells ${source}. Without it: ${failure}`;
+    return failure === null ? [] : `No text tells ${source} as “${kind}”. Without it: ${failure}`;
   });
 }
 
@@ -60,19 +65,21 @@ function covers({ kind, hosts, fromUs, untilUs }: Telling, event: StagedEvent): 
 }
 
 /** A script has none, because each of its lines is a stop that shows its own instruction. */
-function listStagedEvents({ scenario, timeline }: SceneRun): StagedEvent[] {
+function listStagedEvents(run: SceneRun): StagedEvent[] {
+  const { scenario, timeline } = run;
   if (scenario.script !== undefined) return [];
   const { actions = [], network } = scenario;
   const positions = new StopFinder(timeline, actions.map(triggerFromJson)).all();
   const events: StagedEvent[] = [];
 
-  for (const { stopIndex: actionIndex, atUs } of positions) {
+  for (const { stopIndex: actionIndex, step, atUs } of positions) {
     const action = actions[actionIndex];
     const kind = action && CAUSE_KIND_BY_ACTION[action.do];
     // A heartbeat is routine, whenever it is sent.
     if (kind === undefined || (action?.do === 'fireTimer' && action.timer !== 'election')) continue;
     const scenarioWithout = { ...scenario, actions: actions.toSpliced(actionIndex, 1) };
-    events.push({ kind, atUs, source: JSON.stringify(action), scenarioWithout });
+    const isForced = action?.do === 'fireTimer' && hearsFromLeader(run.worldAt(step), action.server);
+    events.push({ kind: isForced ? 'forced' : kind, atUs, source: JSON.stringify(action), scenarioWithout });
   }
 
   const links = network?.links ?? [];
@@ -82,6 +89,21 @@ function listStagedEvents({ scenario, timeline }: SceneRun): StagedEvent[] {
     events.push({ kind: 'cut', atUs: 0, source: JSON.stringify(link), scenarioWithout });
   }
   return events;
+}
+
+/** Returns whether a running leader's heartbeats can reach the server and would restart its election timer. */
+function hearsFromLeader({ hosts, links }: World, serverName: string): boolean {
+  const to = hosts.findIndex(({ address }) => formatAddress(address) === serverName);
+  const follower = at(hosts, to).state;
+  if (follower.kind !== 'server') return false;
+
+  return hosts.some(({ state, up, paused }, from) => {
+    if (!up || paused || state.kind !== 'server' || state.raft.role !== 'leader') return false;
+    const { currentTerm, configuration } = state.raft;
+    const recipients = [...configuration.voters, ...(configuration.old ?? []), ...configuration.learners];
+    const isConnected = !at(links, from * hosts.length + to).cut;
+    return isConnected && recipients.includes(follower.raft.id) && currentTerm >= follower.raft.currentTerm;
+  });
 }
 
 /**
@@ -96,11 +118,15 @@ function listTellings({ name, run, sections }: TranscribedRun, annotations: Anno
     const nextUs = stopIndex === null ? Infinity : (run.positions[stopIndex + 1]?.asked?.atUs ?? Infinity);
 
     const shown = section.passages.filter(({ kind }) => kind !== 'notes' && kind !== 'reply');
-    for (const { kind, value } of shown.flatMap((passage) => annotations.get(name, section, passage))) {
+    const annotated = shown.flatMap((passage) =>
+      annotations.get(name, section, passage).map((annotation) => ({ ...annotation, text: passage.text })),
+    );
+    for (const { kind, value, text } of annotated) {
       if (kind !== 'tells') continue;
       const [cause, ...words] = value.split(' ');
       const causeKind = CAUSE_KINDS.find((known) => known === cause);
       assert(causeKind !== undefined, `${name}, ${section.heading}: unknown cause in “tells ${value}”`);
+      if (causeKind === 'forced' && !ADMISSION.test(text)) continue;
 
       const isThroughout = words.includes('throughout');
       tellings.push({

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Scenario } from '#scenario/types.ts';
 import { listUntoldCauses } from './causes.ts';
 import { listFalseClaims, listUnclaimedPassages } from './check.ts';
@@ -71,4 +71,28 @@ it.each([
   expect(findUntold(`claim ${claim}`)).toEqual([expect.stringContaining(`"do":"${action.do}"`)]);
   expect(findUntold(`claim ${claim}`, `tells ${kind} S4`)).toHaveLength(1);
   expect(findUntold(`claim ${claim}`, `tells ${kind} S3`)).toEqual([]);
+});
+
+describe('an election timer that is fired by hand', () => {
+  const MENTION = 'S2 starts an election.';
+  const ADMISSION = 'We make S2 start an election.';
+
+  function findUntold(cutOff: 'S2' | 'S3', text: string, telling: string): string[] {
+    const actions = [
+      { at: 60, do: 'cut', from: 'S1', to: cutOff },
+      { at: 95, do: 'fireTimer', server: 'S2', timer: 'election' },
+    ] as const;
+    const staged = transcribe({ actions, beats: [{ at: 100, text: { en: text } }] });
+    return listUntoldCauses(staged, annotate(text, "claim S2.role == 'candidate'", telling));
+  }
+
+  it('needs only a mention if the server is cut off from the leader', () => {
+    expect(findUntold('S2', MENTION, 'tells timeout S2')).toEqual([]);
+  });
+
+  it('must be admitted in words if the server still hears from the leader', () => {
+    expect(findUntold('S3', MENTION, 'tells timeout S2')).toEqual([expect.stringContaining('“forced”')]);
+    expect(findUntold('S3', MENTION, 'tells forced S2')).toHaveLength(1);
+    expect(findUntold('S3', ADMISSION, 'tells forced S2')).toEqual([]);
+  });
 });
