@@ -15,7 +15,7 @@ import { parseArguments, type Subcommand, UsageError } from '#package/cli/subcom
 import { interpreterPort } from '#scenario/code.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { formatGradeBook, isGradeBook } from './describe/grade-book.ts';
-import { describeInputProblem, describeLayout, listInputNotes } from './describe/input.ts';
+import { describeInputProblem, describeLayout, listInputNotes, listStepNotes } from './describe/input.ts';
 import { createRowBuilder, formatStudent, type GradeRow, type GradingOptions } from './describe/rows.ts';
 import { listAttempts, type OpenedSubmission, openSubmissions } from './model/attempts.ts';
 import { createEmptyFolder, type InputFile, isSystemName } from './model/files.ts';
@@ -26,7 +26,7 @@ import { messages } from './texts/en/index.ts';
 
 const texts = { ...englishTexts, ...messages };
 
-const OPTIONS = { ...CHECK_OPTIONS, csv: { type: 'string' } } as const;
+const OPTIONS = { ...CHECK_OPTIONS, csv: { type: 'string' }, canvas: { type: 'boolean' } } as const;
 
 /** These name a scenario, which only `--seeds` can check. */
 const NAMES_SCENARIO = /^(?:scene|bug):|\.raft$/i;
@@ -37,7 +37,8 @@ export const checkClassSubcommand: Subcommand = {
   help: `${checkSubcommand.help}
     Without --seeds, it also grades a class: lists of names and links (text or CSV), programs, scenario files,
     folders and ZIP archives. It takes any number of them. All steps are due unless --step says otherwise.
-    --csv OUT        saves the grades for a grade book, with the columns of the input`,
+    --csv OUT        saves the grades for a grade book, with the columns of the input
+    --canvas         reads the files as an export of Canvas, and merges each student's files`,
   runInWorker: (task, report) => void gradeRemaining(task as GradingTask, report),
   parse: (argv, note) => {
     const { values, positionals } = parseArguments(argv, OPTIONS, () => undefined);
@@ -45,12 +46,13 @@ export const checkClassSubcommand: Subcommand = {
     const namesScenario = positionals.some((path) => NAMES_SCENARIO.test(path));
     const isClass = values.seeds === undefined && values.code === undefined && !namesScenario && !isOneLink;
 
-    if (!isClass && values.csv !== undefined)
-      throw new UsageError('--csv is for grading a class, without --seeds or --code');
+    const classOption = (['csv', 'canvas'] as const).find((name) => values[name] !== undefined);
+    if (!isClass && classOption !== undefined)
+      throw new UsageError(`--${classOption} is for grading a class, without --seeds or --code`);
     if (!isClass || positionals.length === 0) return checkSubcommand.parse(argv, note);
 
     parseArguments(argv, OPTIONS, note);
-    const { strict = false, json = false, csv = null } = values;
+    const { strict = false, json = false, csv = null, canvas = false } = values;
     if (values['no-faults'] === true || values.out !== undefined)
       note('--no-faults and --out are not used without --seeds');
     if (json && csv === '-') throw new UsageError('--csv cannot be -, the standard output, together with --json');
@@ -58,7 +60,7 @@ export const checkClassSubcommand: Subcommand = {
     const dueStep = parseDueStep(values.step);
     if (dueStep !== null && dueStep > LAST_STEP)
       throw new UsageError(`--step: ${labMessages.build.noStep(String(dueStep), LAST_STEP)}`);
-    return { file: null, execute: (io) => checkClass(positionals, { dueStep, strict, json, csv }, io) };
+    return { file: null, execute: (io) => checkClass(positionals, { dueStep, strict, json, csv, canvas }, io) };
   },
 };
 
@@ -66,7 +68,10 @@ interface ClassOptions extends GradingOptions {
   readonly json: boolean;
   /** A path, or - for the standard output. */
   readonly csv: string | null;
+  readonly canvas: boolean;
 }
+
+const CANVAS_CHOICE = 'To merge each student’s files, add --canvas.';
 
 async function checkClass(paths: readonly string[], options: ClassOptions, io: CliIo): Promise<ExitCode> {
   const { json, csv } = options;
@@ -82,7 +87,7 @@ async function checkClass(paths: readonly string[], options: ClassOptions, io: C
   const inputPaths = files.map(({ path }) => path);
   checkOutputs([{ option: '--csv', path: csv }], inputPaths, io);
 
-  const read = await runToCompletionAsync(readSubmissions(files));
+  const read = await runToCompletionAsync(readSubmissions(files, options.canvas));
   if (!read.ok) return refuse(describeInputProblem(read.error, texts));
 
   await interpreterPort.load();
@@ -91,7 +96,10 @@ async function checkClass(paths: readonly string[], options: ClassOptions, io: C
   if (isPlainScenario(submissions))
     return refuse(buildRows(at(submissions, 0), new Map())?.[0]?.failure ?? '', MISSING_SEEDS);
 
-  const notes = listInputNotes(read.value, texts);
+  const notes = [
+    ...listInputNotes(read.value, CANVAS_CHOICE, texts),
+    ...listStepNotes(submissions, options.dueStep, texts),
+  ];
   printDiagnostics(json ? notes : [describeLayout(read.value, texts), ...notes], io, 'note');
 
   const nameWidth = Math.min(MAX_NAME_WIDTH, Math.max(...submissions.map((each) => measureWidth(getShownName(each)))));

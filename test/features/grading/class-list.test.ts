@@ -102,3 +102,19 @@ it('joins a link that is wrapped anywhere, and keeps the numbers of the lines', 
 it('keeps a student below a link that is cut off', () => {
   expect(read(`Ada ${LAB.slice(0, 40)}\nBo\nCy ${LAB}`).map(([label]) => label)).toEqual(['Ada', 'Bo', 'Cy']);
 });
+
+it.each([
+  ['with blank lines', `Ada\n${LAB}\n\nCy\n\nBo\n${TASK}\n`, [['Ada', LAB], ['Cy'], ['Bo', TASK]]],
+  [
+    'without',
+    `Ada\n${LAB}\nBo\n${TASK}`,
+    [
+      ['Ada', LAB],
+      ['Bo', TASK],
+    ],
+  ],
+  ['unless they may stand below', `Lab\n${LAB}\nAda\n${TASK}\nBo`, [['Lab'], ['', LAB], ['Ada'], ['', TASK], ['Bo']]],
+  ['unless it is a title', `Lab\n${LAB}\n${TASK}`, [['Lab'], ['', LAB], ['', TASK]]],
+])('gives a link the name above it, %s', (_, text, rows) => {
+  expect(read(text)).toEqual(rows);
+});

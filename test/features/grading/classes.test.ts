@@ -75,9 +75,9 @@ const EXPORTS: [string, string, (student: Student) => Files][] = [
   ],
 ];
 
-async function read(path: string, bytes: Uint8Array) {
+async function read(path: string, bytes: Uint8Array, isCanvas = false) {
   const result = await runToCompletionAsync(
-    readSubmissions([{ path, size: bytes.length, isNested: false, read: () => bytes }]),
+    readSubmissions([{ path, size: bytes.length, isNested: false, read: () => bytes }], isCanvas),
   );
   if (!result.ok) throw new Error(result.error.kind);
 
@@ -94,16 +94,7 @@ const check = (test: (students: Student[]) => Promise<void>) =>
 
 it.each(EXPORTS)('an export of %s %s has each student once, with their own work', (platform, _, toFiles) =>
   check(async (students) => {
-    const { layout, rows, isAmbiguous } = await read('cs_101_2027_lab.zip', zip(students.flatMap(toFiles)));
-
-    // These could as well be plain files with a shared prefix, or the lists of several sections.
-    const mayBeAmbiguous = new Set(students.map(toCanvas)).size === 1 || students.every(({ form }) => form === 'table');
-    if (platform === 'Canvas' && layout !== platform && mayBeAmbiguous) {
-      const graded = rows.filter(({ marks }) => marks.length > 0);
-      expect([isAmbiguous, rows.length >= students.length]).toEqual([true, true]);
-      expect(new Set(graded.map(({ marks }) => marks.join()))).toEqual(new Set(students.flatMap(getMarks).map(String)));
-      return;
-    }
+    const { layout, rows } = await read('cs_101_2027_lab.zip', zip(students.flatMap(toFiles)), platform === 'Canvas');
 
     expect(layout).toBe(platform);
     expect(rows).toMatchObject(
@@ -121,6 +112,7 @@ const PLAIN_PATHS: [string, (student: Student) => string][] = [
   ['folders of sections', ({ name, id }) => `hw/section_${1 + (id % 2)}_2026_fall/s${id} ${name}`],
   ['prefixes of sections', ({ id }) => `${id % 2 === 0 ? 'mon_1' : 'tue_2'}_2026_s${id}`],
   ['one prefix', ({ id }) => `lab_3_${id}_s${id}`],
+  ['groups', ({ id }) => `${['tue_1', 'tue_1', 'wed_2', 'thu_3'][id - 101] ?? `fri${id}_${id}`}_${1000 + id}_s${id}`],
   ['dates', ({ id }) => `2026_${11 + (id % 2)}_${id - 90}_s${id}`],
 ];
 

@@ -159,3 +159,33 @@ it('asks for the steps that a students’ link says are due', async () => {
   const { exit } = await runCliInMemory('check #/build?due=2 --code my.py', { 'my.py': getSolution(2) });
   expect(exit).toBe(0);
 });
+
+it('merges files with names like Canvas’s only with --canvas', async () => {
+  const names = ['tue_1_1001_ada', 'tue_1_1002_ben', 'wed_2_1003_chen', 'thu_3_1004_dora'];
+  const files = Object.fromEntries(names.map((name) => [`class/${name}.py`, getSolution(1)]));
+
+  const plain = await runCliInMemory('check class --step 1', files);
+  expect(plain.output).toContain('4 of 4');
+  expect(plain.errors).toContain('--canvas');
+
+  const merged = await runCliInMemory('check class --step 1 --canvas --json', files);
+  expect(JSON.parse(merged.output)).toMatchObject({ layout: 'Canvas', rows: { length: 3 }, notes: [] });
+});
+
+it('replaces the results in a grade book that is graded again', async () => {
+  const files = { 'list.csv': 'Name,Link\nAda,#/task/new-leader?do=time-out-S3@20ms' };
+  const first = (await runCliInMemory('check list.csv --csv a.csv', files)).io.files.get('a.csv') ?? '';
+
+  const second = await runCliInMemory('check a.csv --csv b.csv', { 'a.csv': first });
+  expect(second.io.files.get('b.csv')).toBe(first);
+});
+
+it.each([
+  [1, []],
+  [2, ['All links were made at step 1, but they are graded up to step 2.']],
+])('says whether any link was made at the due step %i', async (step, notes) => {
+  const files = { 'list.txt': `Ada ${await handIn(getSolution(1), 1)}` };
+  const { output } = await runCliInMemory(`check list.txt --step ${step} --json`, files);
+
+  expect(JSON.parse(output)).toMatchObject({ notes });
+});

@@ -130,3 +130,20 @@ test('a dropped scenario is graded rather than opened, a second one is added, an
     .setInputFiles({ name: 'ada.json', mimeType: '', buffer: Buffer.from(text) });
   await expect(page.locator('.cm-line').first()).toHaveText('# Ada');
 });
+
+test('the due step outlasts a reload, and Canvas’s files are merged on request', async ({ page }) => {
+  await page.goto('./#/teach/grading');
+  await page.getByLabel(build.homework.dueStep).selectOption('1');
+  await page.reload();
+  await expect(page.getByLabel(build.homework.dueStep)).toHaveValue('1');
+
+  const files = ['ada_1_1001_a.py', 'ada_1_1002_b.py', 'bo_2_1003_a.py'];
+  await page
+    .locator(`input[aria-label="${grading.chooseFiles}"]`)
+    .setInputFiles(files.map((name) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(getSolution(1)) })));
+  await expect(getScores(page)).toHaveCount(3);
+  await expect(page.getByText(grading.tickCanvas)).toBeVisible();
+
+  await page.getByRole('checkbox', { name: grading.isCanvas }).check();
+  await expect(getScores(page)).toHaveCount(2);
+});

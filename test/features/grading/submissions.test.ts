@@ -21,10 +21,10 @@ function toFiles(contents: Contents): InputFile[] {
   });
 }
 
-const read = (files: readonly InputFile[]) => runToCompletionAsync(readSubmissions(files));
+const read = (files: readonly InputFile[], isCanvas = false) => runToCompletionAsync(readSubmissions(files, isCanvas));
 
-async function listKinds(contents: Contents): Promise<string[]> {
-  const result = await read(toFiles(contents));
+async function listKinds(contents: Contents, isCanvas = false): Promise<string[]> {
+  const result = await read(toFiles(contents), isCanvas);
   if (!result.ok) return [result.error.kind];
   return result.value.submissions.map(({ name, items }) => `${name}: ${items.map(({ kind }) => kind).join(' ')}`);
 }
@@ -55,14 +55,16 @@ describe.each([
     ]);
   });
 
-  it('is read by the names of Canvas', async () => {
+  it('is read by the names of Canvas only if the lecturer says so', async () => {
     const contents = {
       'lovelaceada_17_link.html': `<html><meta content="0; url=${LINK}" /><a href="${LINK}">Open</a></html>`,
       'lihua_LATE_18_905_raft.py': PROGRAM,
       'lihua_LATE_18_906_report.pdf': '%PDF-1.7',
       'lihua_19_907_work.zip': zip({ 'src/raft.py': PROGRAM }),
     };
-    expect(await listKinds(pack(contents))).toEqual([
+    expect(await listKinds(pack(contents))).toHaveLength(4);
+    expect(await read(toFiles(pack(contents)))).toMatchObject({ value: { layout: 'files', canvasDoubt: 'possible' } });
+    expect(await listKinds(pack(contents), true)).toEqual([
       'lovelaceada: link',
       'lihua: program unknownKind',
       'lihua: program',

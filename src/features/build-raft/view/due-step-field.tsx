@@ -3,7 +3,7 @@ import { SelectField } from '#page/controls/fields.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { LAST_STEP } from '../model/step-numbers.ts';
 import { BUILD_STEPS } from '../model/steps.ts';
-import { assignmentStore } from '../state/assignment.ts';
+import { assignmentStore, assignStep } from '../state/assignment.ts';
 import { getBuildTexts } from '../texts/index.ts';
 
 /** Lets a lecturer choose the last step that is due. */
@@ -21,7 +21,7 @@ export function DueStepField() {
       label={build.homework.dueStep}
       value={String(dueStep)}
       options={options}
-      onChange={(value) => assignmentStore.setState({ dueStep: Number(value) })}
+      onChange={(value) => assignStep(Number(value))}
     />
   );
 }

@@ -40,8 +40,17 @@ function listResultHeadings({ grading: { columns } }: GradingTexts): string[] {
   return [columns.task, columns.score, columns.maxScore, columns.failure, columns.warnings];
 }
 
-function listInputCells({ row, name, id, file }: OpenedSubmission, { grading }: GradingTexts): InputCell[] {
-  const { columns } = grading;
+/** Returns the columns that hold the results of an earlier grading, which today's replace. */
+function findResultColumns(header: readonly string[], texts: GradingTexts): number[] {
+  const headings = listResultHeadings(texts);
+  const first = header.findIndex((_, column) =>
+    headings.every((heading, offset) => header[column + offset] === heading),
+  );
+  return first < 0 ? [] : headings.map((_, offset) => first + offset);
+}
+
+function listInputCells({ row, name, id, file }: OpenedSubmission, texts: GradingTexts): InputCell[] {
+  const { columns } = texts.grading;
   const written: [heading: string, value: string][] = [];
 
   // Without a table's header, no column of the input is known to be the name.
@@ -51,8 +60,11 @@ function listInputCells({ row, name, id, file }: OpenedSubmission, { grading }: 
   if (id !== null) written.push([columns.id, id]);
 
   const cells = row?.cells ?? [];
-  for (let column = 0; column < Math.max(cells.length, header?.length ?? 0); column++)
-    written.push([header?.[column] ?? columns.numbered(column + 1), cells[column] ?? '']);
+  const replaced = findResultColumns(header ?? [], texts);
+  for (let column = 0; column < Math.max(cells.length, header?.length ?? 0); column++) {
+    if (!replaced.includes(column))
+      written.push([header?.[column] ?? columns.numbered(column + 1), cells[column] ?? '']);
+  }
 
   const counts = new Map<string, number>();
   return written.map(([heading, value]) => {

@@ -1,3 +1,5 @@
+import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
+import type { OpenedSubmission } from '../model/attempts.ts';
 import { GRADING_LIMITS } from '../model/limits.ts';
 import type { ClassSubmissions, InputProblem } from '../model/submissions.ts';
 import type { GradingTexts } from '../texts/index.ts';
@@ -29,8 +31,8 @@ export function describeLayout({ layout }: ClassSubmissions, { grading }: Gradin
 /** The JSON output has all of them. */
 const MAX_NAMED_FILES = 5;
 
-/** Says what was skipped or guessed. */
-export function listInputNotes(input: ClassSubmissions, texts: GradingTexts): string[] {
+/** Says what was skipped or guessed. `canvasChoice` tells how to declare an export of Canvas. */
+export function listInputNotes(input: ClassSubmissions, canvasChoice: string, texts: GradingTexts): string[] {
   const { grading, betweenNames } = texts;
   const { skipped, attachments, doubtfulLists, guessedEncodings } = input;
   const formatFiles = (files: readonly string[]): string =>
@@ -38,6 +40,8 @@ export function listInputNotes(input: ClassSubmissions, texts: GradingTexts): st
 
   const notes = doubtfulLists.map(grading.doubtfulList);
   if (input.isAmbiguous) notes.push(grading.ambiguousNames);
+  if (input.canvasDoubt === 'possible') notes.push(grading.mayBeCanvas + texts.betweenSentences + canvasChoice);
+  if (input.canvasDoubt === 'absent') notes.push(grading.notCanvas);
 
   const skippedLines = skipped.filter(({ line }) => line !== null);
   for (const file of new Set(skippedLines.map((each) => each.file))) {
@@ -51,4 +55,20 @@ export function listInputNotes(input: ClassSubmissions, texts: GradingTexts): st
 
   for (const { file, encoding } of guessedEncodings) notes.push(grading.guessedEncoding(file, encoding));
   return notes;
+}
+
+/** Says so if no link was made at the step that is due, because the lecturer has then probably chosen the wrong one. */
+export function listStepNotes(
+  submissions: readonly OpenedSubmission[],
+  dueStep: number | null,
+  { grading, betweenNames }: GradingTexts,
+): string[] {
+  const linked = submissions.flatMap(({ items }) =>
+    items.flatMap(({ opened }) => (opened.ok ? (opened.value.linkedStep ?? []) : [])),
+  );
+  const steps = [...new Set(linked)].sort((a, b) => a - b);
+  const due = dueStep ?? LAST_STEP;
+  return steps.length === 0 || steps.includes(due)
+    ? []
+    : [grading.otherStep(steps.join(betweenNames), steps.length, due)];
 }

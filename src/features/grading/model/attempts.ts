@@ -28,6 +28,8 @@ export interface OpenedItem {
   /** The parts of its link that were not understood. */
   readonly slips: readonly LinkParamWarning[];
   readonly hasDamagedScreen: boolean;
+  /** The step of the lab at which its link was made. */
+  readonly linkedStep?: number;
 }
 
 export interface OpenedSubmission extends Omit<Submission, 'items'> {
@@ -86,9 +88,11 @@ async function openLink(address: string, compression: Compression): Promise<Resu
   if (link.kind === 'home') return fail({ kind: 'noTask' });
   const hasDamagedScreen = link.screen === 'damaged';
 
-  if (findLinkedStep(link) !== undefined) {
+  const step = findLinkedStep(link);
+  if (step !== undefined) {
+    const linkedStep = /^\d+$/.test(step) ? { linkedStep: Number(step) } : {};
     const program = openProgram(findLinkedCode(link));
-    return program.ok ? ok({ ...program.value, hasDamagedScreen }) : program;
+    return program.ok ? ok({ ...program.value, hasDamagedScreen, ...linkedStep }) : program;
   }
 
   const loaded = loadLinkedAttempt(link);

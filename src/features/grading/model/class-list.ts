@@ -63,7 +63,27 @@ export function parseClassList(text: string): ClassList {
     const name = findName(header ?? [], words) ?? label;
     rows.push({ line: record.line, label, name, cells, links: cleanLinks(links.slice(firstLink, linkCount)) });
   }
-  return { rows, header, separator, skippedLines };
+  return { rows: header === null ? joinNamesAboveLinks(rows) : rows, header, separator, skippedLines };
+}
+
+/** Reads a list in which every link stands alone, below its student's name. Any other list stays as it is. */
+function joinNamesAboveLinks(rows: readonly ClassRow[]): readonly ClassRow[] {
+  const isName = (row: ClassRow | undefined): boolean => row?.links.length === 0;
+  const isPaired = rows.every((row, index) => isName(row) || (row.label === '' && isName(rows[index - 1])));
+
+  // If a name follows the last link as closely as names precede theirs, the names may as well stand below the links.
+  const lastLink = rows.findLastIndex((row) => !isName(row));
+  const [above, link, below] = [rows[lastLink - 1], rows[lastLink], rows[lastLink + 1]];
+  const isAmbiguous = above && link && below && below.line - link.line <= link.line - above.line;
+  if (!isPaired || isAmbiguous === true) return rows;
+
+  return rows.flatMap((row, index) => {
+    const next = rows[index + 1];
+    if (!isName(row)) return [];
+    return next === undefined || isName(next)
+      ? row
+      : { ...row, cells: [...row.cells, ...next.cells], links: next.links };
+  });
 }
 
 /** Returns the separator that most lines with a link have. */

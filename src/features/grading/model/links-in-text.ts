@@ -1,3 +1,5 @@
+import { parseActionShorthand } from '#scenario/links/action-shorthand.ts';
+
 /** Finds Raftlight links in text as people, mail programs and learning platforms write it. */
 
 /** Stands for a link while the text around it is split into cells. */
@@ -62,7 +64,12 @@ function maskWord(word: string, isQuoted: boolean, links: string[]): string {
 /** Only a handwritten link has commas of its own, and only a spreadsheet puts it in quotes for that. */
 function continuesLink(link: string, next: string, isQuoted: boolean): boolean {
   if (!link.includes('?') || LINK_PATH.test(next)) return false;
-  return isQuoted || /&\w+=/.test(next) || (/[?&]do=[^&]*$/.test(link) && ACTION.test(next));
+  return isQuoted || /&\w+=/.test(next) || (/[?&]do=[^&]*$/.test(link) && isAction(next));
+}
+
+/** Without a time, an action looks like the name of a task, which follows the link in a grade book. */
+function isAction(text: string): boolean {
+  return ACTION.test(text) && (text.includes('@') || /-S\d/i.test(text) || parseActionShorthand(text, 1).ok);
 }
 
 /** An address before the first `#` is a redirect, such as a mail filter's, and belongs to the link. */

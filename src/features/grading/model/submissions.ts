@@ -54,6 +54,8 @@ export interface ClassSubmissions {
   readonly layout: Platform | 'list' | 'files';
   /** Whether some names look like a platform's, but do not prove whose the files are. */
   readonly isAmbiguous: boolean;
+  /** `possible`: the names fit Canvas, but the lecturer has not said so. `absent`: the lecturer has, but no name fits. */
+  readonly canvasDoubt: 'possible' | 'absent' | null;
   /** The files that may be a list or one student's text, and are read as lists. */
   readonly doubtfulLists: readonly string[];
   /** The files that are skipped because they only accompany a student's work. */
@@ -88,8 +90,10 @@ const MAX_NAME_LENGTH = 60;
 /** A student may hand in an archive, which the platform then puts into its own. */
 const MAX_ARCHIVE_DEPTH = 2;
 
+/** `isCanvas` is the lecturer's word that the files are an export of Canvas. */
 export async function* readSubmissions(
   chosen: readonly InputFile[],
+  isCanvas = false,
 ): AsyncWork<Result<ClassSubmissions, InputProblem>> {
   if (sumSizes(chosen) > GRADING_LIMITS.totalBytes) return fail({ kind: 'tooManyBytes' });
 
@@ -106,7 +110,8 @@ export async function* readSubmissions(
   const studentFiles: StudentFile[] = [];
 
   const paths = files.map(({ path }) => path);
-  const { platform, owners, isAmbiguous } = recognizeExport(paths);
+  const recognized = recognizeExport(paths, isCanvas);
+  const { platform, owners, isAmbiguous } = recognized;
   const pathNames = nameByPath(paths);
   const isOnlyFile = files.length === 1 && platform === null;
 
@@ -146,12 +151,22 @@ export async function* readSubmissions(
   return ok({
     layout: platform ?? (studentFiles.length === 0 ? 'list' : 'files'),
     isAmbiguous: isAmbiguous && files.length > 1,
+    canvasDoubt: findCanvasDoubt(recognized, isCanvas),
     doubtfulLists,
     attachments: [...attachments].map(({ path }) => path),
     submissions,
     skipped,
     guessedEncodings,
   });
+}
+
+function findCanvasDoubt(
+  { platform, owners, mayBeCanvas }: ReturnType<typeof recognizeExport>,
+  isCanvas: boolean,
+): ClassSubmissions['canvasDoubt'] {
+  if (mayBeCanvas && owners.length > 1) return 'possible';
+
+  return isCanvas && platform !== 'Canvas' ? 'absent' : null;
 }
 
 function sumSizes(files: readonly InputFile[]): number {

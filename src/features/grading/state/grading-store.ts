@@ -21,7 +21,7 @@ import type { GradingJobTask, GradingJobUpdate } from './job.ts';
 export interface ClassState {
   readonly phase: 'grading' | 'cancelled' | 'done';
   /** One for each time that the user has chosen or dropped files. */
-  readonly inputs: readonly ClassSubmissions[];
+  readonly inputs: readonly (ClassSubmissions & { readonly files: readonly InputFile[] })[];
   readonly submissions: readonly OpenedSubmission[];
   readonly outcomes: Outcomes;
 }
@@ -32,9 +32,16 @@ interface GradingState {
   readonly readingCount: number;
   /** Why the latest choice has added nothing. */
   readonly problem: InputProblem | null;
+  /** Whether the lecturer has said that the files are an export of Canvas. */
+  readonly isCanvas: boolean;
 }
 
-export const gradingStore = createPageStore<GradingState>(() => ({ graded: null, readingCount: 0, problem: null }));
+export const gradingStore = createPageStore<GradingState>(() => ({
+  graded: null,
+  readingCount: 0,
+  problem: null,
+  isCanvas: false,
+}));
 
 const controllers = pageState(() => ({ reading: new AbortController(), grading: new AbortController() }));
 
@@ -52,7 +59,7 @@ export async function gradeFiles(listing: Promise<readonly InputFile[]>): Promis
 
   try {
     const [files] = await Promise.all([listing, loadWithRetry('rest', interpreterPort.load)]);
-    const read = await runWork(readSubmissions(files), { signal });
+    const read = await runWork(readSubmissions(files, gradingStore.getState().isCanvas), { signal });
     if (read?.ok === false) gradingStore.setState({ problem: read.error });
     if (read?.ok !== true) return;
 
@@ -60,10 +67,25 @@ export async function gradeFiles(listing: Promise<readonly InputFile[]>): Promis
     if (added === undefined) return;
 
     const { inputs = [], submissions = [], outcomes = new Map() } = gradingStore.getState().graded ?? {};
-    gradeRest({ phase: 'grading', inputs: [...inputs, read.value], submissions: [...submissions, ...added], outcomes });
+    gradeRest({
+      phase: 'grading',
+      inputs: [...inputs, { ...read.value, files }],
+      submissions: [...submissions, ...added],
+      outcomes,
+    });
   } finally {
     gradingStore.setState(({ readingCount }) => ({ readingCount: readingCount - 1 }));
   }
+}
+
+/** Reads all files again, with or without merging them as Canvas names them. */
+export async function setCanvas(isCanvas: boolean): Promise<void> {
+  const { inputs = [] } = gradingStore.getState().graded ?? {};
+  const signal = restart('reading');
+  restart('grading');
+  gradingStore.setState({ graded: null, isCanvas });
+
+  for (const { files } of inputs) if (!signal.aborted) await gradeFiles(Promise.resolve(files));
 }
 
 export function cancelReading(): void {
@@ -76,7 +98,7 @@ export function cancelGrading(): void {
 }
 
 export function clearGrades(): void {
-  gradingStore.setState({ graded: null, problem: null });
+  gradingStore.setState({ graded: null, problem: null, isCanvas: false });
 }
 
 /** One core is left to the page. */

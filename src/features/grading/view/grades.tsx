@@ -6,7 +6,7 @@ import { Button } from '#page/controls/button.tsx';
 import { downloadFile, getCsvSeparator } from '#page/sharing/save-file.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { formatGradeBook } from '../describe/grade-book.ts';
-import { describeLayout, listInputNotes } from '../describe/input.ts';
+import { describeLayout, listInputNotes, listStepNotes } from '../describe/input.ts';
 import { createRowBuilder, formatStudent, type GradeRow, LAB_TASK } from '../describe/rows.ts';
 import { type ClassState, cancelGrading, clearGrades, gradeRest } from '../state/grading-store.ts';
 import { openWork } from '../state/open-work.ts';
@@ -47,7 +47,10 @@ function Results({ state }: { readonly state: ClassState }) {
   const rows = bySubmission.flat();
 
   const download = (): void => downloadFile('grades.csv', formatGradeBook(rows, getCsvSeparator(), texts), 'text/csv');
-  const notes = new Set(inputs.flatMap((input) => [describeLayout(input, texts), ...listInputNotes(input, texts)]));
+  const notes = new Set([
+    ...listStepNotes(submissions, dueStep, texts),
+    ...inputs.flatMap((input) => [describeLayout(input, texts), ...listInputNotes(input, grading.tickCanvas, texts)]),
+  ]);
   const isDone = phase === 'done';
   const solvedCount = rows.filter(({ solved }) => solved).length;
 

@@ -3,11 +3,12 @@ import { type ChangeEvent, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { DueStepField } from '#features/build-raft/view/due-step-field.tsx';
 import { Button } from '#page/controls/button.tsx';
+import { CheckboxField } from '#page/controls/fields.tsx';
 import { ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { describeInputProblem } from '../describe/input.ts';
-import { cancelReading, gradeFiles, gradingStore } from '../state/grading-store.ts';
+import { cancelReading, gradeFiles, gradingStore, setCanvas } from '../state/grading-store.ts';
 import { getGradingTexts } from '../texts/index.ts';
 import { getGradingLabels } from '../texts/labels.ts';
 import { Grades } from './grades.tsx';
@@ -18,7 +19,8 @@ export default function GradingPage() {
   const texts = useFeatureTexts(getGradingTexts);
   const { grading, dialogs } = texts;
   const { title } = useFeatureTexts(getGradingLabels);
-  const { graded, readingCount, problem } = useStore(gradingStore);
+  const { graded, readingCount, problem, isCanvas } = useStore(gradingStore);
+  const mayBeCanvas = graded?.inputs.some(({ canvasDoubt }) => canvasDoubt === 'possible') === true;
   useEffect(listenForDrops, []);
 
   return (
@@ -33,6 +35,9 @@ export default function GradingPage() {
           <ChooseButton label={grading.chooseFiles} isFolder={false} />
           <ChooseButton label={grading.chooseFolder} isFolder />
         </div>
+        {(isCanvas || mayBeCanvas) && (
+          <CheckboxField label={grading.isCanvas} checked={isCanvas} onChange={(checked) => void setCanvas(checked)} />
+        )}
         {problem !== null && <ValidationErrorList problems={[describeInputProblem(problem, texts)]} />}
       </section>
       {readingCount > 0 && (

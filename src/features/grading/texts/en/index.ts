@@ -56,6 +56,16 @@ export const messages = {
     },
     ambiguousNames:
       'Some file names look like a learning platform’s, but do not prove whose files they are. One student may have several rows.',
+    mayBeCanvas: 'Some file names look like those of a Canvas export. Each file has its own row.',
+    isCanvas: 'This is a Canvas export',
+    tickCanvas: 'To merge each student’s files, tick “This is a Canvas export”.',
+    notCanvas: 'These files were not read as a Canvas export, because their names do not fit one.',
+    otherStep: (steps: string, count: number, due: number) =>
+      fillTemplate('All links were made at {count:step|steps} {steps}, but they are graded up to step {due}.', {
+        steps,
+        count,
+        due,
+      }),
     doubtfulList: (file: string) =>
       `${file} has links on several lines, so each line has a row. They may all be one student’s.`,
     skippedAttachments: (files: string) => `Skipped beside a student’s work, with nothing to grade: ${files}`,
