@@ -27,6 +27,7 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
     },
     read,
     identify: () => expect.unreachable(),
+    checkWritable: () => expect.unreachable(),
     inspect: () => expect.unreachable(),
     async *readChunks(path) {
       // Chunks can end anywhere, including in the middle of a line.

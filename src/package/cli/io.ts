@@ -25,6 +25,8 @@ export interface CliIo {
   readChunks(path: string): AsyncIterable<Uint8Array>;
   /** Returns a key that all names of a file share, even before it exists. Null for a folder, a pipe or a device. */
   identify(path: string): string | null;
+  /** Throws like `open` if a file could not be written, without creating it. */
+  checkWritable(path: string): void;
   /** Opens a file for `output.ts`. An existing regular file stays as it is until the sink is closed. */
   open(path: string): OutputSink;
   /**

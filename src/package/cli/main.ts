@@ -21,7 +21,7 @@ import { providePackagePorts } from '../ports.ts';
 import { listSubcommands, runCommandLine } from './command.ts';
 import { type CliIo, ExitCode, MAX_FILE_BYTES } from './io.ts';
 import { describeWriteError } from './output.ts';
-import { identifyFile, openOutputFile } from './output-file.ts';
+import { checkWritable, identifyFile, openOutputFile } from './output-file.ts';
 import { servePage } from './page.ts';
 import { createTerminal } from './terminal.ts';
 
@@ -123,6 +123,7 @@ const io: CliIo = {
   inspect: inspectPath,
   readChunks: readPartsWithProgress,
   identify: identifyFile,
+  checkWritable,
   open: openOutputFile,
   spawnWorker,
   ...(existsSync(`${pageFolder}/index.html`) && {

@@ -12,12 +12,18 @@ export interface OutputTarget {
 /** An output that is refused or cannot be written. It ends the command with its message and exit code 2. */
 export class OutputError extends Error {}
 
-/** Throws if an output is the same file as an input or as another output, under any name. Call it before any work. */
+/**
+ * Throws if an output cannot be written, or is the same file as an input or as another output, under any name. Call it
+ * before any work.
+ */
 export function checkOutputs(outputs: readonly OutputTarget[], inputs: readonly string[], io: CliIo): void {
   const claimed = new Map<string | null, string>();
 
   for (const { option, path } of outputs) {
-    const identity = path === null || path === '-' ? null : io.identify(path);
+    if (path === null || path === '-') continue;
+    attemptOutput(option, path, () => io.checkWritable(path));
+
+    const identity = io.identify(path);
     if (identity === null) continue;
 
     const input = inputs.find((other) => io.identify(other) === identity);
@@ -31,15 +37,17 @@ export function checkOutputs(outputs: readonly OutputTarget[], inputs: readonly 
 export function openOutput(option: string, path: string, io: CliIo): OutputSink {
   if (path === '-') return { write: (text) => io.out(text), close: () => undefined };
 
-  const attempt = <Value>(operation: () => Value): Value => {
-    try {
-      return operation();
-    } catch (error) {
-      throw new OutputError(`${option}: the file ${path} cannot be written: ${describeWriteError(error)}`);
-    }
-  };
+  const attempt = <Value>(operation: () => Value): Value => attemptOutput(option, path, operation);
   const sink = attempt(() => io.open(path));
   return { write: (text) => attempt(() => sink.write(text)), close: () => attempt(() => sink.close()) };
+}
+
+function attemptOutput<Value>(option: string, path: string, operation: () => Value): Value {
+  try {
+    return operation();
+  } catch (error) {
+    throw new OutputError(`${option}: the file ${path} cannot be written: ${describeWriteError(error)}`);
+  }
 }
 
 export function writeOutput(option: string, path: string, text: string, io: CliIo): void {

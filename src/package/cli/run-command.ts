@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { listUnreachedFrames } from '#analysis/questions/locate-stops.ts';
 import type { Json } from '#base/canonical.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
@@ -121,8 +122,10 @@ export const runSubcommand: Subcommand = {
   },
 };
 
+const STEPS_PER_TURN = 1024;
+
 /** Simulates a scenario up to a time or step, checking all invariants. */
-function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode {
+async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Promise<ExitCode> {
   const spec = scenarioToSpec(scenario);
   const recorders = openRecorders(args.trace, args.shiviz, io);
 
@@ -141,6 +144,9 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
     for (const recorder of recorders) recorder.write(run);
     violations.push(...monitor.observe(run));
     if (canFailAtRunTime(spec)) codeFailures.push(...listCodeFailures(spec, run));
+
+    // An open output handles Ctrl+C itself, and a signal's listener runs only between turns of the event loop.
+    if (recorders.length > 0 && run.step % STEPS_PER_TURN === 0) await setImmediate();
   }
   for (const recorder of recorders) recorder.close();
 

@@ -47,8 +47,12 @@ class MemoryIo implements CliIo {
     return posix.normalize(path);
   }
 
-  open(path: string) {
+  checkWritable(path: string) {
     if (path.startsWith('nowhere/')) throw Object.assign(new Error(path), { code: 'ENOENT' });
+  }
+
+  open(path: string) {
+    this.checkWritable(path);
     this.files.set(path, '');
     return {
       write: (text: string) => void this.files.set(path, `${this.files.get(path) ?? ''}${text}`),

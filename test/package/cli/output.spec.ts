@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -32,4 +33,18 @@ test('redirected output that is cut short is an error', () => {
 test('pipes and devices are written in place', () => {
   const { stdout } = runShell('mkfifo pipe; cat pipe & run --trace pipe --shiviz /dev/null > /dev/null; wait');
   expect(stdout).toMatch(/^\{.*\}\n/);
+});
+
+test('Ctrl+C leaves no temporary file', async () => {
+  const cwd = test.info().outputPath('files');
+  mkdirSync(cwd);
+  const args = ['run', '#/run?servers=3', '--until', '80000s', '--trace', 'a', '--shiviz', 'b'];
+  const child = spawn(process.execPath, [resolve('lib/raftlight.js'), ...args], { cwd });
+  const exit = once(child, 'exit');
+
+  await expect.poll(() => readdirSync(cwd)).toHaveLength(2);
+  child.kill('SIGINT');
+
+  expect(await exit).toEqual([null, 'SIGINT']);
+  expect(readdirSync(cwd)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { identifyFile, openOutputFile } from '#package/cli/output-file.ts';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { checkWritable, identifyFile, openOutputFile } from '#package/cli/output-file.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 it.each([
@@ -13,6 +13,7 @@ it.each([
   ['search --code my.py -o my.py', '-o: "my.py" is an input'],
   ['check found/seed-2.json --seeds 1..4294967295 --out found', '--out: "found/seed-2.json" is an input'],
   ['check my.py --step 1 --csv ./my.py', '--csv: "./my.py" is an input'],
+  ['check my.py --step 1 --csv nowhere/g.csv', '--csv: the file nowhere/g.csv cannot be written'],
   ['check class --csv class/list.csv', '--csv: "class/list.csv" is an input'],
 ])('refuses %s before any work', async (command, message) => {
   const files = { 'a.json': '{}', 'a.svg': '{}', 'found/seed-2.json': '{}', 'my.py': 'mine', 'class/list.csv': 'Ada,' };
@@ -61,6 +62,39 @@ describe.skipIf(process.platform === 'win32')('on disk', () => {
     sink.close();
     expect(fs.statSync(at('file'))).toMatchObject({ size: 100_000, mode: 0o100640 });
     expect(fs.readdirSync(folder).sort()).toEqual(['dangling', 'file', 'link']);
+  });
+
+  it('a missing folder, or a folder in place of the file, is found without writing', () => {
+    expect(() => checkWritable(at('nope/file'))).toThrow(expect.objectContaining({ code: 'ENOENT' }));
+    expect(() => checkWritable(folder)).toThrow(expect.objectContaining({ code: 'EISDIR' }));
+
+    checkWritable(at('new'));
+    expect(fs.readdirSync(folder)).toHaveLength(3);
+  });
+
+  function closeAfterRefusal(code: string): void {
+    const rename = vi.spyOn(fs, 'renameSync').mockImplementationOnce(() => {
+      throw Object.assign(new Error('refused'), { code });
+    });
+    const sink = openOutputFile(at('file'));
+    sink.write('result');
+    try {
+      sink.close();
+    } finally {
+      rename.mockRestore();
+    }
+  }
+
+  it('a rename that is refused for a moment is repeated', () => {
+    closeAfterRefusal('EPERM');
+    expect(fs.readFileSync(at('file'), 'utf8')).toBe('result');
+  });
+
+  it('a result that cannot be renamed stays, and the error names it', () => {
+    expect(() => closeAfterRefusal('EXDEV')).toThrow(/the result is in .*\.tmp$/);
+
+    const kept = fs.readdirSync(folder).filter((name) => name.endsWith('.tmp'));
+    expect(kept.map((name) => fs.readFileSync(at(name), 'utf8'))).toEqual(['result']);
   });
 
   it('a link to a missing file creates that file', () => {

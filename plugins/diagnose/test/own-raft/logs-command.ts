@@ -17,6 +17,7 @@ export async function runLogsCommand(files: Readonly<Record<string, string | Uin
       err: out,
       read: never,
       identify: never,
+      checkWritable: never,
       inspect: never,
       open: never,
       readChunks: (path) => streamInChunks(files[path] ?? never()),
