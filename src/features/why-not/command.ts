@@ -34,7 +34,8 @@ import type { HostNamer } from '#texts/types.ts';
 import { CommitHistory } from '#timeline/commitments.ts';
 import { describeFirstViolation } from './describe/first-violation.ts';
 import { describeWhyNotDetails } from './describe/outlook.ts';
-import { describeExperiment, type ExperimentReport, formatRemedy, listFullRemedies } from './describe/repairs.ts';
+import { describePlan } from './describe/plan.ts';
+import { describeExperiment, type ExperimentReport } from './describe/repairs.ts';
 import { describeWhyNotAnswer } from './describe/why-answer.ts';
 import {
   getConditionDisplayState,
@@ -187,12 +188,19 @@ function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: 
   const report = describeExperiment(finding, { name, texts });
 
   const repairs = [];
-  for (const remedy of report?.helping ?? []) {
-    const { actions } = remedy;
+  for (const { text, actions } of report?.helping ?? []) {
     if (actions === null) continue;
-    const text = formatRemedy(remedy, texts);
     repairs.push({ text, actions: actions.map((action) => scheduledActionToJson({ place: { atUs }, action })) });
   }
+
+  const plan = finding.outlook?.plan ?? [];
+  const planned = plan.flatMap((step) =>
+    !('actions' in step)
+      ? []
+      : step.actions.map((action) => scheduledActionToJson({ place: { atUs: step.atUs }, action })),
+  );
+  if (repairs.length === 0 && planned.length > 0)
+    repairs.push({ text: describePlan(plan, { name, texts }), actions: planned });
 
   const answer = describeWhyNotAnswer(finding, { name, texts });
   const json = {
@@ -207,7 +215,7 @@ function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: 
     repairs,
     conditions: finding.conditions.map((condition) => describeWithParts(condition, name)),
     experiment: report && {
-      helping: report.helping.map((remedy) => formatRemedy(remedy, texts)),
+      helping: report.helping.map(({ text }) => text),
       tried: report.tried,
       trials: experiment?.trials,
     },
@@ -244,7 +252,7 @@ function formatText(finding: WhyNotFinding, listsConditions: boolean, name: Host
 
 function formatReport(report: ExperimentReport): string[] {
   const tried = `${report.summary} (--json lists them)`;
-  const remedies = listFullRemedies(report).map((label) => `  ${label}`);
+  const remedies = report.helping.map(({ text }) => `  ${text}`);
   return remedies.length === 0 ? [tried] : [report.heading, ...remedies, tried];
 }
 

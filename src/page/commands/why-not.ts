@@ -20,8 +20,10 @@ import type { MenuTarget } from '../store/view/view-types.ts';
 export function askWhyNotAboutSelection(store: AppStore): void {
   const context = createCommandContext(currentTimeline(store).worldAt(store.cursor.step), store);
   const [first] = listCandidateTargets(store).flatMap((target) => listWhyNotQuestions(target, context));
-  if (first === undefined) store.setNotice({ kind: 'info', text: context.texts.whyNot.nothingOpen });
-  else askWhyNot(first.question);
+  if (first !== undefined) askWhyNot(first.question);
+  // Of a cluster that works, the answer describes the latest outage.
+  else if (store.selection === null) askWhyNot({ kind: 'anyLeader' });
+  else store.setNotice({ kind: 'info', text: context.texts.whyNot.nothingOpen });
 }
 
 /** Returns the selection or, without one, the current event, the cluster and each client, in that order. */

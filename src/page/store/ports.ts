@@ -1,4 +1,5 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { createPort } from '#base/lazy-module.ts';
 import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -41,6 +42,7 @@ export interface ScriptRuntime {
   readonly rearrangeLine: (line: number, to: number | null) => void;
   readonly editScript: (edit: { readonly text: string; readonly line: number }) => void;
   readonly addQuestionLine: () => void;
+  readonly writeInstruction: (instruction: PlannedInstruction) => void;
 
   readonly stepByLine: (direction: 1 | -1) => void;
   readonly moveToLine: (line: number) => void;

@@ -103,6 +103,7 @@ const conditions = {
   leaderNeverStands: '{server} is already the leader, and leaders do not start elections.',
   hasNoVote: '{server} is not a voter, so it does not start an election.',
   timerOut: '{server}’s election timer has run out.',
+  timerOverdue: '{server}’s election timer is overdue.',
   timerRuns: '{server}’s election timer [[runs until {dueAtUs}||has not run out]].',
   timerStopped: '{server}’s election timer is stopped.',
   nextElection:

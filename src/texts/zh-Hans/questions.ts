@@ -100,6 +100,7 @@ const conditions = {
   leaderNeverStands: '{server} 已是领导者，领导者不参选。',
   hasNoVote: '{server} 没有投票权，所以不参选。',
   timerOut: '{server} 的选举定时器已到期。',
+  timerOverdue: '{server} 的选举定时器已经过期。',
   timerRuns: '{server} 的选举定时器[[要到 {dueAtUs} 才||还没有]]到期。',
   timerStopped: '{server} 的选举定时器没有运行。',
   nextElection: '这次选举已经输了。{server} 的选举定时器[[在 {dueAtUs} ]]到期时，它可以再次参选。',

@@ -1,13 +1,16 @@
-import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
+import { openText } from '#languages/script/page/editing.ts';
 import { listCommands } from '#page/commands/commands.ts';
 import { closeWhyNotPanel } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { createCommandContext } from '#page/store/command.ts';
+import { scriptRuntimePort } from '#page/store/ports.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { en } from '../../english.ts';
@@ -45,7 +48,7 @@ function askAbout(item: MenuTarget, question: string): void {
 
 /** Returns the top-level conditions as a screen reader reads them, without their subconditions. */
 async function conditions(): Promise<readonly string[]> {
-  const list = (await answer()).querySelector('ol');
+  const list = (await answer()).querySelector('.whynot-list');
   return [...(list?.children ?? [])].map((item) => item.querySelector('p')?.textContent ?? '');
 }
 
@@ -92,14 +95,16 @@ it('applies the action that would make a condition true, and updates the answer'
     startingWith(consecutive(en.whyNot.missing, patternOf(en.whyNotTexts.conditions.down, { server: `S${other}` }))),
   );
   await userEvent.click(
-    within(await answer()).getByRole('button', {
+    await within(await answer()).findByRole('button', {
       name: fillTemplate(en.actions.restart.repair, { server: `S${other}` }),
     }),
   );
   expect((await conditions()).join()).toContain(
     `${en.whyNot.holds} ${fillTemplate(en.whyNotTexts.conditions.running, { server: `S${other}` })}`,
   );
-  await userEvent.click(within(await answer()).getByRole('button', { name: en.whyNot.acts.timeOut(`S${other}`) }));
+  await userEvent.click(
+    await within(await answer()).findByRole('button', { name: en.whyNot.acts.timeOut(`S${other}`) }),
+  );
   expect((await conditions()).join()).toMatch(consecutive(en.whyNot.holds, en.whyNotTexts.conditions.timerOut));
 });
 
@@ -141,10 +146,8 @@ it('names the voters that an entry needs to commit, and reports when it does com
     {},
   );
   const paused = others[2] ?? 0;
-  // The button moves from its condition to the list of repairs once the repair has been simulated.
-  const repairs = await within(await answer()).findByRole('list', { name: en.outages.trials.suggestions });
   await userEvent.click(
-    await within(repairs).findByRole('button', {
+    await within(await answer()).findByRole('button', {
       name: fillTemplate(en.actions.resume.repair, { server: `S${paused}` }),
     }),
   );
@@ -162,6 +165,7 @@ it('shows the facts at once, and lets the search for the cause be stopped and re
   expect(within(region).getByRole('progressbar')).toBeInTheDocument();
   fireEvent.click(within(region).getByRole('button', { name: en.dialogs.breakpoints.stopLooking }));
   expect(within(await answer()).queryByText(startingWith(en.outages.causes.found))).toBeNull();
+  expect(region).toHaveTextContent(en.whyNot.outlook.stopped(0).replace(/.*\. (?=\w)/, ''));
   fireEvent.click(within(region).getByRole('button', { name: en.dialogs.breakpoints.goOnLooking }));
   await within(region).findByText(/^Cause: There is no majority/);
   expect(within(region).queryByRole('progressbar')).toBeNull();
@@ -250,10 +254,78 @@ it('says who can win', async () => {
   expect(await answer()).toHaveTextContent(/S2, S3, S4 (and|or) S5/);
 });
 
-it('reports when nothing is pending', async () => {
+it('reports when nothing is pending for the selection', async () => {
+  select({ kind: 'server', id: currentLeaderId() });
   await userEvent.keyboard('w');
   await screen.findByRole('complementary');
   expect(app().notice?.text).toBe(en.whyNot.nothingOpen);
+});
+
+it('describes the past outage of a cluster that works', async () => {
+  applyActions(...[1, 2, 3].map((server) => ({ do: 'crash', server }) as const));
+  seekToMs(2000);
+  applyActions({ do: 'restart', server: 1 });
+  seekToMs(4000);
+  await userEvent.keyboard('w');
+
+  await within(await answer()).findByText(patternOf(en.whyAnswers.past.noMajority, { needed: 3, all: 5 }));
+});
+
+/** Clicks the first step of the plan until the server leads, and returns the labels. */
+async function followPlan(server: number): Promise<string[]> {
+  askAbout({ kind: 'server', id: server }, en.whyNot.questions.lead);
+  const labels: string[] = [];
+
+  while (listRaftStates(world())[server - 1]?.role !== 'leader' && labels.length < 8) {
+    const region = await answer();
+    await waitFor(() => expect(within(region).queryByRole('progressbar')).toBeNull());
+    const offered = [...region.querySelectorAll('.whynot-next button')].map(({ textContent }) => textContent);
+    expect(offered).toEqual([...new Set(offered)]);
+
+    const button = within(within(region).getByRole('list', { name: en.whyAnswers.steps.label })).getByRole('button');
+    labels.push(button.textContent);
+    await userEvent.click(button);
+  }
+  expect(await answer()).toHaveTextContent(patternOf(en.whyNotTexts.happened.lead, { server: `S${server}` }));
+  return labels;
+}
+
+it('lets a server catch up before it times out', async () => {
+  const leader = currentLeaderId();
+  const other = leader === 1 ? 2 : 1;
+  const order = { operation: { kind: 'set', key: 'x', value: 1 }, server: leader } as const;
+  applyActions({ do: 'crash', server: other }, { do: 'tell', address: CLIENT, order });
+  seekToMs(1200);
+
+  expect(await followPlan(other)).toEqual([
+    fillTemplate(en.actions.restart.repair, { server: `S${other}` }),
+    expect.stringMatching(patternOf(en.whyAnswers.steps.catchUp, { server: `S${other}` })),
+    en.whyNot.acts.timeOut(`S${other}`),
+    expect.stringContaining(en.whyNot.outlook.goThere('').replace(/ +ms$/, '')),
+  ]);
+});
+
+it('says that a timer is overdue, and offers no time in the past', async () => {
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  applyActions({ do: 'pause', server: other });
+  seekToMs(1500);
+  applyActions({ do: 'resume', server: other });
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
+
+  const region = await answer();
+  await waitFor(() => expect(within(region).queryByRole('progressbar')).toBeNull());
+  expect(region).toHaveTextContent(fillTemplate(en.whyNotTexts.conditions.timerOverdue, { server: `S${other}` }));
+  expect(region).not.toHaveTextContent(/(?:to|until|at) \d{3}(?:\.\d+)? ms/);
+});
+
+it('keeps the answer open while its steps become lines of a script', async () => {
+  await act(async () => {
+    await scriptRuntimePort.load();
+    openText('S1 becomes leader\nS3 crashes\nS1 commits x=1');
+  });
+
+  await followPlan(3);
+  expect(app().scriptDraft).toMatch(/S3 restarts\ntime passes\nS3 becomes leader$/);
 });
 
 it('counts the conditions that it lists, with the nested ones', async () => {

@@ -135,3 +135,25 @@ it('refuses a moment after the first day, and names the limit', async () => {
     errors: expect.stringContaining('86400s') as string,
   });
 });
+
+it('offers only what makes the server in question the leader', async () => {
+  const link = '#/run?servers=3&do=cut-S1-S2@400ms&at=1500ms';
+  const { output } = await runCliInMemory(['why', link, '--about', 'S2', '--json'], {});
+
+  expect(JSON.parse(output)).toMatchObject({
+    answer: expect.stringMatching(/enough to wait until [\d.]+ ms\.$/) as string,
+    repairs: [],
+    experiment: null,
+  });
+});
+
+it('gives a remedy of several steps as one repair with timed actions', async () => {
+  const link = '#/run?servers=5&do=crash-S3@300ms,set-x-1@400ms&at=1200ms';
+  const { output } = await runCliInMemory(['why', link, '--about', 'S3', '--json'], {});
+
+  const actions = [
+    { do: 'restart', server: 'S3' },
+    { do: 'fireTimer', server: 'S3' },
+  ];
+  expect(JSON.parse(output)).toMatchObject({ repairs: [{ actions }] });
+});

@@ -76,6 +76,7 @@ function chooseRule({ claim }: WhyNotCondition, finding: WhyNotFinding, { texts 
     case 'timerOut':
       if (claim.isLast === true) return null;
       if (claim.dueAtUs === null) return rules.timerStopped;
+      if (claim.isOverdue === true) return rules.timerOverdue;
       if (facts.leaders.some(({ state }) => state === 'followed')) return rules.timerReset;
       if (question.kind === 'commit') return rules.noLeader;
       return 'index' in question || question.kind === 'answer' ? rules.leaderFirst : rules.timerRuns;

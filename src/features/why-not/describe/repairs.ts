@@ -7,6 +7,7 @@ import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import { type Experiment, type HelpingSet, listSetActions } from '../model/experiment.ts';
 import type { Intervention } from '../model/factors.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
+import { getWantedCandidate } from '../model/moves.ts';
 import type { WhyNotTextContext } from '../texts/index.ts';
 import { formatConnections, quoteActions, quoteAll } from './causes.ts';
 
@@ -17,16 +18,11 @@ interface DescribedRepair {
 }
 
 interface Remedy extends DescribedRepair {
-  /** Whether the entry that the user asked about was committed in this remedy's trial run. */
-  readonly commitsEntry: boolean;
   /** Whether it changes the past, and so has helped only in a replay. */
   readonly isReplay: boolean;
-  /** A clause that says what became of that entry instead. */
-  readonly warning: string | null;
 }
 
 export interface ExperimentReport {
-  /** Introduces the remedies that have no warning. */
   readonly heading: string;
   readonly helping: readonly Remedy[];
   /** What has been tried alone. */
@@ -41,6 +37,9 @@ export function describeExperiment(finding: WhyNotFinding, context: WhyNotTextCo
   const experiment = outlook?.experiment ?? null;
   if (outlook === null || experiment === null || (happened && question.kind !== 'anyLeader')) return null;
 
+  // Its trials look for any leader, so they do not show what elects one particular server.
+  if (getWantedCandidate(question) !== null) return null;
+
   const { singles } = experiment;
   const helping = describeRemedies(finding, context);
   if (helping.length === 0 && (!outlook.isComplete || singles.length === 0)) return null;
@@ -48,7 +47,7 @@ export function describeExperiment(finding: WhyNotFinding, context: WhyNotTextCo
   const tried = [...new Set(describeHelpingSets(singles, context).map(({ text }) => text))];
   const { trials } = context.texts.outages;
   return {
-    heading: describeResult(experiment, outlook.outage === null, context),
+    heading: describeResult(experiment, outlook.outage === null || outlook.reachesGoal.size > 0, context),
     helping,
     tried,
     summary: fillTemplate(experiment.spent === 1 ? trials.exhausted : trials.tried, {
@@ -69,37 +68,18 @@ function describeResult(
   return isAboutEvent ? goal : service;
 }
 
-/** Leaves out a set while it is not yet known what it does to the entry in question. */
-function describeRemedies({ question, outlook, isCommitted }: WhyNotFinding, context: WhyNotTextContext): Remedy[] {
-  const remedies: Remedy[] = [];
-
-  for (const set of outlook?.experiment?.helping ?? []) {
-    const outcome = outlook?.entryOutcomes.get(set.members) ?? null;
-    if (outcome === null && 'index' in question && set.from === 'now') continue;
-
-    // A server can store an entry that is never committed.
-    const isHarmless =
-      outcome === null || outcome === 'committed' || (outcome === 'uncommitted' && question.kind === 'store');
-    const { outcomes } = context.texts.whyAnswers;
-    const warning = isHarmless ? null : outcomes[isCommitted && outcome === 'uncommitted' ? 'unnoticed' : outcome];
-    remedies.push({
-      ...describeSet(set, context),
-      commitsEntry: outcome === 'committed',
-      isReplay: set.from !== 'now',
-      warning,
-    });
-  }
-  return remedies;
+function describeRemedies(finding: WhyNotFinding, context: WhyNotTextContext): Remedy[] {
+  const sets = finding.outlook?.experiment?.helping ?? [];
+  return sets
+    .filter((set) => servesQuestion(set, finding))
+    .map((set) => ({ ...describeSet(set, context), isReplay: set.from !== 'now' }));
 }
 
-/** Returns the labels that the report's heading is true of. A remedy with a warning does not remove the obstacle. */
-export function listFullRemedies({ helping }: ExperimentReport): string[] {
-  return helping.filter(({ warning }) => warning === null).map(({ text }) => text);
-}
-
-/** Returns a remedy's label, with its warning if it has one. */
-export function formatRemedy({ text, warning }: Remedy, { whyAnswers }: WhyNotTextContext['texts']): string {
-  return warning === null ? text : fillTemplate(whyAnswers.withOutcome, { repair: text, outcome: warning });
+/** What ends an outage may elect another server, or overwrite the entry that the user asked about. */
+function servesQuestion({ members, from }: HelpingSet, { question, outlook }: WhyNotFinding): boolean {
+  // Once a request has ended, only later ones can fare better.
+  if (outlook === null || question.kind === 'anyLeader' || outlook.horizonUs === null) return true;
+  return from === 'now' ? outlook.reachesGoal.get(members) === true : !outlook.isAboutLaterCommands;
 }
 
 export function describeHelpingSets(sets: readonly HelpingSet[], context: WhyNotTextContext): DescribedRepair[] {
@@ -118,7 +98,7 @@ export function toClause(label: string): string {
   return label.charAt(0).toLowerCase() + label.slice(1);
 }
 
-function getInterventionLabel({ factor, actions }: Intervention, context: WhyNotTextContext): string {
+export function getInterventionLabel({ factor, actions }: Intervention, context: WhyNotTextContext): string {
   const { name, texts } = context;
   const { repairs } = texts.outages;
   const fill = (template: string, more = {}): string =>

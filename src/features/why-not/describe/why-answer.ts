@@ -6,14 +6,15 @@ import { toTemplateValues } from '#texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { OutageCause } from '../model/causes.ts';
 import type { WhyNotFinding } from '../model/finding.ts';
-import { hasAbsence } from '../model/obstacle.ts';
+import { getWantedCandidate } from '../model/moves.ts';
 import type { PastOutage } from '../model/past-outage.ts';
 import type { WhyNotTextContext } from '../texts/index.ts';
 import { describeCause, quoteActions, quoteAll } from './causes.ts';
 import { describeFirstViolation } from './first-violation.ts';
 import { describeObstacle } from './obstacle.ts';
 import { describeClientResults, describeStuckFollowers, describeWaiting } from './outlook.ts';
-import { describeExperiment, getActionsLabel, toClause } from './repairs.ts';
+import { describePlan } from './plan.ts';
+import { describeExperiment, toClause } from './repairs.ts';
 
 const MAX_SENTENCES = 3;
 const MAX_NAMED_REPAIRS = 3;
@@ -99,24 +100,18 @@ function describeMechanism(finding: WhyNotFinding, context: WhyNotTextContext): 
 }
 
 /** Trial runs look for any leader, so they do not explain why one particular server is not elected. */
-function isAboutCandidate({ kind }: WhyNotFinding['question']): boolean {
-  return kind === 'lead' || kind === 'stand' || kind === 'vote';
+function isAboutCandidate(question: WhyNotFinding['question']): boolean {
+  return getWantedCandidate(question) !== null;
 }
 
 function describeHelp(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { question, obstacle } = finding;
   const { help } = context.texts.whyAnswers;
-  if (isAboutCandidate(question)) {
-    const waiting = obstacle?.isLasting === true ? null : describeWaiting(finding, context);
-    const advice = describeCandidateHelp(finding, context) ?? waiting;
-    if (advice !== null) return advice;
-  }
+  if (isAboutCandidate(question)) return describePlanHelp(finding, context);
 
   const claim = obstacle?.kind === 'condition' ? obstacle.condition.claim : null;
-  // What helps the cluster does nothing for a server that is outside it, or too far behind to be elected.
+  // What helps the cluster does nothing for a server that is outside it.
   if (obstacle?.kind === 'nonMember' || claim?.key === 'isSentTo') return null;
-  if (isAboutCandidate(question) && (claim?.key === 'upToDate' || hasAbsence(obstacle, 'newerLog')))
-    return describeWaiting(finding, context);
   if (claim?.key === 'ownTermEntry' || claim?.key === 'termCommitted')
     return fillTemplate(help.newEntry, { server: context.name(claim.server) });
   return describeClientHelp(finding, context) ?? describeTriedHelp(finding, context);
@@ -147,38 +142,39 @@ function describeTriedHelp(finding: WhyNotFinding, context: WhyNotTextContext): 
   const prospect = holds ? describeProspect(fate, context) : null;
   if (prospect !== null) return prospect;
 
-  return describeRepairs(finding, context) ?? describeWaiting(finding, context);
+  const needsAction = outlook.plan?.some(({ kind }) => kind !== 'wait') === true;
+  const planned = needsAction ? describePlanHelp(finding, context) : null;
+  return describeRepairs(finding, context) ?? planned ?? describeWaiting(finding, context);
 }
 
 function describeRepairs(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { question, outlook } = finding;
   const { help } = context.texts.whyAnswers;
   const helping = describeExperiment(finding, context)?.helping.filter(({ isReplay }) => !isReplay) ?? [];
-  const best = helping.find(({ commitsEntry }) => commitsEntry) ?? helping[0];
-  if (outlook?.isKnown !== true || best === undefined) return null;
+  if (outlook?.isKnown !== true || helping.length === 0) return null;
 
-  // One sentence can name only remedies with the same outcome, and only one that takes several steps.
-  const alike = helping.filter(
-    ({ commitsEntry, warning }) => commitsEntry === best.commitsEntry && warning === best.warning,
-  );
+  // One sentence can name only one remedy that takes several changes.
   const areSingle = outlook.experiment?.sets.every(({ members }) => members.length === 1) === true;
-  const labels = alike.slice(0, areSingle ? MAX_NAMED_REPAIRS : 1).map(({ text }) => toClause(text));
+  const labels = helping.slice(0, areSingle ? MAX_NAMED_REPAIRS : 1).map(({ text }) => toClause(text));
   const repairs = formatListWithOr(labels, context);
 
-  if (best.warning !== null) return fillTemplate(help.repairsInVain, { repairs, outcome: best.warning });
-  if (best.commitsEntry && question.kind === 'commit') return fillTemplate(help.repairs, { repairs });
-
-  return fillTemplate(outlook.isAboutLaterCommands ? help.repairsForLater : help.repairs, { repairs });
+  const isForLater = question.kind === 'answer' && outlook.horizonUs === null && outlook.isAboutLaterCommands;
+  return fillTemplate(isForLater ? help.repairsForLater : help.repairs, { repairs });
 }
 
-function describeCandidateHelp({ obstacle, facts }: WhyNotFinding, context: WhyNotTextContext): string | null {
+/** Gives the steps that lead to the event, or says that none were found. Null while the search is running. */
+function describePlanHelp(finding: WhyNotFinding, context: WhyNotTextContext): string | null {
   const { help } = context.texts.whyAnswers;
-  if (obstacle?.kind !== 'condition') return null;
+  const { outlook, obstacle } = finding;
+  if (outlook?.plan === undefined) return null;
+  if (outlook.plan !== null) return fillTemplate(help.plan, { steps: toClause(describePlan(outlook.plan, context)) });
 
-  const { claim, next } = obstacle.condition;
-  const step = next.find((remedy) => remedy.kind === 'act');
-  if (step === undefined || (claim.key === 'timerOut' && facts.leaders.length === 0)) return null;
-  return fillTemplate(help.firstStep, { repair: toClause(getActionsLabel(step.actions, context)) });
+  const [present, remaining] = [obstacle, outlook.remainingObstacle].map(
+    (each) => each && describeObstacle(each, finding, context),
+  );
+  return typeof remaining !== 'string' || remaining === present
+    ? help.noPlan
+    : fillTemplate(help.stillBlocked, { obstacle: remaining });
 }
 
 function describePastOutage(outage: PastOutage, context: WhyNotTextContext): string[] {

@@ -142,6 +142,22 @@ export function listUndoings(steady: TrialStartState, unitUs: number): Intervent
   ];
 }
 
+/** Lists the faults that a user can repair with actions. A partition stands for all its cut connections. */
+export function listFaultRepairs({ spec, world }: TrialStartState): Intervention[] {
+  const view = new ClusterView(spec, world);
+  const partition = undoPartition(view);
+  const isOwnFault = ({ factor }: Intervention): boolean =>
+    partition.length === 0 || (factor.kind === 'cut' && isClient(factor.pair[1]));
+
+  return [
+    ...view.serverIds.flatMap((server) => undoServerFaults(view, server)),
+    ...undoSlowDisks(view),
+    ...partition,
+    ...undoCuts(view).filter(isOwnFault),
+    ...undoLinkFaults(view),
+  ].filter(({ actions }) => actions !== null);
+}
+
 function undoServerFaults(view: ClusterView, server: ServerId): Intervention[] {
   const host = view.host(server);
   if (host?.state.kind !== 'server') return [];
@@ -554,7 +570,7 @@ export function listNudges({ spec, world }: TrialStartState, isAboutEntry: boole
 }
 
 /** A leader can append an entry of its own term, or remove a member that does not respond. */
-function listLeaderNudges({ raft }: ClusterSpec, world: World): ClusterAction[] {
+export function listLeaderNudges({ raft }: ClusterSpec, world: World): ClusterAction[] {
   const leader = findCurrentLeader(world);
   if (leader === null) return [];
   const { address } = leader.host;

@@ -8,11 +8,11 @@ import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
 import type { EntryFate } from '#languages/driver/model/fate-types.ts';
+import type { ConditionRemedy, WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { ClusterView, findFinishedOperation } from '#timeline/cluster-view.ts';
 import { listCauses, type OutageCause } from './causes.ts';
-import { type EntryOutcome, followEntry } from './entry-outcome.ts';
 import { Experiment, type ExperimentSetup, type HelpingSet, listSetActions, replayUntil } from './experiment.ts';
 import { listNudges, listPastActions, listSwitchesToTurnOn, listUndoings, undoLackOfWrites } from './factors.ts';
 import {
@@ -22,9 +22,12 @@ import {
   simulateUntilGoal,
 } from './future.ts';
 import { type EndedLeadership, type RunHistory, replayHistory } from './history.ts';
+import type { Obstacle } from './obstacle.ts';
 import { isServing, MIN_REPRODUCED_TROUBLE, setUpCommandExperiment, setUpDowntimeExperiment } from './onset.ts';
 import type { PastOutage } from './past-outage.ts';
+import { Planner, type PlanStep } from './plan.ts';
 import { type ObservedLeaderTenure, RunObservation } from './run-observation.ts';
+import { findScriptPlan } from './script-plan.ts';
 import {
   DEFAULT_UNIT_US,
   hasEnoughCommands,
@@ -66,6 +69,14 @@ export interface PredictedOutcome extends GoalOccurrence {
   readonly successor?: { readonly server: ServerId; readonly atUs: number };
 }
 
+/** How the user would take a remedy. */
+export interface ActingOptions {
+  /** The time of the cursor, which can be later than the last event. */
+  readonly atUs?: number | undefined;
+  /** Whether a remedy becomes lines of the script that is being edited. */
+  readonly writesLines?: boolean | undefined;
+}
+
 /**
  * Predicts by simulation what happens when the run continues with its scripted actions. If the event is late or clients
  * are not served, it also finds the cause by experiment.
@@ -91,8 +102,14 @@ export class WhyNotForecast {
   outage: ServiceReport | null = null;
   /** The search for the cause, while it runs and afterwards. Null if nothing needs a cause. */
   experiment: Experiment | null = null;
-  /** What becomes of the entry in question after each set that helps from now on, by the set's members. */
-  readonly entryOutcomes = new Map<HelpingSet['members'], EntryOutcome>();
+  /** The fewest steps that lead to the event in a trial run. Null if none do, and undefined until that is known. */
+  plan: readonly PlanStep[] | null | undefined = undefined;
+  /** Without a plan: what is still in the way after every fault has been repaired. */
+  remainingObstacle: Obstacle | null = null;
+  /** The steps that the conditions suggest and that are no detour from the plan, as JSON. */
+  readonly usefulSteps = new Set<string>();
+  /** Whether each set that helps from now on also leads to the event in question, by the set's members. */
+  readonly reachesGoal = new Map<HelpingSet['members'], boolean>();
   /** Empty until the search has ended. */
   causes: readonly OutageCause[] = [];
   isComplete = false;
@@ -102,12 +119,21 @@ export class WhyNotForecast {
   private readonly asked: TrialStartState;
   private readonly now: TrialStartState;
   private readonly question: WhyNotQuestion;
+  private readonly atUs: number;
+  readonly writesLines: boolean;
   private history: RunHistory | null = null;
 
-  constructor(spec: ClusterSpec, world: World, question: WhyNotQuestion) {
+  constructor(
+    spec: ClusterSpec,
+    world: World,
+    question: WhyNotQuestion,
+    { atUs = world.nowUs, writesLines = false }: ActingOptions = {},
+  ) {
+    this.writesLines = writesLines;
     this.asked = { spec, world };
     this.now = leaveScript(this.asked);
     this.question = question;
+    this.atUs = Math.max(atUs, this.now.world.nowUs);
     this.work = this.compute();
   }
 
@@ -121,15 +147,54 @@ export class WhyNotForecast {
   private *compute(): Work {
     const { now, question } = this;
     yield;
-    if (!hasRequestEnded(now, question)) yield* this.forecastWaiting();
+    // The other trials wait for any leader, which says nothing about one vote or candidacy.
+    const needsOnlyPlan = question.kind === 'stand' || question.kind === 'vote';
+    const hasEnded = hasRequestEnded(now, question);
+    if (!needsOnlyPlan && !hasEnded) yield* this.forecastWaiting();
     yield* this.findFate();
     this.isKnown = true;
+
     // A recording cannot be played in another way, and a small protocol has no leader that serves clients.
-    if (now.spec.recorded === undefined && !isSmallProtocol(now.spec)) {
+    const canVary = now.spec.recorded === undefined && !isSmallProtocol(now.spec);
+    if (canVary && !hasEnded && question.kind !== 'anyLeader') yield* this.findPlan();
+    if (canVary && !needsOnlyPlan) {
       yield* this.lookBack();
       yield* this.findCauses();
     }
     this.isComplete = true;
+  }
+
+  private *findPlan(): Work {
+    const { now, question, atUs, asked } = this;
+    const { happened, conditions } = answerWhyNotQuestion(now.spec, now.world, question);
+    if (happened) return;
+
+    if (this.writesLines) {
+      this.plan = yield* findScriptPlan(asked, question);
+      return;
+    }
+
+    const planner = new Planner({ ...now, atUs }, question);
+    const plan = yield* planner.findPlan();
+    if (plan === null) this.remainingObstacle = yield* planner.findRemainingObstacle();
+    this.plan = plan;
+    if (plan === null) return;
+
+    const steps = new Map(conditions.flatMap(listNextSteps).map((step) => [JSON.stringify(step), step]));
+    for (const [key, step] of steps) if (yield* this.isUseful(step, plan, planner)) this.usefulSteps.add(key);
+  }
+
+  private *isUseful(step: ConditionRemedy, plan: readonly PlanStep[], planner: Planner): Work<boolean> {
+    if (step.kind === 'act') return yield* planner.canBeginWith(step.actions, plan.length);
+    // One delivery is only a part of a step.
+    if (step.kind === 'message')
+      return yield* planner.canBeginWith([{ do: 'deliver', message: step.ref }], plan.length + 1);
+
+    // The plan has a button of its own for a command.
+    const [first] = plan;
+    if (step.kind === 'command' || first?.kind !== 'wait') return false;
+    const dueAtUs = step.kind === 'wait' ? step.untilUs : step.dueAtUs;
+    return dueAtUs > this.atUs && dueAtUs < first.untilUs;
   }
 
   /** No repair commits an entry that the leader lacks, so its future depends on who leads next. */
@@ -263,29 +328,34 @@ export class WhyNotForecast {
     const experiment = new Experiment(setup);
     this.experiment = experiment;
     for (const _ of experiment.search(minTrouble)) {
-      yield* this.findEntryOutcomes(experiment, setup.steady);
+      yield* this.tryForGoal(experiment, setup.steady);
       yield;
     }
-    yield* this.findEntryOutcomes(experiment, setup.steady);
+    yield* this.tryForGoal(experiment, setup.steady);
     return experiment;
   }
 
   /** A remedy can end the outage by electing a server that overwrites the very entry that was asked about. */
-  private *findEntryOutcomes({ helping }: Experiment, steady: TrialStartState): Work {
-    const { now, question, entryOutcomes } = this;
-    if (!('index' in question)) return;
+  private *tryForGoal({ helping }: Experiment, steady: TrialStartState): Work {
+    const { now, question, reachesGoal, atUs } = this;
+    if (!isEntryOrClientQuestion(question) || this.horizonUs === null) return;
 
     for (const set of helping) {
       const { members, from } = set;
-      if (from !== 'now' || entryOutcomes.has(members)) continue;
+      if (from !== 'now' || reachesGoal.has(members)) continue;
 
       // Actions are tried in the run that the user would get. Unlike `steady`, it has no probes or later commands.
       const actions = listSetActions(set);
       const start =
-        actions === null ? members.reduce((state, { apply }) => apply(state), steady) : branchWith(now, actions);
-      entryOutcomes.set(members, yield* followEntry(start, question, getHorizonUs(now.spec)));
+        actions === null ? members.reduce((state, { apply }) => apply(state), steady) : branchWith(now, actions, atUs);
+      const { trouble } = yield* createGoalMeasure(question, getHorizonUs(now.spec))(start);
+      reachesGoal.set(members, trouble === 0);
     }
   }
+}
+
+function listNextSteps({ holds, next, parts }: WhyNotCondition): ConditionRemedy[] {
+  return holds ? [] : [...next, ...parts.flatMap(listNextSteps)];
 }
 
 function getHorizonUs({ electionTimeout }: ClusterSpec): number {

@@ -63,13 +63,30 @@ export function* simulateUntilGoal(
 /** Tests whether the last step brought about the event that was asked about. */
 type ReachTest = (run: ClusterRun) => Omit<GoalOccurrence, 'isPlanned'> | null;
 
-function createReachTest(question: EntryOrClientQuestion, start: World): ReachTest {
-  if (question.kind !== 'answer') return createEntryTest(question, start);
+export function createReachTest(question: WhyNotQuestion, start: World): ReachTest {
+  if ('index' in question) return createEntryTest(question, start);
+  if (question.kind !== 'answer') return createElectionTest(question);
 
   return ({ record: { after, atUs } }) => {
     if (after?.address !== question.client || after.state.kind !== 'client') return null;
     const finished = findFinishedOperation(after.state, question.request);
     return finished === null ? null : { atUs, server: null, outcome: finished.outcome };
+  };
+}
+
+function createElectionTest(question: Exclude<WhyNotQuestion, EntryOrClientQuestion>): ReachTest {
+  const isReached = ({ id, role, votedFor, currentTerm }: Server, run: ClusterRun): boolean => {
+    if (question.kind === 'anyLeader') return role === 'leader';
+    if (question.kind === 'lead') return id === question.server && role === 'leader';
+    if (question.kind === 'stand') return id === question.server && (role === 'candidate' || role === 'leader');
+
+    const { voter, candidate } = question;
+    return id === voter && votedFor === candidate && currentTerm === getRaftState(run.host(candidate))?.currentTerm;
+  };
+
+  return (run) => {
+    const server = getRaftState(run.record.after);
+    return server !== null && isReached(server, run) ? { atUs: run.nowUs, server: server.id } : null;
   };
 }
 

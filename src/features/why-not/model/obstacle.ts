@@ -79,7 +79,7 @@ export function findClosestElection(view: ClusterView): HeldUpElection | null {
   return elections.find(isBrief) ?? elections[0] ?? null;
 }
 
-export function hasAbsence(obstacle: Obstacle | null, reason: MissingQuorum['absences'][number]['reason']): boolean {
+function hasAbsence(obstacle: Obstacle | null, reason: MissingQuorum['absences'][number]['reason']): boolean {
   return obstacle?.kind === 'quorum' && obstacle.quorum.absences.some((absence) => absence.reason === reason);
 }
 

@@ -25,9 +25,14 @@ export function leaveScript(start: TrialStartState): TrialStartState {
 }
 
 /** Takes actions now, as `Timeline.branch` does: those planned for later are dropped, but repetitions continue. */
-export function branchWith({ spec, world }: TrialStartState, added: readonly ClusterAction[]): TrialStartState {
+export function branchWith(
+  { spec, world }: TrialStartState,
+  added: readonly ClusterAction[],
+  atUs = world.nowUs,
+): TrialStartState {
   const plan = getActionPlan(spec.actions);
-  const placed = added.map((action) => ({ place: { afterStep: world.step }, action }));
+  const place = atUs > world.nowUs ? { atUs } : { afterStep: world.step };
+  const placed = added.map((action) => ({ place, action }));
   const actions = [...listTakenActionsUnexpanded(plan, world.actionsDone), ...placed];
 
   const actionsDone = computePlanProgress(getActionPlan(actions), plan, world.actionsDone);

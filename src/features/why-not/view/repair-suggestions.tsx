@@ -19,7 +19,7 @@ export default function RepairSuggestions() {
   const [step] = useState(() => appStore.getState().cursor.step);
   const outlook = useWhyNotForecast(useCurrentTimeline(), step, ANY_LEADER);
 
-  const repairs = describeHelpingSets(outlook?.experiment?.sets ?? [], { name, texts });
+  const repairs = describeHelpingSets(outlook.experiment?.sets ?? [], { name, texts });
   // Healing any one of several cut links may help, so they share a single "heal all" button.
   const offers = new Map(
     repairs.flatMap(({ text: label, actions }): [string, readonly ClusterAction[]][] => {

@@ -8,7 +8,6 @@ import {
   filterUnmetConditions,
   type WhyNotCondition,
 } from '#languages/driver/model/preconditions/condition.ts';
-import { performActions } from '#page/commands/action-command.ts';
 import { findMessageInFlight } from '#page/commands/message-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import { InspectorSection } from '#page/controls/inspector/inspector-components.tsx';
@@ -16,11 +15,11 @@ import { useWork } from '#page/hooks/use-work.ts';
 import { useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { formatStepPosition, useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
-import { openDialog } from '#page/store/view/open-dialog.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { getMessageNoun } from '#texts/describe/phrases.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { getEffectKey, type Offers } from '../describe/offers.ts';
 import { getActionsLabel } from '../describe/repairs.ts';
 import { findLastChanges } from '../model/condition-history.ts';
 import {
@@ -34,16 +33,18 @@ import {
 import type { WhyNotForecast } from '../model/forecast.ts';
 import type { WhyNotAnswer } from '../model/why-not.ts';
 import { getWhyNotTexts, type WhyNotTexts } from '../texts/index.ts';
+import { takeOffer } from './take-offer.ts';
 
 interface ConditionListProps {
   readonly answer: WhyNotAnswer;
-  readonly outlook: WhyNotForecast | null;
+  readonly outlook: WhyNotForecast;
+  readonly offers: Offers;
   readonly timeline: Timeline;
   readonly step: number;
 }
 
 /** Lists what has to be true, with what is missing first. */
-export function ConditionList({ answer, outlook, timeline, step }: ConditionListProps) {
+export function ConditionList({ answer, outlook, offers, timeline, step }: ConditionListProps) {
   const { whyNot } = useFeatureTexts(getWhyNotTexts);
   const isScripted = useHostNamer().script !== undefined;
   const { conditions } = answer;
@@ -51,19 +52,20 @@ export function ConditionList({ answer, outlook, timeline, step }: ConditionList
   const lastChanges = useWork(useCallback(() => findLastChanges(timeline, step, listed), [timeline, step, listed]));
   const unmet = listed.filter(({ holds }) => !holds);
 
-  // Actions that are already offered as repairs are not repeated under the conditions.
-  const offered = (outlook?.experiment?.sets ?? [])
-    .filter(({ from }) => from === 'now')
-    .map(({ members }) => JSON.stringify(members.flatMap(({ actions }) => actions)));
-  // Hides steps that will not occur, such as a timeout that another server's heartbeats will reset.
-  const isApplicable = (next: ConditionRemedy): boolean => {
-    if (next.kind === 'act') return !offered.includes(JSON.stringify(next.actions));
-    // In a script, nothing happens by waiting.
-    if (isScripted) return next.kind === 'command';
-    return (
-      outlook === null || !('server' in next) || next.kind === 'command' || outlook.waiting?.server === next.server
-    );
-  };
+  // A step is shown once, and only if it has led to the event in a trial run.
+  const shown = new Set([...offers.plan.slice(0, 1), ...offers.alternatives].map(getEffectKey));
+  const nextSteps = new Map<WhyNotCondition, ConditionRemedy[]>();
+  for (const condition of unmet) {
+    const steps: ConditionRemedy[] = [];
+    for (const next of listSuggestedSteps(condition)) {
+      const key = getStepKey(next);
+      // In a script, nothing happens by waiting.
+      const isPossible = next.kind === 'act' || !isScripted;
+      if (isPossible && outlook.usefulSteps.has(JSON.stringify(next)) && !shown.has(key)) steps.push(next);
+      shown.add(key);
+    }
+    nextSteps.set(condition, steps);
+  }
 
   return (
     <InspectorSection title={whyNot.conditions} end={whyNot.count(unmet.length, listed.length)}>
@@ -75,7 +77,7 @@ export function ConditionList({ answer, outlook, timeline, step }: ConditionList
             condition={condition}
             lastChanges={lastChanges}
             timeline={timeline}
-            isApplicable={isApplicable}
+            nextSteps={nextSteps}
           />
         ))}
       </ol>
@@ -87,22 +89,28 @@ function listWithSubconditions(condition: WhyNotCondition): WhyNotCondition[] {
   return [condition, ...getVisibleSubconditions(condition).flatMap(listWithSubconditions)];
 }
 
+function getStepKey(step: ConditionRemedy): string {
+  if (step.kind === 'message' || step.kind === 'command') return JSON.stringify(step);
+  return getEffectKey('dueAtUs' in step ? { untilUs: step.dueAtUs } : step);
+}
+
+function listSuggestedSteps(condition: WhyNotCondition): readonly ConditionRemedy[] {
+  return isOnlyAwaitingMessages(condition) ? (filterUnmetConditions(condition.parts)[0]?.next ?? []) : condition.next;
+}
+
 interface Props {
   readonly condition: WhyNotCondition;
   /** Null while the search is running. */
   readonly lastChanges: ReadonlyMap<WhyNotCondition, number> | null;
   readonly timeline: Timeline;
-  /** Returns whether a next step should be displayed. Excludes duplicates and steps that will not occur. */
-  readonly isApplicable: (next: ConditionRemedy) => boolean;
+  readonly nextSteps: ReadonlyMap<WhyNotCondition, readonly ConditionRemedy[]>;
 }
 
 /** Shows a condition's status and text, since when it has been so, how to satisfy it, and its subconditions. */
-function ConditionItem({ condition, lastChanges, timeline, isApplicable }: Props) {
-  const { holds, parts } = condition;
+function ConditionItem({ condition, lastChanges, timeline, nextSteps }: Props) {
   const shown = getVisibleSubconditions(condition);
   const state = getConditionDisplayState(condition);
   const changeStep = lastChanges?.get(condition);
-  const next = isOnlyAwaitingMessages(condition) ? (filterUnmetConditions(parts)[0]?.next ?? []) : condition.next;
 
   return (
     <li className={`whynot-condition whynot-${state}`}>
@@ -112,7 +120,7 @@ function ConditionItem({ condition, lastChanges, timeline, isApplicable }: Props
           <Sentence condition={condition} />{' '}
           {changeStep !== undefined && <SinceLink step={changeStep} timeline={timeline} />}
         </p>
-        {!holds && <NextSteps steps={next.filter(isApplicable)} />}
+        <NextSteps steps={nextSteps.get(condition) ?? []} />
         {shown.length > 0 && (
           <ol>
             {shown.map((part) => (
@@ -121,7 +129,7 @@ function ConditionItem({ condition, lastChanges, timeline, isApplicable }: Props
                 condition={part}
                 lastChanges={lastChanges}
                 timeline={timeline}
-                isApplicable={isApplicable}
+                nextSteps={nextSteps}
               />
             ))}
           </ol>
@@ -203,18 +211,14 @@ function NextStep({ step }: { readonly step: ConditionRemedy }) {
     case 'wait':
       return <TimeButton text={whyNot.waits(formatMs(step.untilUs))} atUs={step.untilUs} />;
     case 'command':
-      return (
-        <Button variant="secondary" onClick={() => openDialog({ kind: 'command', client: null, server: step.server })}>
-          {whyNot.acts.command}
-        </Button>
-      );
+      return null;
     default:
       return assertNever(step);
   }
 }
 
 /** Button that seeks to the time at which something happens by itself. */
-export function TimeButton({ text, atUs }: { readonly text: string; readonly atUs: number }) {
+function TimeButton({ text, atUs }: { readonly text: string; readonly atUs: number }) {
   return (
     <Button variant="secondary" onClick={() => appStore.getState().seekTime(atUs)}>
       {text}
@@ -225,6 +229,7 @@ export function TimeButton({ text, atUs }: { readonly text: string; readonly atU
 function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind: 'message' }> }) {
   const texts = useFeatureTexts(getWhyNotTexts);
   const { world } = useWorldAtCursor();
+  const name = useHostNamer();
   const { whyNot } = texts;
 
   const envelope = findMessageInFlight(world, step.ref);
@@ -239,8 +244,8 @@ function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind:
         {noun} {fate}
       </span>{' '}
       {!isWaiting && (
-        <Button variant="secondary" onClick={() => performActions({ do: 'deliver', message: step.ref })}>
-          {whyNot.acts.deliver(noun)}
+        <Button variant="secondary" onClick={() => takeOffer({ actions: [{ do: 'deliver', message: step.ref }] })}>
+          {whyNot.acts.deliver(noun, name(step.ref.from), name(step.ref.to))}
         </Button>
       )}
     </>
@@ -254,7 +259,7 @@ function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] 
   const { world } = useWorldAtCursor();
   const label = actions.map((action) => getSpecialActionLabel(action, texts, name, world));
   return (
-    <Button variant="secondary" onClick={() => performActions(...actions)}>
+    <Button variant="secondary" onClick={() => takeOffer({ actions })}>
       {label[0] ?? getActionsLabel(actions, { name, texts })}
     </Button>
   );

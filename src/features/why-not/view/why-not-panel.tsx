@@ -1,22 +1,24 @@
 import { useMemo, useState } from 'react';
 import type { PanelQuestion, WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import { formatMs } from '#base/time.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
-import { performActions } from '#page/commands/action-command.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
+import { getRunRules } from '#page/store/current-run.ts';
+import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import { listOffers, type Offer, type Offers } from '../describe/offers.ts';
 import { describeWhyNotDetails } from '../describe/outlook.ts';
-import { describeExperiment, type ExperimentReport, formatRemedy, listFullRemedies } from '../describe/repairs.ts';
+import { describeExperiment } from '../describe/repairs.ts';
 import { describeWhyNotAnswer } from '../describe/why-answer.ts';
-import { diagnoseWhyNotAt, type WhyNotFinding } from '../model/finding.ts';
+import { diagnoseWhyNotAt } from '../model/finding.ts';
 import type { WhyNotForecast } from '../model/forecast.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
 import { AnswerFrame } from './answer-frame.tsx';
 import { FateAnswer, PlayableEndings } from './endings.tsx';
 import { QuestionHistory } from './question-history.tsx';
+import { takeOffer } from './take-offer.ts';
 import { useWhyNotForecast } from './use-why-not-forecast.ts';
-import { ConditionList, TimeButton } from './why-not-conditions.tsx';
+import { ConditionList } from './why-not-conditions.tsx';
 import { WinnersAnswer } from './winners-answer.tsx';
 
 /** Answers a question about the moment at the cursor. */
@@ -40,30 +42,36 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
   const [isStopped, setStopped] = useState(false);
 
   const present = useMemo(() => diagnoseWhyNotAt(timeline, step, question), [timeline, step, question]);
-  const outlook = useWhyNotForecast(timeline, step, question, isStopped);
+  // The cursor can stand between two events, and a trial has to act at the same time as the user.
+  const atUs = useAppState(({ playing, cursor }) =>
+    playing || cursor.step !== step ? timeline.index.atUs(step) : cursor.atUs,
+  );
+  const writesLines = useAppState((state) => getRunRules(state).action === 'line');
+  const outlook = useWhyNotForecast(timeline, step, question, { atUs, writesLines, isPaused: isStopped });
   const finding = { ...present, outlook };
   const sentences = describeWhyNotAnswer(finding, context);
   const report = describeExperiment(finding, context);
   const details = describeWhyNotDetails(finding, sentences, context);
-  const remedies = report === null ? [] : listFullRemedies(report);
+  const remedies = report?.helping.map(({ text }) => text) ?? [];
+  const offers = listOffers(finding, atUs, context);
   if (report !== null && remedies.length > 0) details.push(report.heading, ...remedies);
-  const fate = present.isCommitted ? null : (outlook?.fate ?? null);
-  const isBusy = outlook?.isComplete === false;
+  const fate = present.isCommitted ? null : outlook.fate;
+  const isBusy = !outlook.isComplete;
   // Remedies come first as long as one could still save the entry.
   const isPastHelp = fate?.verdict === 'doomed' || fate?.verdict === 'lost';
   const isTriedInVain = isPastHelp && report?.helping.length === 0;
 
   return (
-    <AnswerFrame title={whyNot.title} sentences={sentences} isBusy={outlook?.isKnown === false && !isStopped}>
+    <AnswerFrame title={whyNot.title} sentences={sentences} isBusy={!outlook.isKnown && !isStopped}>
+      <Remedies offers={offers} />
       {fate !== null && 'endings' in fate && <PlayableEndings endings={fate.endings} />}
       {isPastHelp && <QuestionHistory question={question} />}
       {isBusy && <SearchProgress outlook={outlook} isStopped={isStopped} onToggle={() => setStopped(!isStopped)} />}
-      <Remedies finding={finding} report={report} nowUs={timeline.index.atUs(step)} />
       {!isPastHelp && <QuestionHistory question={question} />}
       <Collapsed summary={texts.whyAnswers.details} lines={details} />
       {report !== null && !isTriedInVain && <Collapsed summary={report.summary} lines={report.tried} />}
       {present.conditions.length > 0 && (
-        <ConditionList answer={present} outlook={outlook} timeline={timeline} step={step} />
+        <ConditionList answer={present} outlook={outlook} offers={offers} timeline={timeline} step={step} />
       )}
     </AnswerFrame>
   );
@@ -77,12 +85,12 @@ interface SearchProgressProps {
 
 function SearchProgress({ outlook, isStopped, onToggle }: SearchProgressProps) {
   const { whyNot, dialogs } = useFeatureTexts(getWhyNotTexts);
+  const trials = outlook.experiment?.trials ?? 0;
+  const running = outlook.isKnown ? whyNot.outlook.searching(trials) : whyNot.outlook.playing;
   return (
     <p className="looking">
       <progress value={outlook.experiment?.spent ?? 0} aria-label={whyNot.outlook.playing} />{' '}
-      <span>
-        {outlook.isKnown ? whyNot.outlook.searching(outlook.experiment?.trials ?? 0) : whyNot.outlook.playing}
-      </span>{' '}
+      <span>{isStopped ? whyNot.outlook.stopped(trials) : running}</span>{' '}
       <Button variant="secondary" onClick={onToggle}>
         {isStopped ? dialogs.breakpoints.goOnLooking : dialogs.breakpoints.stopLooking}
       </Button>
@@ -90,43 +98,38 @@ function SearchProgress({ outlook, isStopped, onToggle }: SearchProgressProps) {
   );
 }
 
-interface RemediesProps {
-  readonly finding: WhyNotFinding;
-  readonly report: ExperimentReport | null;
-  readonly nowUs: number;
-}
-
-/** Offers to wait until the event happens by itself, and the changes that have helped in trial runs. */
-function Remedies({ finding, report, nowUs }: RemediesProps) {
-  const texts = useFeatureTexts(getWhyNotTexts);
-  const { whyNot } = texts;
-  // In a script, nothing happens by waiting.
-  const waiting = useHostNamer().script === undefined ? (finding.outlook?.waiting ?? null) : null;
-  const isAwaited = !finding.happened || finding.question.kind === 'anyLeader';
+/** Offers the first step of the plan, with the later ones below it, and then the other ways. */
+function Remedies({ offers: { plan, alternatives } }: { readonly offers: Offers }) {
+  const { whyAnswers, outages } = useFeatureTexts(getWhyNotTexts);
 
   return (
     <>
-      {report?.helping.some(({ actions }) => actions !== null) === true && (
-        <ul className="whynot-next whynot-repairs" aria-label={texts.outages.trials.suggestions}>
-          {report.helping.map((remedy) => {
-            const { text, actions } = remedy;
-            if (actions === null) return null;
-            return (
-              <li key={text}>
-                <Button variant="secondary" onClick={() => performActions(...actions)}>
-                  {formatRemedy(remedy, texts)}
-                </Button>
-              </li>
-            );
-          })}
+      {plan.length > 0 && (
+        <ol className="whynot-next whynot-plan" aria-label={whyAnswers.steps.label}>
+          {plan.map((step, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a plan can take the same step twice
+            <li key={index}>{index === 0 ? <OfferButton offer={step} /> : step.text}</li>
+          ))}
+        </ol>
+      )}
+      {alternatives.length > 0 && (
+        <ul className="whynot-next whynot-repairs" aria-label={outages.trials.suggestions}>
+          {alternatives.map((offer) => (
+            <li key={offer.text}>
+              <OfferButton offer={offer} />
+            </li>
+          ))}
         </ul>
       )}
-      {isAwaited && waiting !== null && waiting.leads !== 'now' && waiting.atUs > nowUs && (
-        <p className="text-buttons">
-          <TimeButton text={whyNot.outlook.goThere(formatMs(waiting.atUs))} atUs={waiting.atUs} />
-        </p>
-      )}
     </>
+  );
+}
+
+function OfferButton({ offer }: { readonly offer: Offer }) {
+  return (
+    <Button variant="secondary" onClick={() => takeOffer(offer)}>
+      {offer.text}
+    </Button>
   );
 }
 

@@ -79,8 +79,9 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   confirmed: 'unconfirmed',
 
   mayStand: ({ role }) => (role === 'leader' ? 'leaderNeverStands' : 'hasNoVote'),
-  timerOut: ({ dueAtUs, again, isOpen, isLast }) => {
+  timerOut: ({ dueAtUs, again, isOpen, isLast, isOverdue }) => {
     if (isLast) return 'lastElection';
+    if (isOverdue) return 'timerOverdue';
     if (isOpen) return dueAtUs === null ? 'timerStopped' : 'asksAgain';
     if (dueAtUs === null) return again ? 'noNextElection' : 'timerStopped';
     return again ? 'nextElection' : 'timerRuns';

@@ -1,4 +1,6 @@
+import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import type { NetworkFault } from '#analysis/questions/message-fates.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
@@ -10,6 +12,7 @@ import { type Scenario, serverCount } from '#scenario/types.ts';
 import type { StepDecision } from '#timeline/decisions.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { type LineEdit, moveLine, removeLine } from '../model/writing/edit-lines.ts';
+import { formatLine } from '../model/writing/format-instructions.ts';
 import { NETWORK_FAULTS, writeActions } from '../model/writing/from-run.ts';
 import { writeMessageFate } from '../model/writing/message-fate.ts';
 import { writeOverride } from '../model/writing/override.ts';
@@ -42,6 +45,18 @@ export function writeActionsAsLines(actions: readonly ClusterAction[]): boolean 
   const lines = writeActions(actions, getMoment(text, position));
   if (lines !== null) insertLines(text, { position, isInstead: false }, lines);
   return lines !== null;
+}
+
+/** Adds a line after the current one. */
+export function writeInstruction(instruction: PlannedInstruction): void {
+  finishPendingEdit();
+  const state = appStore.getState();
+  const text = getScriptText(state);
+  const { position } = findInsertion(text, findEditableLine(state) ?? Infinity);
+
+  const { writtenNames } = getMoment(text, position);
+  const line = formatLine([instruction], (server) => writtenNames[server - 1] ?? formatAddress(server));
+  insertLines(text, { position, isInstead: false }, line);
 }
 
 function writeFate(state: AppState, [action, ...others]: readonly ClusterAction[]): LineEdit | null {

@@ -2,7 +2,13 @@ import type { ScriptRuntime } from '#page/store/ports.ts';
 import { formatScriptAsMarkdown } from '../describe/script-draft.ts';
 import { splitLines } from '../model/source-lines.ts';
 import { getScriptTexts } from '../texts/index.ts';
-import { rearrangeLine, writeActionsAsLines, writeOverrideAsLine, writeSettingsAsLines } from './acting.ts';
+import {
+  rearrangeLine,
+  writeActionsAsLines,
+  writeInstruction,
+  writeOverrideAsLine,
+  writeSettingsAsLines,
+} from './acting.ts';
 import { editScript, moveToLine, returnToScript } from './editing.ts';
 import { addQuestionLine, listLineCommands } from './inserting.ts';
 import { leaveEditor } from './leaving.ts';
@@ -26,6 +32,7 @@ export const scriptRuntime: ScriptRuntime = {
   rearrangeLine,
   editScript,
   addQuestionLine,
+  writeInstruction,
   stepByLine,
   moveToLine,
   returnToScript,

@@ -517,7 +517,7 @@ it('offers a switch as a workaround, but does not call it the cause', async () =
   expect(causes).toEqual([]);
 });
 
-it('does not say that a remedy removes the obstacle if the entry stays uncommitted', async () => {
+it('offers no remedy after which the entry stays uncommitted', async () => {
   const partition = {
     at: 300,
     do: 'partition',
@@ -530,6 +530,6 @@ it('does not say that a remedy removes the obstacle if the entry stays uncommitt
   const file = { servers: 5, timers: { scriptMs: { S1: [100] } }, actions };
 
   const { output } = await runCliInMemory('why a.json --at 1s --about 1', { 'a.json': file });
-  expect(output).toContain(en.whyAnswers.outcomes.uncommitted);
+  expect(output).not.toContain(fillTemplate(en.actions.restart.repair, { server: 'S5' }));
   expect(output).not.toContain(en.outages.trials.goal);
 });

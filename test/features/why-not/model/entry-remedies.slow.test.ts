@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
-import { toClause } from '#features/why-not/describe/repairs.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { en } from '../../../english.ts';
 import { firstSeed, sampleSize } from '../../../level.ts';
@@ -13,7 +12,6 @@ import { getMomentAfterActions, getMomentAtStep, listRaftServerStates, listRunni
 import { generateRandomOutage } from './outages.ts';
 import { listAllOpenWhyNotQuestions } from './questions.ts';
 
-const { help, outcomes } = en.whyAnswers;
 const REPLAY_US = 60_000_000;
 
 interface Question {
@@ -41,25 +39,10 @@ function replay(timeline: Timeline, actions: readonly ClusterAction[], { index, 
   return leader === undefined || leader.log.termAt(index) === term ? 'uncommitted' : 'leaderLacks';
 }
 
-/** Checks each remedy that can be replayed, in the list and in the short answer. Returns their outcomes. */
-function checkRemedies(timeline: Timeline, question: Question, label: string): string[] {
-  const { report, paragraphs } = answerInWords(timeline, question);
-  const advice = paragraphs.find((each) => patternOf(help.repairs).test(each)) ?? '';
-  const warning = paragraphs.find((each) => patternOf(help.repairsInVain).test(each)) ?? '';
-  const found: string[] = [];
-
-  for (const { text, actions, warning: note } of report?.helping ?? []) {
-    if (actions === null) continue;
-    const actual = replay(timeline, actions, question);
-    const expected = actual === 'committed' ? null : outcomes[actual];
-    const place = `${label}: ${text}`;
-
-    expect.soft(note, place).toBe(expected);
-    if (advice.includes(toClause(text))) expect.soft(actual, place).toBe('committed');
-    if (warning.includes(toClause(text))) expect.soft(warning, place).toContain(expected);
-    found.push(actual);
-  }
-  return found;
+/** Returns what becomes of the entry after each remedy that can be replayed. */
+function replayRemedies(timeline: Timeline, question: Question): string[] {
+  const remedies = answerInWords(timeline, question).report?.helping ?? [];
+  return remedies.flatMap(({ actions }) => (actions === null ? [] : replay(timeline, actions, question)));
 }
 
 /** S2 leads, and appends an entry just after a partition has left no side with a majority. */
@@ -77,10 +60,11 @@ test.each([
   ['replaced', { at: 320, every: 20_000, until: 30_000 }],
   // A what-if drops an action that has not begun.
   ['leaderLacks', { at: 20_000 }],
-])('a remedy that ends the outage but loses the entry is not said to help: %s', (outcome, timing) => {
+])('a remedy that ends the outage but loses the entry is not offered: %s', (_, timing) => {
   const lateWrite = { ...timing, do: 'submit', client: 'C1', server: 'leader', command: 'set k 8' };
   const timeline = splitThreeWays(12, 620_000, [lateWrite]);
-  expect(checkRemedies(timeline, { kind: 'commit', index: 1, term: 1 }, 'three sides')).toContain(outcome);
+  const outcomes = replayRemedies(timeline, { kind: 'commit', index: 1, term: 1 });
+  expect(outcomes.filter((outcome) => outcome !== 'committed')).toEqual([]);
 });
 
 test('the conditions work only towards electing a server that has the entry', () => {
@@ -95,8 +79,7 @@ test('the conditions work only towards electing a server that has the entry', ()
   });
 });
 
-test('what an answer says of a remedy is true of a random uncommitted entry', async ({ annotate }) => {
-  const counts: Record<string, number> = {};
+test('every remedy commits a random uncommitted entry', async ({ annotate }) => {
   let checked = 0;
   let setAside = 0;
 
@@ -109,12 +92,12 @@ test('what an answer says of a remedy is true of a random uncommitted entry', as
     );
     if (questions.length === 0) continue;
 
-    const found = checkRemedies(timeline, dice.pick(questions), `seed ${seed}`);
-    for (const outcome of found) counts[outcome] = (counts[outcome] ?? 0) + 1;
+    const found = replayRemedies(timeline, dice.pick(questions));
+    for (const outcome of found) expect(outcome, `seed ${seed}`).toBe('committed');
     if (found.length === 0) setAside++;
     else checked++;
   }
 
-  await annotate(`${checked} entries checked, ${setAside} without a remedy to replay: ${JSON.stringify(counts)}`);
+  await annotate(`${checked} entries checked, ${setAside} without a remedy to replay`);
   expect(setAside, 'answers without a remedy').toBeLessThan(10 * checked);
 });

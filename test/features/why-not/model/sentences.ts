@@ -186,15 +186,7 @@ function becomesLeader(truth: AnswerGroundTruth, { server, time }: Values<typeof
 /** These report a trial run, or what it has confirmed. The judge tries each repair in a run of its own. */
 const TRIAL_REPORTS = [
   ...[futures.never, futures.failures, futures.depositions, futures.alsoDepositions, futures.chance],
-  ...[
-    trials.goal,
-    trials.service,
-    trials.earlier,
-    help.repairs,
-    help.repairsInVain,
-    causes.hopeless,
-    causes.unexplained,
-  ],
+  ...[trials.goal, trials.service, trials.earlier, help.repairs, help.plan, causes.hopeless, causes.unexplained],
   ...[factors.scriptedTimeouts, factors.recurring, factors.clientTarget, factors.noWrites],
 ];
 

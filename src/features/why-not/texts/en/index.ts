@@ -25,6 +25,7 @@ const whyNot = {
   outlook: {
     goThere: (ms: string) => `Wait until ${ms} ms`,
     playing: 'Checking what happens if you just wait…',
+    stopped: (trials: number) => `Stopped after ${trials} trial runs. This answer is incomplete.`,
     searching: (trials: number) => `Looking for the cause: ${trials} trial runs so far`,
   },
   acts: {
@@ -32,8 +33,7 @@ const whyNot = {
     heartbeat: (who: string) => `Send ${who}’s heartbeat now`,
     askAgain: (who: string) => `Have ${who} retry`,
     keepLeading: (who: string) => `Keep ${who} as the leader`,
-    deliver: (message: string) => `Deliver the ${message} now`,
-    command: 'Send a command…',
+    deliver: (message: string, from: string, to: string) => `Deliver ${from}’s ${message} to ${to} now`,
   },
 };
 
@@ -77,6 +77,7 @@ const rules = {
   timerRuns: '{server} starts an election only when its election timer runs out[[, at {dueAtUs}]].',
   timerReset:
     '{server} starts an election only when its election timer runs out[[, at {dueAtUs}]], and each heartbeat that it accepts resets that timer.',
+  timerOverdue: '{server}’s election timer is overdue, so it runs out as soon as the run continues.',
   timerStopped: '{server} starts an election only when its election timer runs out, but that timer is stopped.',
   noLeader:
     'Only a leader can commit an entry, and there will be no leader until an election timer runs out and a candidate wins.',
@@ -111,19 +112,22 @@ const whyAnswers = {
   help: {
     repairs: 'In trial runs, it helps to {repairs}.',
     repairsForLater: 'In trial runs, new commands fare better if you {repairs}.',
-    repairsInVain: 'You can {repairs}, but then {outcome} in a trial run.',
-    firstStep: 'The first step is to {repair}.',
+    plan: 'In a trial run, it was enough to {steps}.',
+    noPlan: 'No trial run got there by repairing faults, waiting and timing out servers.',
+    stillBlocked: 'Repairing every fault is not enough: {obstacle}',
     newEntry: '{server} needs a new entry: a client write, or the no-op that a leader can append when it is elected.',
     newerLeader: 'The client has to contact the newer leader, {server}.',
   },
-  /** What became of the entry in question after a remedy. */
-  outcomes: {
-    replaced: 'another entry replaces this one',
-    leaderLacks: 'a server without this entry ends up as leader',
-    uncommitted: 'this entry stays uncommitted',
-    unnoticed: 'still no server learns that it is committed',
+  /** The steps of a plan. */
+  steps: {
+    label: 'Steps that lead there',
+    between: ', then ',
+    addLine: 'Add the line “{line}”',
+    catchUp: '{wait} while {server} catches up',
+    timeOut: 'Time out {server}',
+    timeOutRepeatedly: 'Time out {server} {count} times',
+    deliver: 'Deliver the held messages',
   },
-  withOutcome: '{repair} ({outcome})',
   past: {
     noMajority:
       'From [[{fromUs} to {untilUs}||line {fromLine} to line {untilLine}]] there was no majority: fewer than {needed} of {all} {voters} were available.',

@@ -26,6 +26,7 @@ const whyNot: (typeof english)['whyNot'] = {
   outlook: {
     goThere: (ms) => `等到 ${ms} ms`,
     playing: '正在检查只是等待会发生什么…',
+    stopped: (trials) => `已在试运行 ${trials} 次后停止。这个回答不完整。`,
     searching: (trials) => `正在寻找原因：已试运行 ${trials} 次`,
   },
   acts: {
@@ -33,8 +34,7 @@ const whyNot: (typeof english)['whyNot'] = {
     heartbeat: (who) => `让 ${who} 立即发心跳`,
     askAgain: (who) => `让 ${who} 再请求一次`,
     keepLeading: (who) => `让 ${who} 继续领导`,
-    deliver: (message) => normalizeCjkSpacing(`立即投递${message}`),
-    command: '发送命令…',
+    deliver: (message, from, to) => normalizeCjkSpacing(`立即把 ${from} 的${message}投递给 ${to}`),
   },
 };
 
@@ -75,6 +75,7 @@ const quorum = {
 const rules = {
   timerRuns: '{server} 要等选举定时器[[在 {dueAtUs} ]]到期才会参选。',
   timerReset: '{server} 要等选举定时器[[在 {dueAtUs} ]]到期才会参选，而它每接受一次心跳都会重置这个定时器。',
+  timerOverdue: '{server} 的选举定时器已经过期，运行一继续就会触发。',
   timerStopped: '{server} 要等选举定时器到期才会参选，但这个定时器已停止。',
   noLeader: '只有领导者能提交条目，而在选举定时器到期、候选人胜出之前没有领导者。',
   leaderFirst: '必须先选出领导者，而 {server} 要等选举定时器[[在 {dueAtUs} ]]到期才会参选。',
@@ -104,18 +105,21 @@ const whyAnswers = {
   help: {
     repairs: '在试运行中，有用的做法是{repairs}。',
     repairsForLater: '在试运行中，这样做对新的命令有帮助：{repairs}。',
-    repairsInVain: '可以{repairs}，但在试运行中，这样做之后{outcome}。',
-    firstStep: '第一步是{repair}。',
+    plan: '在一次试运行中，这样做就够了：{steps}。',
+    noPlan: '修复故障、等待和让服务器超时，都没有在试运行中达到这个目标。',
+    stillBlocked: '修复所有故障也不够：{obstacle}',
     newEntry: '{server} 需要一个新条目：客户端的一次写入，或者领导者当选时可以追加的 no-op。',
     newerLeader: '客户端必须转向更新的领导者 {server}。',
   },
-  outcomes: {
-    replaced: '该条目被另一个条目取代',
-    leaderLacks: '最终的领导者没有该条目',
-    uncommitted: '该条目仍未提交',
-    unnoticed: '仍然没有服务器得知它已提交',
+  steps: {
+    label: '达到目标的步骤',
+    between: '，然后',
+    addLine: '添加一行“{line}”',
+    catchUp: '{wait}，让 {server} 追上日志',
+    timeOut: '让 {server} 超时',
+    timeOutRepeatedly: '让 {server} 超时 {count} 次',
+    deliver: '投递被扣留的消息',
   },
-  withOutcome: '{repair}（{outcome}）',
   past: {
     noMajority:
       '从[[ {fromUs} 到 {untilUs} ||第 {fromLine} 行到第 {untilLine} 行]]没有多数派：{all} 个{voters}中可用的不足 {needed} 个。',

@@ -25,6 +25,8 @@ interface ConditionClaims {
     dueAtUs: number | null;
     /** It takes another election than the one that the server has started. */
     again: boolean;
+    /** `dueAtUs` has passed while the server was frozen. */
+    isOverdue?: true;
     /** That election can still be won, so only the vote in question needs another. */
     isOpen?: true;
     /** A broken rule keeps the server from starting another. */

@@ -191,15 +191,17 @@ function timerExpiredCondition(
 ): WhyNotCondition {
   const { id, role } = server;
   const dueAtUs = view.electionDueUs(id);
+  // A timer keeps running while its server is frozen.
+  const isOverdue = dueAtUs !== null && dueAtUs < view.world.nowUs;
   const again = role !== 'follower' && !isCandidate;
   const next: ConditionRemedy[] = [];
   if (!isCandidate && view.isRunning(id)) {
     next.push({ kind: 'act', actions: [{ do: 'fireTimer', server: id, timer: ELECTION_TIMER }] });
-    if (dueAtUs !== null) next.push({ kind: 'timer', server: id, timer: ELECTION_TIMER, dueAtUs });
+    if (dueAtUs !== null && !isOverdue) next.push({ kind: 'timer', server: id, timer: ELECTION_TIMER, dueAtUs });
   }
   const timeoutRule = again && role === 'pre-candidate' ? 'repeatPreVoteRequests' : 'electionTimeoutRule';
   const rule = again && hasLostVoteToRival(view, server) ? 'splitVote' : timeoutRule;
-  const claim = { key: 'timerOut', server: id, dueAtUs, again, ...outlook } as const;
+  const claim = { key: 'timerOut', server: id, dueAtUs, again, ...(isOverdue && { isOverdue }), ...outlook } as const;
   return createCondition(claim, rule, isCandidate, { next });
 }
 

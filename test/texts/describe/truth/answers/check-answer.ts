@@ -29,7 +29,13 @@ const ONCE_ELECTED = exactly(patternOf(onceLeader, { server: /S(?<id>\d)/, sente
 const ABOUT_CANDIDATE = [
   ...[conditions.noneLeads, conditions.leaderMustGo, conditions.mayStand, conditions.hasNoVote],
   ...[conditions.votesNeeded, conditions.bothVotesNeeded, conditions.votesHeld, conditions.bothVotesHeld],
-  ...[conditions.timerOut, conditions.timerRuns, conditions.timerStopped, ELECTION_TIMER_FROZEN],
+  ...[
+    conditions.timerOut,
+    conditions.timerRuns,
+    conditions.timerOverdue,
+    conditions.timerStopped,
+    ELECTION_TIMER_FROZEN,
+  ],
   ...[conditions.nextElection, conditions.noNextElection, conditions.lastElection, conditions.neverEnoughVotes],
   ...[en.outages.futures.hearsLeader, en.leadership.causes.timersStopped],
 ];

@@ -1,16 +1,15 @@
 import { at as getItem } from '#base/assert.ts';
-import { toClause } from '#features/why-not/describe/repairs.ts';
 import type { Leader, Server } from '#raft/server.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { en } from '../../../../english.ts';
-import { patternOf, placeholder } from '../../../../text-patterns.ts';
+import { patternOf } from '../../../../text-patterns.ts';
 import { fact, factAboutEach, type MessageFact } from '../facts.ts';
 import type { Moment } from '../moment.ts';
 import { nest, parseHosts, readMessage } from '../reading.ts';
 
 /** What the short answer says about the rule that holds things up. None of it depends on the question. */
 
-const { actions, whyAnswers } = en;
+const { whyAnswers } = en;
 const { quorum, rules, help } = whyAnswers;
 const { absences } = quorum;
 
@@ -18,8 +17,6 @@ const withShare = (share: string): string[] =>
   [quorum.votes, quorum.preVotes, quorum.copies, quorum.knownCopies, quorum.laterCopies, quorum.confirmations].map(
     (message) => nest(message, 'share', share),
   );
-
-const asFirstStep = (label: string): string => nest(help.firstStep, 'repair', toClause(label));
 
 const getServer = (at: Moment, id: number) => at.servers[id - 1];
 const getTimerUs = ({ world }: Moment, id: number) => world.timerDueUs[2 * (id - 1)];
@@ -117,6 +114,10 @@ export const OBSTACLE_FACTS: readonly MessageFact<Moment>[] = [
     [rules.timerRuns, rules.timerReset, rules.leaderFirst],
     (at, { server, dueAtUs }) => getTimerUs(at, server) === dueAtUs,
   ),
+  fact(
+    [rules.timerOverdue, en.whyNotTexts.conditions.timerOverdue],
+    (at, { server }) => (getTimerUs(at, server) ?? Infinity) < at.world.nowUs,
+  ),
   fact(rules.timerStopped, (at, { server }) => getTimerUs(at, server) === Infinity),
   fact(
     rules.upToDate,
@@ -163,11 +164,4 @@ export const OBSTACLE_FACTS: readonly MessageFact<Moment>[] = [
 
   // Advice
   fact(help.newerLeader, (at, { server: id }) => at.leader(id) !== undefined && at.reachesMajority(id)),
-  fact(asFirstStep(actions.restart.repair), (at, { server: id = 0 }) => at.host(id)?.up === false),
-  fact(asFirstStep(actions.resume.repair), (at, { server: id = 0 }) => at.host(id)?.paused === true),
-  fact(
-    asFirstStep(en.whyNot.acts.timeOut(placeholder('server'))),
-    (at, { server: id = 0 }) => at.host(id)?.up === true && at.leader(id) === undefined,
-  ),
-  fact(asFirstStep(actions.heal.repair), (at, { from = 0, to = 0 }) => !at.reaches(from, to)),
 ];
