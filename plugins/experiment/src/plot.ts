@@ -318,6 +318,8 @@ export interface ExperimentPlotData {
   /** The timeout recommendation and, in `chosenMs`, another timeout that the user selected. */
   readonly advice?: ElectionTimeoutAdvice | null;
   readonly chosenMs?: number | undefined;
+  /** Says that runs are missing. It is part of the plot, so that a saved picture has it too. */
+  readonly caveat?: string | undefined;
 }
 
 const CDF_STEPS = 200;
@@ -342,7 +344,7 @@ export function buildExperimentPlot(measured: ExperimentPlotData, texts: Experim
       return { label, points: own, published: published[index] ?? [] };
     });
   const legend = series === undefined ? undefined : formatLegendCaption(series.setting, texts);
-  const note = published.length > 0 ? publishedPoints : undefined;
+  const note = measured.caveat ?? (published.length > 0 ? publishedPoints : undefined);
   if (showsDistribution)
     return { title, legend, note, x: named, y: shareOfRuns, curves: toCurves(numbers.map(computeCdf)) };
 

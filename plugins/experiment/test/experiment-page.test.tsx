@@ -5,6 +5,7 @@ import { appStore } from '#page/store/store.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { openDefaultRun, renderRoute, replaceFieldText } from '../../../test/page/page.tsx';
 import { patternOf } from '../../../test/text-patterns.ts';
+import { experimentStore, stopExperiment } from '../src/state/experiment-store.ts';
 import { en } from './texts.ts';
 
 beforeEach(() => openDefaultRun({}, 0));
@@ -17,7 +18,7 @@ it('recommends an election timeout for the displayed cluster', async () => {
   // A recommendation based on only some of the runs is marked as preliminary.
   expect(place).toHaveTextContent(en.experiments.notFinal);
   await userEvent.click(screen.getByRole('button', { name: en.experiments.stop }));
-  expect(place).not.toHaveTextContent(en.experiments.notFinal);
+  expect(place).toHaveTextContent(en.experiments.notFinal);
   await userEvent.selectOptions(screen.getByLabelText(en.experiments.tryAnother), '50 ms');
   expect(place).toHaveTextContent(patternOf(en.experiments.costs, { low: 50, high: 100 }));
 });
@@ -51,4 +52,30 @@ it('measures the chosen metric, and opens the slowest run', async () => {
   expect(rows.every((mean) => mean > 50 && mean < 2000)).toBe(true);
   await userEvent.click(screen.getByRole('button', { name: en.experiments.showSlowest }));
   expect(appStore.getState().scenario.actions).toMatchObject([{ do: 'crash' }]);
+});
+
+const RUNS = 333;
+
+/** Stops the experiment as soon as this share of its runs is done, without waiting for the page to render. */
+function stopAtShare(share: number): void {
+  const unsubscribe = experimentStore.subscribe(({ now }) => {
+    if (now?.experiment.runs !== RUNS || now.done < share * now.numbers.length * now.experiment.runs) return;
+    unsubscribe();
+    stopExperiment();
+  });
+}
+
+it.each([0, 0.1, 0.5])('says that it was stopped at %f of its runs, and can start again', async (share) => {
+  const place = await renderRoute('experiment');
+  await userEvent.click(screen.getByRole('button', { name: en.experiments.measures.firstLeader }));
+  await replaceFieldText(screen.getByLabelText(en.experiments.runs), String(RUNS));
+  stopAtShare(share);
+  await userEvent.click(screen.getByRole('button', { name: en.experiments.start }));
+
+  const stopped = patternOf(en.experiments.stopped, { done: /\d+/, all: /\d+/ });
+  await waitFor(() => expect(place).toHaveTextContent(stopped));
+
+  await userEvent.click(screen.getByRole('button', { name: en.experiments.startAgain }));
+  await waitFor(() => expect(experimentStore.getState().now?.state).toBe('complete'));
+  expect(place).not.toHaveTextContent(stopped);
 });

@@ -13,7 +13,8 @@ export interface ExperimentProgress {
   /** The measurement of each run, by combination. NaN for runs that are still pending. */
   readonly numbers: readonly Float64Array[];
   readonly done: number;
-  readonly isOver: boolean;
+  /** Only a `complete` experiment has made all its runs. */
+  readonly state: 'running' | 'stopped' | 'complete';
 }
 
 interface State {
@@ -21,7 +22,7 @@ interface State {
   readonly problem: ExperimentError | null;
 }
 
-const experimentStore = createPageStore<State>(() => ({ now: null, problem: null }));
+export const experimentStore = createPageStore<State>(() => ({ now: null, problem: null }));
 
 export function useExperimentState(): State {
   return useStore(experimentStore);
@@ -41,7 +42,7 @@ export function startExperiment(experiment: Experiment): void {
     return;
   }
   const numbers = combinations.value.map(() => new Float64Array(experiment.runs).fill(Number.NaN));
-  experimentStore.setState({ now: { experiment, numbers, done: 0, isOver: false }, problem: null });
+  experimentStore.setState({ now: { experiment, numbers, done: 0, state: 'running' }, problem: null });
   const every = clamp(navigator.hardwareConcurrency || 1, 1, MAX_WORKERS);
   const load = async () => (await import('./experiment-job.ts')).experimentJob;
   background().workers = Array.from({ length: every }, (_, first) =>
@@ -51,21 +52,22 @@ export function startExperiment(experiment: Experiment): void {
 
 function storeResults(results: PackedMeasurements): void {
   const { now } = experimentStore.getState();
-  if (now === null || now.isOver) return;
+  if (now?.state !== 'running') return;
   for (let at = 0; at < results.length; at += 3) {
     const [combinationIndex = 0, run = 0, number = 0] = results.subarray(at, at + 3);
     const own = now.numbers[combinationIndex];
     if (own !== undefined) own[run] = number;
   }
   const done = now.done + results.length / 3;
-  experimentStore.setState({ now: { ...now, done } });
-  if (done >= now.numbers.length * now.experiment.runs) stopExperiment();
+  const isComplete = done >= now.numbers.length * now.experiment.runs;
+  if (isComplete) stopWorkers();
+  experimentStore.setState({ now: { ...now, done, state: isComplete ? 'complete' : 'running' } });
 }
 
 /** Stops the experiment and keeps its results so far. */
 export function stopExperiment(): void {
   stopWorkers();
-  experimentStore.setState(({ now }) => ({ now: now && { ...now, isOver: true } }));
+  experimentStore.setState(({ now }) => ({ now: now?.state === 'running' ? { ...now, state: 'stopped' } : now }));
 }
 
 export function clearExperiment(): void {

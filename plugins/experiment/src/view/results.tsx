@@ -28,7 +28,7 @@ import {
 import { formatSettingValue } from '../model/settings.ts';
 import { type ElectionTimeoutAdvice, recommendElectionTimeout } from '../model/timeout-advice.ts';
 import { buildExperimentPlot, type ExperimentPlotData, type LinePlot, layOutEnlargedLinePlot } from '../plot.ts';
-import { type ExperimentProgress, stopExperiment } from '../state/experiment-store.ts';
+import { type ExperimentProgress, startExperiment, stopExperiment } from '../state/experiment-store.ts';
 import { getExperimentTexts } from '../texts/index.ts';
 import { buildExperimentLinkHash, type ExperimentFormState, getSelectedFigureName } from './form-state.ts';
 
@@ -49,7 +49,7 @@ const MIN_RUNS_TO_SHOW = 3;
 export function ExperimentResults({ playing, written, own }: Props) {
   const texts = useFeatureTexts(getExperimentTexts);
   const { experiments: messages } = texts;
-  const { experiment, done, isOver } = playing;
+  const { experiment, done, state } = playing;
 
   const combinations = useMemo(() => {
     const found = listSettingCombinations(experiment);
@@ -71,13 +71,22 @@ export function ExperimentResults({ playing, written, own }: Props) {
 
   const figure = getSelectedFigureName(written);
   const published = figure === null ? undefined : DISSERTATION_FIGURES[figure].published;
-  const found: ExperimentPlotData = { experiment, numbers, published, advice, chosenMs };
-  const missing = numbers.reduce((sum, some) => sum + some.filter((number) => number === Infinity).length, 0);
   const all = playing.numbers.length * experiment.runs;
+  const caveat = state === 'complete' ? undefined : fillTemplate(messages.onlySome, { done, all });
+  const found: ExperimentPlotData = { experiment, numbers, published, advice, chosenMs, caveat };
+  const missing = numbers.reduce((sum, some) => sum + some.filter((number) => number === Infinity).length, 0);
 
   return (
     <section className="experiment-results" aria-label={messages.measures[experiment.measure]}>
-      {!isOver && (
+      {state === 'stopped' && (
+        <div className="place-row">
+          <p role="status">{fillTemplate(messages.stopped, { done, all })}</p>
+          <Button variant="primary" onClick={() => startExperiment(experiment)}>
+            {messages.startAgain}
+          </Button>
+        </div>
+      )}
+      {state === 'running' && (
         <div className="place-row">
           <progress value={done} max={all} aria-label={fillTemplate(messages.playing, { done, all })} />
           <Button variant="secondary" onClick={stopExperiment}>
@@ -86,7 +95,7 @@ export function ExperimentResults({ playing, written, own }: Props) {
         </div>
       )}
       {hasSome && (
-        <Answer advice={advice} saved={comparePreVoteResults(experiment, combinations, numbers)} isOver={isOver} />
+        <Answer advice={advice} saved={comparePreVoteResults(experiment, combinations, numbers)} state={state} />
       )}
       {hasSome && (
         <>
@@ -105,18 +114,18 @@ export function ExperimentResults({ playing, written, own }: Props) {
 function Answer(props: {
   readonly advice: ElectionTimeoutAdvice | null;
   readonly saved: PreVoteComparison | null;
-  readonly isOver: boolean;
+  readonly state: ExperimentProgress['state'];
 }) {
-  const { advice, saved, isOver } = props;
+  const { advice, saved, state } = props;
   const texts = useFeatureTexts(getExperimentTexts);
   const [answer, why] =
     (advice && describeTimeoutAdvice(advice, texts)) ?? (saved && describePreVoteComparison(saved, texts)) ?? [];
   if (answer === undefined) return null;
   return (
-    <div className="experiment-advice" role={isOver ? 'status' : undefined}>
+    <div className="experiment-advice" role={state === 'complete' ? 'status' : undefined}>
       <p className="place-large">{answer}</p>
       <p>{why}</p>
-      {!isOver && advice !== null && <p>{texts.experiments.notFinal}</p>}
+      {state !== 'complete' && <p>{texts.experiments.notFinal}</p>}
     </div>
   );
 }
@@ -157,7 +166,7 @@ function ResultActions(
   const { experiments: messages } = texts;
   const { experiment } = found;
 
-  const name = `raftlight-${experiment.measure}`;
+  const name = `raftlight-${experiment.measure}${playing.state === 'complete' ? '' : '-incomplete'}`;
   const renderSvg = (): string =>
     figureToSvg(layOutEnlargedLinePlot(buildExperimentPlot(found, texts), EXPORT_SIZE, 1.4), 'light');
   const savePng = async (): Promise<void> => downloadFile(`${name}.png`, await svgTextToPng(renderSvg()), 'image/png');

@@ -132,7 +132,10 @@ export const experiments = {
   tryAnother: 'Try another timeout',
   pauses:
     'Can your servers pause for longer than {low} ms, for example during garbage collection? If so, choose a longer timeout.',
-  notFinal: 'More runs are in progress, so this recommendation may still change.',
+  notFinal: 'This answer is provisional. The remaining runs may change it.',
+  stopped: 'Stopped after {done} of {all} runs.',
+  onlySome: 'Only {done} of {all} runs',
+  startAgain: 'Start again',
   /** A label in the plot's legend. */
   recommendedHere: 'recommended',
   chosenHere: 'chosen',
