@@ -9,7 +9,7 @@ export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress 
   const labels = useTexts().dialogs.breakpoints;
   const { progress, isStopped, stop, resume } = scanning;
   if (progress === 1) return null;
-  const status = labels.looking(Math.floor(progress * 100));
+  const status = (isStopped ? labels.stoppedLooking : labels.looking)(Math.floor(progress * 100));
   return (
     <p className="looking" role="status">
       <progress value={progress} aria-label={status} /> <span>{status}</span>{' '}

@@ -182,6 +182,7 @@ export const dialogs = {
     hits: 'Hits in this run',
     hitNumber: (hit: number, breakpoint: number) => `hit ${hit} of breakpoint ${breakpoint}`,
     looking: (percent: number) => `Searching the run: ${percent}%`,
+    stoppedLooking: (percent: number) => `Stopped after ${percent}% of the run`,
     stopLooking: 'Stop searching',
     goOnLooking: 'Keep searching',
     noneOn: 'No breakpoints are enabled. Add one to choose where the run stops.',

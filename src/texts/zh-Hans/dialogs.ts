@@ -172,6 +172,7 @@ export const dialogs: Texts['dialogs'] = {
     count: (count) => (count === 0 ? '尚未命中' : `${count} 次命中`),
     hitNumber: (hit, breakpoint) => `断点 ${breakpoint} 的第 ${hit} 次命中`,
     looking: (percent) => `正在检查运行：${percent}%`,
+    stoppedLooking: (percent) => `已停止，只检查了运行的 ${percent}%`,
     stopLooking: '停止检查',
     goOnLooking: '继续检查',
     noneOn: '没有启用断点。设一个断点，运行会停在命中处。',

@@ -6,7 +6,6 @@ import { requestScriptSearch } from '#features/find-run/state/script-search-requ
 import { labels } from '#features/find-run/texts/en/labels.ts';
 import { ScriptSearchSlot } from '#features/find-run/view/script-search-slot.tsx';
 import { openDefaultRun } from '../../page/page.tsx';
-import { patternOf } from '../../text-patterns.ts';
 import { en } from './texts.ts';
 
 const messages = en.findRun.script;
@@ -58,11 +57,11 @@ it('adds the lines at once after “What if it did?”', async () => {
   expect(getText()).toContain('C becomes leader');
 });
 
-it('says what it has tried if it finds nothing', async () => {
+it('says that it was stopped, and not that there is nothing to find', async () => {
   await tryToBreak('S1 wins');
   await click(en.findRun.stop);
-  expect(screen.getByRole('status')).toHaveTextContent(en.findRun.none.anyRule);
-  expect(screen.getByText(patternOf(en.findRun.noProof))).toBeVisible();
+  expect(screen.getByRole('status')).toHaveTextContent(new RegExp(en.findRun.stopped(7).replace('7', String.raw`\d+`)));
+  expect(screen.getByRole('button', { name: en.findRun.again })).toBeVisible();
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import { act, cleanup, screen, within } from '@testing-library/react';
+import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
@@ -179,4 +179,29 @@ it('shares a found run that is no script', async () => {
   openDefaultRun();
   expect(await act(() => openUrlHash(link))).toEqual({ kind: 'fine' });
   expect(stateHash(world())).toBe(found);
+});
+
+it.each([
+  ['at once', (): boolean => true],
+  ['after its first report', (value: number): boolean => value > 0],
+  ['after a second', (value: number): boolean => value > 1000],
+])('says that it was stopped %s, and not that nothing was found', async (_, isDue) => {
+  const place = await searchFor({ aim: { kind: 'anyRule' } }, en.findRun.titles.anyRule);
+  await waitFor(() => expect(isDue(screen.getByRole<HTMLProgressElement>('progressbar').value)).toBe(true));
+  act(stopSearch);
+
+  expect(place).toHaveTextContent(new RegExp(en.findRun.stopped(7).replace('7', String.raw`\d+`)));
+  expect(place).not.toHaveTextContent(en.findRun.none.anyRule);
+});
+
+it('says that a script found from the current moment starts with a new cluster', async () => {
+  openDefaultRun({ broken: ['voteTwice'] }, 300);
+  const place = await searchFor({ aim: { kind: 'rule', rule: 'electionSafety' } }, en.findRun.titles.rule);
+  await screen.findByRole('button', { name: en.findRun.show });
+  expect(place).toHaveTextContent(`after event ${app().cursor.step}`);
+
+  act(stopSearch);
+  await screen.findByRole('button', { name: en.story.counterexample.openScript });
+  expect(place).toHaveTextContent(en.findRun.script.fromStart);
+  expect(place).not.toHaveTextContent(en.branches.inherited('').slice(0, 20));
 });

@@ -13,6 +13,8 @@ const { findRun: words, menus } = en;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
+const STOPPED = new RegExp(words.stopped(7).replace('7', String.raw`\d+`));
+
 test('figure 8 is found in the background, and opens as a script that overwrites a committed entry', {
   tag: '@release',
 }, async ({ page }) => {
@@ -90,7 +92,7 @@ test('a paused search does no work, and leaving its page ends it', async ({ page
   await expect(page.getByRole('button', { name: words.goOn })).toBeVisible();
   await page.getByRole('button', { name: words.goOn }).click();
   await page.getByRole('button', { name: words.stop }).click();
-  await expect(page.getByRole('main')).toContainText(words.none.anyRule);
+  await expect(page.getByRole('main')).toContainText(STOPPED);
   await expect.poll(() => page.workers().length).toBe(0);
   await page.getByRole('button', { name: words.lengths[30] }).click();
   await expect.poll(() => page.workers().length).toBe(2);
@@ -107,5 +109,5 @@ test('two processors look for a run that breaks a property', { tag: '@release' }
   await page.getByRole('button', { name: words.buttonFor(source) }).click();
   await expect.poll(() => page.workers().length).toBe(2);
   await page.getByRole('button', { name: words.stop }).click();
-  await expect(page.getByRole('main')).toContainText(words.none.always);
+  await expect(page.getByRole('main')).toContainText(STOPPED);
 });

@@ -35,7 +35,12 @@ import { Timeline } from '#timeline/timeline.ts';
 import { formatCounterexample } from '../describe/counterexample-transcript.ts';
 import { buildNarrationStops, toCounterexample } from '../describe/narration.ts';
 import { formatScriptedCounterexample } from '../describe/scripted-counterexample.ts';
-import { describeDecisiveEvent, describeExhaustiveCoverage, describeFoundScript } from '../describe/search.ts';
+import {
+  describeDecisiveEvent,
+  describeExhaustiveCoverage,
+  describeFoundRun,
+  describeFoundScript,
+} from '../describe/search.ts';
 import { continuesScript, writeFoundScript } from '../found-script.ts';
 import { getCodeSubject } from '../model/code/subject.ts';
 import { tellCounterexample } from '../model/counterexample-stories.ts';
@@ -490,7 +495,7 @@ function formatFoundRun(task: SearchTask, found: FoundScenario, goal: SearchGoal
     scenario: withStops(breaking === null ? scenario : { ...scenario, title: en.brokenRules[breaking] }, stopsJson),
     head:
       script === null
-        ? messages.found(length, describeDecisiveEvent(goal, found, name, en))
+        ? describeFoundRun(length, breaking === null ? task.step : 0, describeDecisiveEvent(goal, found, name, en), en)
         : describeFoundScript(script, continuesScript(task), en),
     events: listFoundEvents(timeline, found, name),
     story: formatCounterexample(tellCounterexample(toCounterexample(found)), {

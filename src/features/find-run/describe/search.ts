@@ -44,6 +44,11 @@ export function describeDecisiveEvent(
   return fillTemplate(messages.lostValue, getLostValuePlaceholders(harm, name, texts));
 }
 
+/** Says how long a found run is. One that continues the user's run counts only the events after `forkStep`. */
+export function describeFoundRun(length: number, forkStep: number, ending: string, { findRun }: SearchTexts): string {
+  return forkStep === 0 ? findRun.found(length, ending) : findRun.foundAfter(length, forkStep, ending);
+}
+
 /** Says how long a counterexample's script is, and which line does the harm. */
 export function describeFoundScript(
   script: ScriptedCounterexample,

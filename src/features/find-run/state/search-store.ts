@@ -78,6 +78,8 @@ export interface SearchSession {
   readonly seconds: SearchTimeLimitSeconds;
   /** `writing`: the search is over, and its result is being written as a script. */
   readonly state: 'running' | 'resting' | 'writing' | 'ended';
+  /** Whether the search was ended before its time was up or its methods were done. */
+  readonly wasStopped: boolean;
   readonly reports: ReportsBySearchStrategy;
   /** Null until the search has ended, and if no script reproduces its result. */
   readonly script: PlayedCounterexample | null;
@@ -111,12 +113,14 @@ const background = pageState<{ job: BackgroundJobHandle | null }>(() => ({ job: 
 /** Starts all applicable search methods in parallel in the background. */
 export function beginSearch(task: SearchTask, seconds: SearchTimeLimitSeconds): void {
   background().job?.stop();
-  searchSessionStore.setState({ now: { task, seconds, state: 'running', reports: {}, script: null } });
+  searchSessionStore.setState({
+    now: { task, seconds, state: 'running', wasStopped: false, reports: {}, script: null },
+  });
   background().job = runSearchStrategiesInParallel(task, startSearchWorker, (reports, isDone) => {
     const { now } = searchSessionStore.getState();
     if (now === null || !isSearching(now)) return;
     searchSessionStore.setState({ now: { ...now, reports } });
-    if (isDone || getElapsedSearchMs(reports) >= now.seconds * 1000) stopSearch();
+    if (isDone || getElapsedSearchMs(reports) >= now.seconds * 1000) endSearch(false);
   });
 }
 
@@ -132,12 +136,18 @@ export function setSearchPaused(isPaused: boolean): void {
   searchSessionStore.setState({ now: { ...now, state: isPaused ? 'resting' : 'running' } });
 }
 
-/** Stops the search and keeps its results. The best run is written as a script, in time slices. */
+/** Stops the search early, and keeps its results. */
 export function stopSearch(): void {
-  const { now } = searchSessionStore.getState();
-  if (now === null || !isSearching(now)) return;
+  endSearch(true);
+}
+
+/** The best run is written as a script, in time slices. */
+function endSearch(wasStopped: boolean): void {
+  const session = searchSessionStore.getState().now;
+  if (session === null || !isSearching(session)) return;
   background().job?.stop();
 
+  const now = { ...session, wasStopped };
   const found = findBestFoundScenario(now.reports);
   if (found === null) return searchSessionStore.setState({ now: { ...now, state: 'ended' } });
 

@@ -4,7 +4,7 @@ import { useWork } from '#page/hooks/use-work.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { explainCounterexample } from '../describe/scripted-counterexample.ts';
-import { describeExhaustiveCoverage, getFoundRunBranchName } from '../describe/search.ts';
+import { describeExhaustiveCoverage, describeFoundRun, getFoundRunBranchName } from '../describe/search.ts';
 import type { PlayedCounterexample } from '../model/played-counterexample.ts';
 import { countRandomSearchEvents, findBestFoundScenario, getElapsedSearchMs } from '../state/parallel-search.ts';
 import { planScriptSearch, type ScriptSearchPlan } from '../state/script-search.ts';
@@ -129,13 +129,18 @@ function NoLines({ session, onClose }: Pick<Props, 'onClose'> & { readonly sessi
       onClose();
       openFoundRun(task, found, getFoundRunBranchName(task.aim, found.broken, texts));
     };
-    const message = findRun.found(found.length, harm) + betweenSentences + findRun.script.unwritable;
+    const message =
+      describeFoundRun(found.length, task.step, harm, texts) + betweenSentences + findRun.script.unwritable;
     return <Panel message={message} action={[findRun.show, show]} onClose={onClose} />;
   }
 
   const all = reports.exhaustive?.all ?? null;
-  const tried = findRun.triedRandom(countRandomSearchEvents(reports), Math.round(getElapsedSearchMs(reports) / 1000));
+  const seconds = Math.round(getElapsedSearchMs(reports) / 1000);
+  const tried = findRun.triedRandom(countRandomSearchEvents(reports), seconds);
   const searchAgain = (): void => beginSearch({ ...task, seed: task.seed + 1 }, SEARCH_TIME_LIMITS_SECONDS[1]);
+  if (session.wasStopped)
+    return <Panel message={findRun.stopped(seconds)} action={[findRun.again, searchAgain]} onClose={onClose} />;
+
   return (
     <Panel message={findRun.none.anyRule} action={[findRun.again, searchAgain]} onClose={onClose}>
       <p>{[findRun.about, tried, findRun.noProof].join(betweenSentences)}</p>

@@ -20,6 +20,7 @@ import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
 import {
   describeDecisiveEvent,
   describeExhaustiveCoverage,
+  describeFoundRun,
   describeFoundScript,
   getFoundRunBranchName,
   TWO_LEADERS_PROPERTY,
@@ -177,12 +178,14 @@ function SearchPanel({ aim, breaking }: SearchPageRequest) {
   const session = useSearchSession();
 
   const what = breaking === undefined ? describeObjective(aim, texts) : texts.brokenRules[breaking];
+  const isRewritten = Boolean(session?.script) && !continuesScript(task);
   const from = breaking === undefined ? messages.fromMoment(task.step) : messages.fromStart;
   return (
     <>
       <h2>{breaking === undefined ? messages.titles[aim.kind] : messages.titles.broken}</h2>
       {what !== null && <p>{what}</p>}
-      {breaking === undefined && <InheritedRunNote />}
+      {breaking === undefined && !isRewritten && <InheritedRunNote />}
+      {breaking === undefined && isRewritten && <p className="window-note">{messages.script.fromStart}</p>}
       {why === null ? (
         <p className="window-note" hidden={Boolean(session?.script)}>
           {isMinimizationObjective(aim) ? messages.aboutNeeded[aim.kind](task.step) : `${messages.about} ${from}`}
@@ -267,9 +270,10 @@ function describeFound({ task, state, script }: SearchSession, found: FoundScena
   if (state === 'writing') return messages.script.writing;
 
   const name = (address: number): string => getHostLabel(found.scenario, address);
+  const forkStep = task.breaking === null ? task.step : 0;
   const result = isMinimizationObjective(task.aim)
     ? messages.enough(found.length, task.step)
-    : messages.found(found.length, describeDecisiveEvent(task.aim, found, name, texts));
+    : describeFoundRun(found.length, forkStep, describeDecisiveEvent(task.aim, found, name, texts), texts);
   if (state === 'ended') return result;
 
   const seeksHarm = task.aim.kind === 'anyRule' && found.harm === undefined;
@@ -289,6 +293,7 @@ function FoundResult({ session, found }: { readonly session: SearchSession; read
   return (
     <div className="search-found">
       <p className="place-row place-large">{describeFound(session, found, texts)}</p>
+      {session.wasStopped && <p className="window-note">{texts.findRun.stoppedAfterFinding}</p>}
       {script === null ? (
         <div className="place-row">
           <Button ref={focus} variant="primary" onClick={open}>
@@ -339,11 +344,13 @@ function OtherViolationLinks(props: Pick<SearchSession, 'task' | 'script'> & { r
 }
 
 /** States exactly what was searched, and that finding nothing is no proof. */
-function NothingFound({ task, reports }: SearchSession) {
+function NothingFound({ task, reports, wasStopped }: SearchSession) {
   const texts = useFeatureTexts(getSearchTexts);
   const { findRun: messages } = texts;
   const { random, exhaustive } = reports;
   const all = exhaustive?.all ?? null;
+  if (wasStopped)
+    return <p className="place-large">{messages.stopped(Math.floor(getElapsedSearchMs(reports) / 1000))}</p>;
 
   return (
     <>

@@ -81,12 +81,18 @@ export const findRun = {
 
   found: (events: number, what: string) =>
     `Found a run of ${fillTemplate('{events} {events:event|events}', { events })}. ${what}`,
+  foundAfter: (events: number, step: number, what: string) =>
+    `Found a run that has ${fillTemplate('{events} more {events:event|events}', { events })} after event ${number(step)}. ${what}`,
+  stopped: (seconds: number) => `The search was stopped after ${seconds} s, before it had an answer.`,
+  stoppedAfterFinding: 'The search was stopped early, so there may be a shorter run.',
   /** A counterexample as a script, and the search from the end of a script. */
   script: {
     found: (steps: number, title: string) =>
       `Found a script of ${fillTemplate('{steps} {steps:step|steps}', { steps })}. The last step violates ${rulesNamed([title])}.`,
     continued: (steps: number, title: string) =>
       `Found ${fillTemplate('{steps} more {steps:step|steps}', { steps })}. The last step violates ${rulesNamed([title])}.`,
+    fromStart:
+      'This script shows the same violation in fewer steps. It has the rules of your run, but starts with a new cluster, which may have fewer servers.',
     searching: 'Searching on from the last line…',
     writing: 'Found a run. Writing it as a script…',
     offer: 'If the script continues like this, a safety rule is violated:',

@@ -68,7 +68,12 @@ export const findRun: typeof english = {
   memory: (megabytes) => `内存 ${number(megabytes)} MB`,
 
   found: (events, what) => normalizeCjkSpacing(`找到一个有 ${events} 个事件的运行。${what}`),
+  foundAfter: (events, step, what) =>
+    normalizeCjkSpacing(`找到一个运行，它在事件 ${step} 之后还有 ${events} 个事件。${what}`),
+  stopped: (seconds) => `搜索在 ${seconds} 秒后被停止，还没有得出答案。`,
+  stoppedAfterFinding: '搜索提前停止了，因此可能还有更短的运行。',
   script: {
+    fromStart: '这个脚本用更少的步骤展示同样的违规。它沿用您的运行的规则，但从一个新集群开始，服务器可能更少。',
     found: (steps, title) => `找到一个有 ${steps} 步的脚本。最后一步违反安全规则${quoted([title])}。`,
     continued: (steps, title) => `又找到 ${steps} 步。最后一步违反安全规则${quoted([title])}。`,
     searching: '正在从最后一行继续搜索…',
