@@ -11,6 +11,7 @@ import {
   formatReportAsMarkdown,
   formatReportAsPlainText,
   type LocalizedLogReport,
+  listReadWarnings,
   localizeLogReport,
 } from './describe/report.ts';
 import { diagnoseClusterLogs } from './model/conclusions/investigate.ts';
@@ -68,10 +69,8 @@ async function runLogsCommand(args: LogsArguments, originalIo: CliIo): Promise<E
     return ExitCode.badInput;
   }
 
+  printDiagnostics(listReadWarnings(read.value.files, texts), io);
   const unknown = read.value.files.filter(({ telling }) => telling === 0);
-  for (const { name, lines } of unknown) {
-    printDiagnostics([fillTemplate(texts.clusterLogs.summary.unknownFile, { file: name, lines })], io);
-  }
   if (unknown.length > 0) {
     const { describe, noneFits } = texts.logFormat;
     printDiagnostics([args.format === null ? describe : fillTemplate(noneFits, { format: args.format })], io);
@@ -109,11 +108,10 @@ async function readLogs(
   for (const path of paths) {
     const file = reader.open(path === '-' ? 'standard input' : getShortLogFileName(path), {
       onProgress: (name, lines) => io.progress?.(`Reading ${name}: ${lines.toLocaleString('en')} lines`),
-      onDamaged: (name) =>
-        printDiagnostics([`${path}: only the first part of ${name} could be read: its compressed data is damaged`], io),
     });
 
     let isEmpty = true;
+    let isCutShort = false;
     try {
       for await (const bytes of io.readChunks(path)) {
         file.push(bytes);
@@ -121,14 +119,15 @@ async function readLogs(
       }
     } catch (error) {
       // A compressed file that was copied while being written is truncated. The part read so far is still valid.
-      if (isEmpty)
+      const isDamagedGzip = (error as NodeJS.ErrnoException).code?.startsWith('Z_') === true;
+      if (isEmpty && !isDamagedGzip)
         return fail([
           `${path}: ${describeReadError(error)}`,
           'expected the path of a log, or - for the standard input',
         ]);
-      printDiagnostics([`${path}: only the first part could be read: ${describeReadError(error)}`], io);
+      isCutShort = true;
     }
-    file.end();
+    file.end(isCutShort);
   }
 
   return ok(reader.finish());

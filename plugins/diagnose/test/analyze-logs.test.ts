@@ -51,12 +51,12 @@ const ARCHIVE = new Uint8Array(
 
 function readArchive(members: readonly Uint8Array[][], size = 1_000_000) {
   const archive = Buffer.concat(members.flat());
-  const damaged: string[] = [];
   const reader = new ClusterLogReader();
-  const file = reader.open('logs.tar', { onDamaged: (name) => damaged.push(name) });
+  const file = reader.open('logs.tar');
   for (let at = 0; at < archive.length; at += size) file.push(archive.subarray(at, at + size));
   file.end();
-  return { report: diagnoseClusterLogs(reader.finish()), damaged };
+  const report = diagnoseClusterLogs(reader.finish());
+  return { report, damaged: report.files.filter(({ isCutShort }) => isCutShort).map(({ name }) => name) };
 }
 
 it.each([7, 1_000_000])('gzipped members of an archive are unpacked, in parts of %i bytes', (size) => {

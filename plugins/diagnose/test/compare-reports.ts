@@ -74,6 +74,7 @@ function checkFinding(finding: LogFinding, truth: AlignedLogReports): string | n
     // These findings only restate lines of the available logs.
     case 'neverLed':
     case 'candidacy':
+    case 'leadershipLost':
     case 'silentPeer':
     case 'initialized':
     case 'complaint':

@@ -1,4 +1,5 @@
 import { fillTemplate } from '#texts/template.ts';
+import { isDisruptiveLoop } from '../model/conclusions/excerpts.ts';
 import type { LostElectionStreak } from '../model/conclusions/lost-elections.ts';
 import {
   type ElectionWinner,
@@ -42,6 +43,8 @@ export function describeLogFinding(finding: LogFinding, context: ReportFormatCon
       return describeNeverLed(finding, texts);
     case 'candidacy':
       return describeCandidacy(finding, context);
+    case 'leadershipLost':
+      return fillTemplate(found.leadershipLost, { server: name(finding.server) });
     case 'silentPeer':
       return fillTemplate(finding.isRefused ? found.peerRefuses : found.peerSilent, {
         server: name(finding.server),
@@ -112,6 +115,7 @@ function describeCandidacy(
   if (grantedBy.length > 0) sentences.push(fillTemplate(candidacy.granted, { voters: names(grantedBy) }));
   if (refusedBy.length > 0)
     sentences.push(fillTemplate(refusals[why ?? 'unknown'], { server, voters: names(refusedBy) }));
+  if (isDisruptiveLoop({ why, terms, isPre })) sentences.push(fillTemplate(candidacy.loop, { server }));
   return sentences.join(texts.betweenSentences);
 }
 

@@ -61,11 +61,21 @@ export function localizeLogReport(
   return {
     title,
     summary: formatReportSummary(report, context),
-    about: describeLogCoverage(report, context),
+    about: [describeLogCoverage(report, context), ...listReadWarnings(report.files, texts)]
+      .join(texts.betweenSentences)
+      .trim(),
     violations,
     findings,
     inferredFrom,
   };
+}
+
+/** Names the files that were read in part, or that say nothing about Raft. Every form of the report shows these. */
+export function listReadWarnings(files: readonly LogFileInfo[], { clusterLogs: { summary } }: DiagnoseTexts): string[] {
+  return files.flatMap(({ name: file, lines, telling, isCutShort }) => {
+    if (isCutShort) return fillTemplate(summary.cutShort, { file, lines });
+    return telling === 0 ? fillTemplate(summary.unknownFile, { file, lines }) : [];
+  });
 }
 
 export function createReportFormatContext(
@@ -136,7 +146,7 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     if (['neverSeen', 'cutOff'].includes(finding.type)) return main === undefined && finding.toUs === null;
     // An outage that has not ended names the sealed servers itself.
     if (finding.type === 'sealed') return finding.toUs === null && main?.finding.toUs !== null;
-    if (finding.type === 'candidacy' || finding.type === 'silentPeer') return true;
+    if (['candidacy', 'silentPeer', 'leadershipLost'].includes(finding.type)) return true;
     if (finding.type === 'slow')
       return isOpen && finding.what !== 'apply' && (finding.worstUs ?? Infinity) > report.timeoutUs / 2;
     if (['failed', 'diskFull', 'clockMeasured'].includes(finding.type)) return main === undefined;
@@ -206,10 +216,12 @@ function describeOutages(report: ClusterLogReport, context: ReportFormatContext)
 }
 
 function describeFinalState(
-  { lastLeader: last, shutdownFromUs, serverFaults }: ClusterLogReport,
+  { lastLeader: last, lastFollowed, shutdownFromUs, serverFaults }: ClusterLogReport,
   { texts, name, names }: ReportFormatContext,
 ): string {
   const { summary } = texts.clusterLogs;
+  if (last === null && lastFollowed !== null)
+    return fillTemplate(summary.follows, { server: name(lastFollowed.server), leader: name(lastFollowed.leader) });
   if (last === null) return summary.unknownLeader;
   if (last === 'nobody') {
     if (shutdownFromUs === null) return summary.nobodyLeads;

@@ -32,6 +32,8 @@ export interface LogFileInfo {
   readonly hasZone: boolean;
   /** Whether the file interleaves several servers. Lines whose author is unknown are then dropped. */
   readonly isMixed: boolean;
+  /** Whether only the first part could be read, as of a damaged archive. */
+  readonly isCutShort: boolean;
 }
 
 /** The detected format of a log file, or null if no line was recognised. */
@@ -196,7 +198,7 @@ type RoleFact =
   | { readonly type: 'leaderKnown'; readonly peer: ServerKey; readonly term: number | null }
   | { readonly type: 'leaderLost'; readonly peer: ServerKey | null; readonly term: number | null }
   /** `peer`, or the server itself if null, is leader or was until a moment ago. The line does not say since when. */
-  | { readonly type: 'hasLed'; readonly peer: ServerKey | null; readonly isStillLeader?: true }
+  | { readonly type: 'hasLed'; readonly peer: ServerKey | null; readonly isStillLeader?: true; readonly hasLost?: true }
   /** The server rejected a client because it knows no leader. */
   | { readonly type: 'noLeader' }
   /** The leader starts a leadership transfer to `peer`, or to any server if it is null. */

@@ -111,6 +111,7 @@ async function* streamFile(file: File, sink: ByteSink): AsyncWork<void, number> 
   const reader = (isGzipped ? counted.pipeThrough(new DecompressionStream('gzip')) : counted).getReader();
 
   let isEmpty = true;
+  let isCutShort = false;
   for (;;) {
     try {
       const { done, value } = await reader.read();
@@ -119,12 +120,13 @@ async function* streamFile(file: File, sink: ByteSink): AsyncWork<void, number> 
       isEmpty = false;
     } catch (error) {
       // A compressed file that was copied while being written is truncated. The part read so far is still valid.
-      if (isEmpty) throw error;
+      if (isEmpty && !isGzipped) throw error;
+      isCutShort = true;
       break;
     }
     yield read;
   }
-  sink.end();
+  sink.end(isCutShort);
 }
 
 /**

@@ -69,6 +69,11 @@ export function createScenarioFromLogsAt({ report, lanes }: LogAnalysisResult, a
   return { ...scenario, clients: 1, raft: { noOpOnElection: true, ...lanes.options }, actions };
 }
 
+/** Whether any server had said by this time where its Raft log ends. If not, the scenario's logs are all empty. */
+export function showsLogEnds(lanes: ClusterDiagramData, atUs: number): boolean {
+  return [...getLastEntriesAt(lanes, atUs).values()].some(({ index }) => index > 0);
+}
+
 /** Returns the last log end that each server had reported by this time. */
 function getLastEntriesAt({ logEnds }: ClusterDiagramData, atUs: number): ReadonlyMap<number, ReportedLastEntry> {
   const ends = new Map<number, ReportedLastEntry>();

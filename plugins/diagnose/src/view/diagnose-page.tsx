@@ -2,6 +2,7 @@ import './diagnose.css';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
 import { useFeatureTexts } from '#page/api/state.ts';
 import { Button, RouteLink, RoutePageHeader } from '#page/api/ui.ts';
+import { listReadWarnings } from '../describe/report.ts';
 import type { LogAnalysisResult } from '../state/analyze-logs.ts';
 import { closeLogs, type OpenedLogsState, openLogFiles, useOpenedLogs } from '../state/opened-logs.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
@@ -65,7 +66,8 @@ const LOG_EXPORT_COMMANDS = {
 
 /** Shows the instructions for opening logs, the reading progress, or an error. */
 function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
-  const { logsWindow: messages, common } = useFeatureTexts(getDiagnoseTexts);
+  const texts = useFeatureTexts(getDiagnoseTexts);
+  const { logsWindow: messages, common } = texts;
   const joinNames = (names: readonly string[]): string => names.join(common.signs.name);
   return (
     <>
@@ -85,6 +87,15 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
             {now.kind === 'ready' && now.incident.report.fromUs === null && (
               <p role="alert">{messages.nothing(joinNames(now.incident.report.files.map(({ name }) => name)))}</p>
             )}
+            {now.kind === 'ready' &&
+              listReadWarnings(
+                now.incident.report.files.filter(({ isCutShort }) => isCutShort),
+                texts,
+              ).map((warning) => (
+                <p key={warning} role="alert">
+                  {warning}
+                </p>
+              ))}
             {now.kind === 'reading' ? (
               <p role="status">
                 <label>

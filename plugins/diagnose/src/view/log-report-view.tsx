@@ -15,6 +15,7 @@ import {
   createReportFormatContext,
   describeLogCoverage,
   formatReportSummary,
+  listReadWarnings,
   selectUrgentFindings,
 } from '../describe/report.ts';
 import { describeLoggedViolations } from '../describe/violations.ts';
@@ -30,7 +31,7 @@ import { isBriefSeal } from '../model/conclusions/server-faults.ts';
 import { anonymizeReport } from '../model/recording.ts';
 import type { LogAnalysisResult, LogLineTextByLocation } from '../state/analyze-logs.ts';
 import { getClusterMembersAt } from '../state/lanes.ts';
-import { createScenarioFromLogsAt, MAX_SCENARIO_SERVERS } from '../state/scenario.ts';
+import { createScenarioFromLogsAt, MAX_SCENARIO_SERVERS, showsLogEnds } from '../state/scenario.ts';
 import { type DiagnoseTexts, getDiagnoseTexts } from '../texts/index.ts';
 import { ClusterAtTimeDiagram } from './cluster-at-time.tsx';
 import { CopyReportButton } from './copy-report.tsx';
@@ -94,6 +95,11 @@ export function LogReportView({ incident, quoted, children }: Props) {
       </hgroup>
       <ClusterAtTimeDiagram report={report} lanes={lanes} atUs={time.atUs} />
       <section className="pane diagnose-report" aria-label={texts.clusterLogs.summary.title}>
+        {listReadWarnings(report.files, texts).map((warning) => (
+          <p key={warning} role="alert" className="diagnose-violation">
+            {warning}
+          </p>
+        ))}
         <p>{rest}</p>
         <div className="place-row">
           <Button
@@ -315,5 +321,5 @@ function openAsScenario(incident: LogAnalysisResult, atUs: number, time: string,
   if (!read.ok) throw new Error(JSON.stringify(read.error));
   openTool('result', { scenario: read.value, source: { kind: 'custom' } });
   const left = Math.max(0, getClusterMembersAt(incident.report, atUs).length - MAX_SCENARIO_SERVERS);
-  appStore.getState().setNotice({ kind: 'info', text: logsWindow.playNote(left) });
+  appStore.getState().setNotice({ kind: 'info', text: logsWindow.playNote(showsLogEnds(incident.lanes, atUs), left) });
 }

@@ -3,8 +3,9 @@ import { isConnectionRefused, showsPeerUnreachable } from '../evidence/contact-s
 import { type ClusterLogEvent, entersRole, isEventType, type LogEventList } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { getOrCreate, type ServerKey, toUniqueLineLocations } from '../recording.ts';
+import type { LoggedLeaderPeriod } from './leader-periods.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
-import type { LogFinding } from './report.ts';
+import type { ClusterLogReport, LogFinding } from './report.ts';
 import type { ServerFault } from './server-faults.ts';
 
 type Candidacy = Extract<LogFinding, { readonly type: 'candidacy' }>;
@@ -26,6 +27,46 @@ export function findExcerptFindings(
     ...candidacies.filter(addsToLosses),
     ...findSilentPeers(evidence.events, faults),
   ];
+}
+
+/**
+ * Reports what lines state beside the leaders that they only name: a candidate that those leaders' followers keep
+ * refusing, and a loss of leadership that no other finding tells.
+ */
+export function findUntoldStatements(
+  { events }: LogEvidence,
+  leaderPeriods: readonly LoggedLeaderPeriod[],
+  changes: readonly LogFinding[],
+  lost: readonly LostElectionStreak[],
+): LogFinding[] {
+  const isUntoldLoop = (candidacy: Candidacy): boolean =>
+    isDisruptiveLoop(candidacy) && !lost.some(({ server }) => server === candidacy.server);
+  const loops = leaderPeriods.every(({ isHearsay }) => isHearsay) ? findCandidacies(events).filter(isUntoldLoop) : [];
+
+  const last = leaderPeriods.at(-1);
+  const loss = events.findLast((event) => isEventType(event, 'hasLed') && event.fact.hasLost === true);
+  if (last === undefined || loss?.server !== last.leader || loss.us < last.fromUs) return loops;
+  if (changes.some(({ type, fromUs }) => type === 'leaderChange' && fromUs >= last.fromUs)) return loops;
+
+  const { server, us } = loss;
+  return [...loops, { type: 'leadershipLost', server, fromUs: us, toUs: us, evidence: toUniqueLineLocations(loss) }];
+}
+
+/** Whether a candidate's term keeps rising while the others refuse it because they have a leader. */
+export function isDisruptiveLoop({ why, terms, isPre }: Pick<Candidacy, 'why' | 'terms' | 'isPre'>): boolean {
+  return why === 'hasLeader' && !isPre && terms !== null && terms[1] - terms[0] > 1;
+}
+
+/** Returns a server whose last line refuses a vote because it has a leader, if the logs end right after that line. */
+export function findLastFollowed({ events, logs, timeoutUs }: LogEvidence): ClusterLogReport['lastFollowed'] {
+  const endUs = events.at(-1)?.us ?? 0;
+  for (const [server, log] of logs) {
+    const last = log.at(-1);
+    const named = log.findLast((event) => isEventType(event, 'hasLed'));
+    const isRefusal = isEventType(last, 'voteRefused') && last.line === named?.line && last.us >= endUs - timeoutUs;
+    if (isRefusal && named.fact.peer !== null) return { server, leader: named.fact.peer };
+  }
+  return null;
 }
 
 /** Returns the server whose election the line is about, or null. */

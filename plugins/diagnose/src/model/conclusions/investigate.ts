@@ -9,7 +9,7 @@ import {
   findSealedIntervals,
   type ServerEvidence,
 } from './absences.ts';
-import { findExcerptFindings } from './excerpts.ts';
+import { findExcerptFindings, findLastFollowed, findUntoldStatements } from './excerpts.ts';
 import { buildLogFindings } from './findings.ts';
 import {
   findClusterShutdownStart,
@@ -86,6 +86,7 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
   const lastLeader = findLeaderAtEndOfLogs(changes.at(-1), context);
   const changeFindings = [
     ...(leaderPeriods.length === 0 ? findExcerptFindings(evidence, flaggedFaults, lost) : changes),
+    ...(leaderPeriods.length === 0 ? [] : findUntoldStatements(evidence, leaderPeriods, changes, lost)),
     ...members.changes,
   ].sort((a, b) => a.fromUs - b.fromUs);
 
@@ -95,6 +96,7 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
     fromUs: events[0] === undefined ? null : Math.min(events[0].us, leaderPeriods[0]?.fromUs ?? Infinity),
     toUs: events.at(-1)?.us ?? null,
     lastLeader,
+    lastFollowed: findLastFollowed(evidence),
     shutdownFromUs: findClusterShutdownStart(changes.at(-1), context),
     showsEveryGap: lastLeader !== null && logsCoverAllOutages(leaderPeriods, changes, context),
     timeoutUs: evidence.timeoutUs,

@@ -25,6 +25,8 @@ export interface ClusterLogReport {
   readonly toUs: number | null;
   /** The leader when the logs end, or null if they do not show it. */
   readonly lastLeader: { readonly leader: ServerKey; readonly term: number | null } | 'nobody' | null;
+  /** A server that refuses a vote for its leader's sake as the logs end. That leader may have failed just before. */
+  readonly lastFollowed: { readonly server: ServerKey; readonly leader: ServerKey } | null;
   /** When the final shutdown of the cluster began, or null if the logs do not end with one. */
   readonly shutdownFromUs: number | null;
   /** Whether the logs would reveal every leaderless period. If false, there may be more than the findings list. */
@@ -63,7 +65,7 @@ export type LogFindingDetail =
   | { readonly type: 'firstLeader'; readonly after: ElectionWinner }
   /** Servers started elections or rejected clients, and no leader was ever elected. */
   | { readonly type: 'neverLed'; readonly hasElections: boolean; readonly terms: TermRange | null }
-  /** In logs that name no leader: a server asked for votes at least `count` times, and what it got. */
+  /** In logs that show no election's winner: a server asked for votes at least `count` times, and what it got. */
   | {
       readonly type: 'candidacy';
       readonly server: ServerKey;
@@ -78,6 +80,8 @@ export type LogFindingDetail =
     }
   /** In logs that name no leader: the server failed to reach the peer. */
   | { readonly type: 'silentPeer'; readonly server: ServerKey; readonly peer: ServerKey; readonly isRefused: boolean }
+  /** The last known leader says that it has lost leadership, and the logs do not show what followed. */
+  | { readonly type: 'leadershipLost'; readonly server: ServerKey }
   /** The Vault server created a new cluster. */
   | { readonly type: 'initialized'; readonly server: ServerKey }
   /**

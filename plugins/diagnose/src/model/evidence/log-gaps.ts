@@ -23,6 +23,8 @@ export class LogGapDetector {
 
   /** True if no part of the logs can be assumed complete. */
   private readonly hasGapsEverywhere: boolean;
+  /** The time of the last line before a part that could not be read. */
+  private readonly unreadFromUs: number;
 
   constructor({ files }: ParsedClusterLogs, logs: LogEventsByServer) {
     // In a file that mixes two servers, the role, start and exit lines can still be attributed. With more servers they
@@ -30,6 +32,9 @@ export class LogGapDetector {
     const countWriters = (fileIndex: number): number =>
       [...logs.values()].filter((log) => log.some(({ file }) => file === fileIndex)).length;
     this.hasGapsEverywhere = files.some((file, index) => file.isMixed && countWriters(index) > 2);
+    const findLastUs = (fileIndex: number): number =>
+      Math.max(...[...logs.values()].map((log) => log.findLast(({ file }) => file === fileIndex)?.us ?? -Infinity));
+    this.unreadFromUs = Math.min(...files.flatMap((file, index) => (file.isCutShort ? findLastUs(index) : [])));
     // Only for these formats is it known which lines are always logged.
     const gaps = ['etcd', 'hashicorp'].flatMap((format) =>
       [...logs.values()].flatMap((log) =>
@@ -46,7 +51,8 @@ export class LogGapDetector {
 
   /** Whether there is no sign of missing lines in or near this time range. */
   noGapsNear(fromUs: number, toUs: number): boolean {
-    return !this.hasGapsEverywhere && !hasItemInTimeRange(this.gaps, fromUs - GAP_MARGIN_US, toUs + GAP_MARGIN_US);
+    if (this.hasGapsEverywhere || toUs + GAP_MARGIN_US > this.unreadFromUs) return false;
+    return !hasItemInTimeRange(this.gaps, fromUs - GAP_MARGIN_US, toUs + GAP_MARGIN_US);
   }
 }
 

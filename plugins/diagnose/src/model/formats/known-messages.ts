@@ -222,10 +222,8 @@ const HASHICORP_RULES: readonly MessageRule[] = [
   // Consul spreads this by gossip, which repeats it to servers that join long after that leader has gone.
   [/new leader elected/, () => SIGN_OF_LIFE],
   [/node \S+ at (?<at>\S+) is now Leader/, (value) => ({ type: 'leaderKnown', peer: value('at'), term: null })],
-  [
-    /cluster leadership (?:acquired|lost)|acquired lock, enabling active operation/,
-    () => ({ type: 'hasLed', peer: null }),
-  ],
+  [/cluster leadership lost/, () => ({ type: 'hasLed', peer: null, hasLost: true })],
+  [/cluster leadership acquired|acquired lock, enabling active operation/, () => ({ type: 'hasLed', peer: null })],
   [/failed to (?:read byte|decode incoming command)/, complaintAbout],
   [/no cluster leader/, () => ({ type: 'noLeader' })],
   [

@@ -3,7 +3,8 @@ import { Gunzip } from 'fflate';
 /** Receives a file chunk by chunk, so that a large file need not be held in memory. */
 export interface ByteSink {
   push(bytes: Uint8Array): void;
-  end(): void;
+  /** `isCutShort` says that the rest of the file could not be read. */
+  end(isCutShort?: boolean): void;
 }
 
 /** A tar archive consists of blocks of this size: a header block for each file, followed by its content. */
@@ -21,25 +22,20 @@ const MAX_NESTING = 4;
 
 /**
  * Opens a file with `open`. If it turns out to be a tar archive, opens each member instead. Members may be gzipped or
- * archives themselves. `onDamaged` is called for a gzipped member that could be read only in part.
+ * archives themselves. A file that could be read only in part is ended as cut short.
  */
-export function openFileOrTarArchive(
-  name: string,
-  open: (name: string) => ByteSink,
-  onDamaged?: (name: string) => void,
-  depth = 0,
-): ByteSink {
+export function openFileOrTarArchive(name: string, open: (name: string) => ByteSink, depth = 0): ByteSink {
   if (depth > MAX_NESTING) return open(name);
-  const openNested = (inner: string): ByteSink => openFileOrTarArchive(inner, open, onDamaged, depth + 1);
+  const openNested = (inner: string): ByteSink => openFileOrTarArchive(inner, open, depth + 1);
 
   let first: Uint8Array = new Uint8Array(0);
   let file: ByteSink | null = null;
   const start = (): ByteSink => {
-    if (first[0] === 0x1f && first[1] === 0x8b) file = gunzipInto(openNested(name), () => onDamaged?.(name));
+    if (first[0] === 0x1f && first[1] === 0x8b) file = gunzipInto(openNested(name));
     else
       file =
         readCString(first, TAR_MAGIC_OFFSET, TAR_MAGIC_OFFSET + TAR_MAGIC.length) === TAR_MAGIC
-          ? new TarExtractor(openNested)
+          ? new TarExtractor(name, openNested)
           : open(name);
     file.push(first);
     return file;
@@ -51,7 +47,7 @@ export function openFileOrTarArchive(
       first = concatBytes(first, bytes);
       if (first.length >= TAR_BLOCK_SIZE) start();
     },
-    end: () => (file ?? start()).end(),
+    end: (isCutShort) => (file ?? start()).end(isCutShort),
   };
 }
 
@@ -59,7 +55,7 @@ export function openFileOrTarArchive(
 const GUNZIP_CHUNK_BYTES = 16_384;
 
 /** Decompresses synchronously, which the platform's streams cannot. Keeps what was decoded before any damage. */
-function gunzipInto(target: ByteSink, onDamaged: () => void): ByteSink {
+function gunzipInto(target: ByteSink): ByteSink {
   const output: Uint8Array[] = [];
   const gunzip = new Gunzip((bytes) => output.push(bytes));
   let isDamaged = false;
@@ -69,7 +65,6 @@ function gunzipInto(target: ByteSink, onDamaged: () => void): ByteSink {
       if (!isDamaged) gunzip.push(bytes, isLast);
     } catch {
       isDamaged = true;
-      onDamaged();
     }
     for (const decoded of output.splice(0)) target.push(decoded);
   };
@@ -79,14 +74,15 @@ function gunzipInto(target: ByteSink, onDamaged: () => void): ByteSink {
       for (let from = 0; from < bytes.length; from += GUNZIP_CHUNK_BYTES)
         decode(bytes.subarray(from, from + GUNZIP_CHUNK_BYTES), false);
     },
-    end: () => {
+    end: (isCutShort = false) => {
       decode(new Uint8Array(0), true);
-      target.end();
+      target.end(isCutShort || isDamaged);
     },
   };
 }
 
 class TarExtractor implements ByteSink {
+  private readonly name: string;
   private readonly open: (name: string) => ByteSink;
   /** The bytes of an incomplete header block. */
   private header: Uint8Array = new Uint8Array(0);
@@ -95,7 +91,8 @@ class TarExtractor implements ByteSink {
   private remainingContent = 0;
   private remainingPadding = 0;
 
-  constructor(open: (name: string) => ByteSink) {
+  constructor(name: string, open: (name: string) => ByteSink) {
+    this.name = name;
     this.open = open;
   }
 
@@ -103,9 +100,11 @@ class TarExtractor implements ByteSink {
     for (let rest = bytes; rest.length > 0; ) rest = rest.subarray(this.consume(rest));
   }
 
-  end(): void {
-    this.file?.end();
-    this.file = null;
+  end(isCutShort = false): void {
+    // Between two members, the archive itself has to stand for those that are missing.
+    const isBetweenMembers = this.file === null && (isCutShort || this.header.length > 0);
+    const file = isBetweenMembers ? this.open(this.name) : this.file;
+    file?.end(true);
   }
 
   /** Consumes the leading bytes that belong to one header, content or padding, and returns their number. */
@@ -114,7 +113,10 @@ class TarExtractor implements ByteSink {
       const part = bytes.subarray(0, this.remainingContent);
       this.file?.push(part);
       this.remainingContent -= part.length;
-      if (this.remainingContent === 0) this.end();
+      if (this.remainingContent === 0) {
+        this.file?.end();
+        this.file = null;
+      }
       return part.length;
     }
     if (this.remainingPadding > 0) {

@@ -20,10 +20,9 @@ const SERVICE = /^(etcd|consul|nomad|vault|rqlite|kafka)(?:d|\d|-server|-member|
 
 const LINES_PER_PROGRESS = 4096;
 
-/** Both get the name of a file, or of a member of an archive. */
 interface ReadListeners {
+  /** Gets the name of a file, or of a member of an archive. */
   readonly onProgress?: (name: string, lines: number) => void;
-  readonly onDamaged?: (name: string) => void;
 }
 
 /** Reads the log files of a cluster, one at a time and in any order. */
@@ -43,8 +42,8 @@ export class ClusterLogReader {
   }
 
   /** Opens a file, given its name without directories. Each file must be ended before the next one is opened. */
-  open(name: string, { onProgress, onDamaged }: ReadListeners = {}): ByteSink {
-    return openFileOrTarArchive(name, (inner) => this.openLog(inner, onProgress), onDamaged);
+  open(name: string, { onProgress }: ReadListeners = {}): ByteSink {
+    return openFileOrTarArchive(name, (inner) => this.openLog(inner, onProgress));
   }
 
   private openLog(name: string, onProgress: ReadListeners['onProgress']): ByteSink {
@@ -98,13 +97,13 @@ export class ClusterLogReader {
 
     return {
       push: (bytes) => reader.push(bytes),
-      end: () => {
+      end: (isCutShort = false) => {
         reader.end();
         wrapped.flush(true);
         customParser?.end();
         trace.end();
         if (trace.runs.length > 0) this.traces.push(trace);
-        this.files.push({ name, format, lines, telling, isCoarse, hasZone, isMixed: false });
+        this.files.push({ name, format, lines, telling, isCoarse, hasZone, isMixed: false, isCutShort });
       },
     };
   }

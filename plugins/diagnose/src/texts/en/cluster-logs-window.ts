@@ -40,10 +40,10 @@ export const logsWindow = {
   more: (left: number) => `${left} more`,
   noContact: 'no contact',
   play: 'Simulate from here',
-  playAbout: 'Starts a simulated cluster in the state that these servers were in at this moment.',
+  playAbout: 'Starts a simulated cluster with the roles, terms and faults of this moment.',
   playTitle: (time: string) => `A real cluster at ${time}`,
-  playNote: (left: number) =>
-    `This cluster starts in the state shown in the logs, with typical timeouts.${left === 0 ? '' : ` ${fillTemplate('{left} {left:server is|servers are}', { left })} left out, as scenarios have at most 9.`}`,
+  playNote: (knowsLogs: boolean, left: number) =>
+    `Roles, terms and faults come from the logs. The timeouts are assumed. ${knowsLogs ? 'The entries are placeholders, and the leader’s followers are assumed to be up to date.' : 'The logs show no entries, so all Raft logs are assumed to be equal.'}${left === 0 ? '' : ` ${fillTemplate('{left} {left:server is|servers are}', { left })} left out, as scenarios have at most 9.`}`,
   lanes: 'All servers over time',
   /** Text alternative of the drawing for screen readers. */
   lanesAbout: 'The servers over time. The report gives the same information as text.',

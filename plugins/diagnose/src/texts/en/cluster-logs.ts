@@ -19,6 +19,7 @@ const found = {
   noLeaderToTheEnd: 'No leader for the rest of the logs.',
   neverLed: 'Elections were started, but these logs show no leader.',
   termRose: 'The term rose from {term} to {last}.',
+  leadershipLost: '{server} reported that it had lost leadership.',
   peerSilent: '{server} got no response from {peer}.',
   peerRefuses: '{server} could not connect to {peer}: connections were refused, so no process was listening there.',
   initialized: '{server} initialized a new Vault cluster.',
@@ -159,6 +160,7 @@ const candidacy = {
   votes: 'At its last count, {server} had {count} {count:vote|votes}, including its own.',
   preVotes: 'At its last count, {server} had {count} {count:pre-vote|pre-votes}, including its own.',
   granted: '{voters} agreed.',
+  loop: '{server} is in a loop: it cannot win while the others have a leader, and each new election raises its term.',
 } as const;
 
 const refusals = {
@@ -256,12 +258,15 @@ const summary = {
   leadsInTerm: 'When the logs end, {leader} is the leader in term {term}.',
   nobodyLeads: 'When the logs end, there is no leader.',
   shutDown: 'When the logs end, there is no leader, because {peers} {count:was|were} told to stop.',
+  follows: 'When the logs end, {server} still takes {leader} for the leader.',
   unknownLeader: 'The logs do not show who the leader is.',
   legal: 'Nothing in these logs contradicts the rules of Raft.',
   illegal: 'These logs show {count} {count:violation|violations} of Raft’s rules.',
   noTimes: 'These files have no timestamps, so this report only says whether the cluster followed Raft.',
   timeless: 'These lines have no timestamps, so the report only repeats what they state explicitly.',
   nothing: 'The logs show no events that affect leadership.',
+  cutShort:
+    '{file} is damaged or cut short: only {lines} {lines:line|lines} could be read. The report may miss what happened after that.',
   unknownFile:
     '{file}: none of its {lines} {lines:line|lines} says anything about Raft. Logs from etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft) are supported. Archives such as .zip have to be unpacked first.',
 } as const;

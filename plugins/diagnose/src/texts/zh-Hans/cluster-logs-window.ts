@@ -37,10 +37,10 @@ export const logsWindow = {
   more: (left: number) => `还有 ${left} 条`,
   noContact: '没有联系',
   play: '从这里继续运行',
-  playAbout: '启动一个 Raftlight 集群，其状态与这些服务器在此刻的状态相同。',
+  playAbout: '启动一个 Raftlight 集群，其角色、任期和故障与此刻相同。',
   playTitle: (time: string) => `${time} 时的真实集群`,
-  playNote: (left: number) =>
-    `这个集群从日志显示的状态开始，超时采用常见的值。${left === 0 ? '' : `场景最多有 9 台服务器，所以省略了 ${left} 台。`}`,
+  playNote: (knowsLogs: boolean, left: number) =>
+    `角色、任期和故障来自日志，超时是假定的。${knowsLogs ? '条目只是占位符，并假定领导者的跟随者都已追上。' : '日志没有显示条目，因此假定所有 Raft 日志都相同。'}${left === 0 ? '' : `场景最多有 9 台服务器，所以省略了 ${left} 台。`}`,
   lanes: '所有服务器随时间的变化',
   lanesAbout: '各服务器随时间的变化。报告用文字说明了同样的内容。',
   legend: '粗线：领导者。虚线：候选人。斜线：未运行。阴影：没有领导者，较浅处：可能没有。数字和颜色：任期。',

@@ -19,6 +19,7 @@ const found = {
   noLeaderToTheEnd: '直到日志结束都没有领导者。',
   neverLed: '有服务器参选，但这些日志中没有出现领导者。',
   termRose: '任期从 {term} 升到了 {last}。',
+  leadershipLost: '{server} 报告它失去了领导权。',
   peerSilent: '{server} 没有得到 {peer} 的应答。',
   peerRefuses: '{server} 无法连接 {peer}：连接被拒绝，可见那里没有进程在监听。',
   initialized: '{server} 初始化了一个新的 Vault 集群。',
@@ -148,6 +149,7 @@ const candidacy = {
   votes: '最后一次计票时，{server} 有 {count} 票，包括自己的一票。',
   preVotes: '最后一次计票时，{server} 有 {count} 张预投票，包括自己的一票。',
   granted: '{voters} 表示同意。',
+  loop: '{server} 陷入了循环：只要其他服务器有领导者，它就无法当选，而每次新的选举都会提高它的任期。',
 } as const;
 
 const refusals = {
@@ -236,12 +238,14 @@ const summary = {
   leadsInTerm: '日志结束时，{leader} 是任期 {term} 的领导者。',
   nobodyLeads: '日志结束时，没有领导者。',
   shutDown: '日志结束时没有领导者，因为 {peers} 接到了停止的指令。',
+  follows: '日志结束时，{server} 仍然认为 {leader} 是领导者。',
   unknownLeader: '日志没有说明谁是领导者。',
   legal: '日志中没有与 Raft 规则矛盾的内容。',
   illegal: '日志显示了 {count} 件 Raft 不允许的事。',
   noTimes: '这些文件没有时刻，所以本报告只说明集群是否遵守了 Raft。',
   timeless: '这些行没有时间，所以报告只转述它们直接说明的内容。',
   nothing: '日志中没有与领导者有关的事件。',
+  cutShort: '{file} 已损坏或不完整：只能读取 {lines} 行。报告可能遗漏此后发生的事。',
   unknownFile:
     '{file}：共 {lines} 行，没有一行与 Raft 有关。可以读懂的是 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志。.zip 等压缩包需要先解压。',
 } as const;
