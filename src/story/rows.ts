@@ -13,7 +13,7 @@ import {
   getRequestOutcome,
   identifyExchange,
 } from './exchanges.ts';
-import { isSplitVote } from './reasons.ts';
+import { isRefusal, isSplitVote } from './reasons.ts';
 import { changesServer, isCommitRefused, isSignificant, isTurningPoint } from './significance.ts';
 import { StepReader } from './step-reader.ts';
 import {
@@ -162,6 +162,7 @@ class RowGrouper {
     if (step.atUs - getLastStep(at(this.rows, position)).atUs > this.timeline.spec.electionTimeout.highUs)
       return NO_ROW;
     if (needsNewRow(step, at(this.rows, position))) return NO_ROW;
+    if (isBelatedVote(step, at(this.rows, position), this.timeline.spec.electionTimeout.lowUs)) return NO_ROW;
     const mustBeLast = isNewAttempt || needsLastRow(step);
     return mustBeLast && position < this.rows.length - 1 ? NO_ROW : position;
   }
@@ -176,6 +177,18 @@ class RowGrouper {
 function needsNewRow(step: StoryStep, row: StoryRow): boolean {
   const isOtherLine = getFirstStep(row).scriptLine !== step.scriptLine;
   return isOtherLine || isWrongAfterRight(step, row) || isCopyAfterDecision(step, row) || outdatesNote(step, row);
+}
+
+/**
+ * A candidate repeats its requests, so one row could span its whole term. A vote that only the passing of time has made
+ * possible must be told at its own time.
+ */
+function isBelatedVote(step: StoryStep, row: StoryRow, timeoutUs: number): boolean {
+  if ((row.kind !== 'election' && row.kind !== 'preVote') || getRequestOutcome(step) !== 'accepted') return false;
+  if (getReceived(step)?.message.type === 'AppendEntriesRequest') return false;
+
+  const wasTurnedAway = row.steps.some((other) => other.host === step.host && isRefusal(other));
+  return wasTurnedAway || step.atUs - getFirstStep(row).atUs > timeoutUs;
 }
 
 /** A row's notes follow its sentence, so a note such as "commitIndex is 0" must not share a row with a later commit. */

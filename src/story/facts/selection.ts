@@ -80,9 +80,9 @@ function isNews(fact: StoryFact, facts: readonly StoryFact[], row: StoryRow): bo
 
   switch (fact.kind) {
     case 'refuses':
-      // That a rival refuses goes without saying, and a request that is ignored may be granted when it is sent again.
+      // That a rival refuses goes without saying.
       if (getDeliveryKind(step) !== 'punctual') return true;
-      return fact.objection?.kind !== 'votedForItself' && !(fact.isIgnored && tells('votes', step.host));
+      return fact.objection?.kind !== 'votedForItself';
     case 'receives':
       return isSignificant(step) && !isHarmlesslyLate(step, row);
     case 'decidingVote':
