@@ -51,9 +51,12 @@ function isReached(trial: ScriptDriver, { moment }: LogSurvey, { entry, keeps }:
     (best, other) => (other.currentTerm > (best?.currentTerm ?? 0) ? other : best),
     null,
   );
-  if (leader === null) return false;
 
-  const { log, commitIndex } = leader;
+  // A leader steps down when it commits a configuration without itself.
+  const witness = leader ?? listRaftStates(trial.run.world()).find(({ commitIndex }) => commitIndex >= entry.index);
+  if (witness === undefined) return false;
+
+  const { log, commitIndex } = witness;
   if (commitIndex >= entry.index) return isStoredIn(trial.moment(), log, entry) === keeps;
 
   // If no line could commit so many entries, an earlier conflict that is committed has to do.

@@ -87,6 +87,7 @@ type RemarkKey =
   | 'changeStaysUncommitted'
   | 'countsOwnEntry'
   | 'timesOutFirst'
+  | 'contactLapses'
   | 'requestsWait'
   | 'alreadyFollows'
   | 'noNewerTerm'

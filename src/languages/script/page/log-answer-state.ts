@@ -5,8 +5,7 @@ import type { AppState } from '#page/store/types.ts';
 import { refreshViews } from '#page/store/view/page-actions.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import type { CompiledScript } from '../model/compile.ts';
-import { parseSetupLine } from '../model/setup/lines.ts';
-import { splitLines } from '../model/source-lines.ts';
+import { hasLogFrom } from '../model/setup/unread-logs.ts';
 import { answersLaterQuestion, isAnsweredByVerdicts, type VerdictPart } from '../model/verdict-questions.ts';
 import { getDraft } from './script-drafts.ts';
 
@@ -19,15 +18,10 @@ export function getRunScript({ scenario, language }: AppState): CompiledScript |
     : (getDraft(scenario.script.text, language, scenario).script?.compiled ?? null);
 }
 
-/** Whether the editor has a log at or below its first error. The run lacks that log, so its table would be wrong. */
+/** Whether the run lacks a log of the editor because of an error, so that its table would be wrong. */
 export function hasUnreadLogs({ scriptDraft, language }: AppState): boolean {
-  if (scriptDraft === null) return false;
-  const firstLine = getDraft(scriptDraft, language).problems[0]?.line;
-  if (firstLine === undefined) return false;
-
-  return splitLines(scriptDraft).lines.some(
-    (source) => source.line >= firstLine && parseSetupLine(source)?.kind === 'log',
-  );
+  const firstLine = scriptDraft === null ? undefined : getDraft(scriptDraft, language).problems[0]?.line;
+  return scriptDraft !== null && firstLine !== undefined && hasLogFrom(scriptDraft, firstLine);
 }
 
 export function showsLogAnswer(state: AppState): boolean {

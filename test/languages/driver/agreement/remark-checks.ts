@@ -297,6 +297,7 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   wins: hasWon,
   electedLater: (run, said) => hasWon(run, said) && run.was(said.server).currentTerm < Number(said.value),
   timesOutFirst: (run, { server }) => run.was(server).role === 'follower' && run.does(server, 'RoleChanged'),
+  contactLapses: (run, { server }) => run.was(server).heardLeaderUs !== null && !run.does(server, 'CandidateIgnored'),
   noElection: (run, { server }) => run.does(server, 'TimerFired') && run.is(server).role !== 'leader',
   preCandidate: (run, { server }) => run.facts(server, 'RoleChanged').some(({ to }) => to === 'pre-candidate'),
   pastPreVote: (run, { server }) => run.is(server).role !== 'pre-candidate',

@@ -457,6 +457,8 @@ export function requestVotes(driver: ScriptDriver, instruction: InstructionArgum
   if (others.includes(server)) throw new InstructionError({ key: 'itself' });
   if (isPreVote && !driver.engine.spec.raft.preVote) throw new InstructionError({ key: 'noPreVote' });
   driver.requireRunning(server);
+  const mustTimeOut = driver.state(server).role === 'follower';
+  const loyal = others.filter((voter) => mustTimeOut && hasFreshContact(driver, voter));
   startElectionIfFollower(driver, server);
 
   if (!isPreVote) passPreVote(driver, server);
@@ -465,10 +467,25 @@ export function requestVotes(driver: ScriptDriver, instruction: InstructionArgum
   const term = driver.state(server).currentTerm + Number(isPreVote);
   poll(driver, server, others, isPreVote ? 'grantsFirst' : 'refusalsFirst', fate);
   for (const voter of others) {
+    if (loyal.includes(voter)) reportLapsedContact(driver, voter, server);
     if (!withholds(fate, 'request')) driver.remarks.push(explainBallot(driver, voter, server, { term, isPreVote }));
     else if (!driver.canSend(server, voter)) throw new Refusal(...driver.explainUnreachable(server, voter));
   }
   reportCutReplies(driver, server);
+}
+
+/** Whether stickiness makes the voter ignore candidates at this moment. */
+function hasFreshContact(driver: ScriptDriver, voter: ServerId): boolean {
+  const { heardLeaderUs } = driver.state(voter);
+  const { stickiness, electionTimeoutUs } = driver.view().config(voter);
+  return stickiness && heardLeaderUs !== null && driver.run.nowUs - heardLeaderUs < electionTimeoutUs;
+}
+
+/** A line takes no visible time, so it has to say that a candidate's timeout has outlasted the voter's stickiness. */
+function reportLapsedContact(driver: ScriptDriver, voter: ServerId, candidate: ServerId): void {
+  const reply = driver.findVoteReply(voter, candidate);
+  if (reply?.isGranted === true && reply.event.step > driver.since)
+    driver.remarks.push({ key: 'contactLapses', server: voter });
 }
 
 /** Says how a voter has answered this request, and refuses if it has not. */

@@ -114,6 +114,7 @@ const scriptTexts = {
     countsOwnEntry:
       'Copies of an older term’s entry do not count, so {server} has to commit entry {value} from its own term.',
     timesOutFirst: '{server} times out first.',
+    contactLapses: 'By then, {server} has heard from no leader for an election timeout.',
     requestsWait:
       'The requests have not arrived yet: each one stays in flight until you add a line such as “… votes for {server}”.',
     alreadyFollows: '{server} is already a follower.',

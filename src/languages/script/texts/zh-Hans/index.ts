@@ -109,6 +109,7 @@ const scriptTexts = {
     changeStaysUncommitted: '但这次变更无法提交。',
     countsOwnEntry: '旧任期条目的副本不算数，所以 {server} 必须提交本任期的条目 {value}。',
     timesOutFirst: '{server} 先超时。',
+    contactLapses: '到那时，{server} 已有一个选举超时没有收到领导者的消息。',
     requestsWait: '请求仍在途中，直到出现“… votes for {server}”这样的一行。',
     alreadyFollows: '{server} 已经是跟随者。',
     noNewerTerm: '{server} 仍是任期 {value} 的领导者：它联系不到任期更新的服务器。',
