@@ -8,6 +8,8 @@ export type Stage = (typeof STAGES)[number];
 export const DEVIATION_KINDS = {
   termFalls: ['election', '5.1'],
   ignoresTerm: ['election', '5.1'],
+  leaderIgnoresTerm: ['election', '5.1'],
+  ignoresReplyTerm: ['election', '5.1'],
   keepsRole: ['election', '5.1'],
   keepsVote: ['election', '5.2'],
   obeysOldTerm: ['election', '5.1'],
@@ -84,6 +86,7 @@ export const DEVIATION_KINDS = {
 
   appliesUncommitted: ['apply', '5.3'],
   lastAppliedFalls: ['apply', '5.3'],
+  appliesAgain: ['apply', '5.3'],
   stateDiffers: ['apply', '5.3'],
   startsEmpty: ['apply', '5.3'],
   neverApplies: ['apply', '5.3'],
@@ -100,10 +103,10 @@ export const DEVIATION_KINDS = {
 export type DeviationKind = keyof typeof DEVIATION_KINDS;
 
 /** Allowed, and harmless in itself: never the cause of a finding, but worth a warning to a student. */
-export const WARNING_KINDS: readonly DeviationKind[] = ['commitIndexFalls', 'neverRedirects'];
+export const WARNING_KINDS: readonly DeviationKind[] = ['ignoresReplyTerm', 'commitIndexFalls', 'neverRedirects'];
 
 /** Forbidden, but they only delay elections. They explain a stall only if they recur, and fail no exercise. */
-export const DELAYING_KINDS: readonly DeviationKind[] = ['resetsTimerOnOldTerm', 'staysCandidate'];
+export const DELAYING_KINDS: readonly DeviationKind[] = ['leaderIgnoresTerm', 'resetsTimerOnOldTerm', 'staysCandidate'];
 
 type ValueName =
   | 'peer'

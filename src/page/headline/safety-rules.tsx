@@ -1,6 +1,7 @@
 import { type ToggleEvent, useId, useRef, useState } from 'react';
 import { INVARIANTS, type InvariantName, listCountedInvariants, type Violation } from '#engine/safety/invariants.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
+import { type Departures, deviationNotesPort } from '#story/deviations.ts';
 import { Button } from '../controls/button.tsx';
 import { isWorkingOnCode } from '../layout/use-layout.ts';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
@@ -19,6 +20,10 @@ function listStaleReads(state: AppState): readonly Violation[] {
   return currentTimeline(state).staleReads.filter(({ step }) => step <= state.cursor.step);
 }
 
+function getDepartures(state: AppState): Departures | null {
+  return deviationNotesPort.peek()?.countDepartures(currentTimeline(state), state.cursor.step) ?? null;
+}
+
 /** Small protocols have no invariants, and a tick beside the finding about an unsafe recording would contradict it. */
 function hasVerdict(state: AppState, violationCount: number): boolean {
   // A tick for this one run would seem to contradict the verdict on its code.
@@ -34,6 +39,7 @@ export function InvariantStatus() {
   const { narration, invariants } = useTexts();
   const broken = useAppStateShallow(findFirstViolationSteps);
   const staleReads = useAppStateShallow(listStaleReads);
+  const departures = useAppStateShallow(getDepartures);
   const rules = useAppState((state) => listCountedInvariants(currentTimeline(state).spec));
   const hasEditedCode = useAppState((state) => currentTimeline(state).spec.code !== undefined);
   const list = useId();
@@ -53,6 +59,10 @@ export function InvariantStatus() {
     // The settings allow the read, so it breaks no rule. But a tick beside it would say that all is well.
     const stales = narration.staleReads(staleReads.length);
     if (stale !== undefined) return { label: stales, short: stales, className: 'safety broken' };
+    if (departures !== null && departures.count > 0) {
+      const short = narration.departs(departures.count, departures.uncheckedAfter);
+      return { label: narration.holdsBut(rules.length, short), short, className: 'safety broken' };
+    }
     return { label: narration.holds(rules.length), short: narration.holdsShort, className: 'safety' };
   };
   const { label, short, className } = getStatus();
@@ -84,6 +94,7 @@ export function InvariantStatus() {
 
   if (isHidden) return null;
 
+  const firstDeparture = departures?.firstStep ?? null;
   // Client guarantees are the invariants that are checked when a client receives a response.
   const guarantees = rules.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (
@@ -100,6 +111,17 @@ export function InvariantStatus() {
       </Button>
       <div id={list} popover="auto" role="dialog" aria-label={label} className="safety-list" onBeforeToggle={onToggle}>
         {hasEditedCode && <p>{narration.fewerRules}</p>}
+        {departures !== null && (
+          <p>
+            {narration.departs(departures.count, departures.uncheckedAfter)}
+            <br />
+            {firstDeparture !== null && (
+              <Button variant="quiet" popoverTarget={list} onClick={() => appStore.getState().seekStep(firstDeparture)}>
+                {narration.firstDeparture(firstDeparture)}
+              </Button>
+            )}
+          </p>
+        )}
         <h2>{narration.guarantees}</h2>
         <ul>{guarantees.map(item)}</ul>
         <h2>{narration.safetyRules}</h2>

@@ -15,6 +15,13 @@ export const narration = {
   full: 'The run stops here: it has become too large for this page. Use a longer heartbeat interval or a faster network.',
   holds: (count: number) => `All ${count} safety rules hold`,
   holdsShort: 'Safety',
+  holdsBut: (count: number, departs: string) => `All ${count} safety rules hold, but ${departs}`,
+  departs: (count: number, of: number | null) =>
+    fillTemplate(
+      `{count} ${of === null ? '{count:event|events}' : `of the first ${of} events`} {count:departs|depart} from Raft`,
+      { count },
+    ),
+  firstDeparture: (step: number) => `The first is event ${step}`,
   brokenShort: (count: number) => `${count} violated`,
   broken: (count: number, all: number) => `${count} of ${all} safety rules violated`,
   staleReads: (count: number) => fillTemplate('{count} {count:read was|reads were} stale', { count }),

@@ -82,6 +82,7 @@ export const codeProblems: Readonly<Record<string, string>> = {
   notNumber: '{name} 必须是数字，实际却是 {value}。',
   notInteger: '{name} 必须是整数，实际却是 {value}。',
   tooSmall: '{name} 不能小于 {limit}，实际却是 {value}。',
+  beyondLog: '{name} 是 {value}，但日志在索引 {limit} 处就结束了。',
   tooLarge: '{name} 不能大于 {limit}，实际却是 {value}。',
   notBoolean: '{name} 必须是 true 或 false，实际却是 {value}。',
   notServer: '{name} 必须是服务器，实际却是 {value}。',

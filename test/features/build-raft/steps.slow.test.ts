@@ -158,6 +158,15 @@ it('passes a commit index that falls, with a warning', () => {
   expect(judge(7, getSolution(7)).observations.warnings).toEqual([]);
 });
 
+it('passes a leader that ignores the term of a reply, with a warning', () => {
+  const code = getSolution(3).replace(/(?<=on AppendEntriesReply.*\n)(?: {2}.*\n?)+/, '  pass\n');
+  const judgement = judge(3, code);
+
+  expect(isFlawless(judgement)).toBe(true);
+  expect(judgement.observations.warnings).toMatchObject([{ kind: 'ignoresReplyTerm' }]);
+  expect(judge(3, getSolution(3)).observations.warnings).toEqual([]);
+});
+
 it('passes a follower that ignores a client, with a warning', () => {
   const judgement = judge(5, change(5, 'return redirect(sender, currentLeader)', 'return'));
   expect(isFlawless(judgement)).toBe(true);

@@ -94,3 +94,8 @@ it('says that "why" does not explain edited code', async () => {
   const { output } = await runCliInMemory('why a.json --at 1s', { 'a.json': { code: CRASHING } });
   expect(output.replace(/\s+/g, ' ')).toContain(messages.whyNot.editedCode);
 });
+
+it('says where the log ends if lastApplied passes it', async () => {
+  const { output } = await run('run a.json --until 1s', editCode({ 'lead.timer': 'lastApplied = 3' }));
+  expect(output).toContain('lastApplied is 3, but the log ends at index 0.');
+});

@@ -59,6 +59,7 @@ export const BUILD_STEPS = [
     success: { test: 'firstElection', fromMs: 130, afterGoalMs: 5 },
     teaches: [
       'ignoresTerm',
+      'leaderIgnoresTerm',
       'keepsRole',
       'keepsVote',
       'obeysOldTerm',
@@ -86,6 +87,7 @@ export const BUILD_STEPS = [
       'resetsTimerOnOldTerm',
       'leaderTimesOut',
       'staysCandidate',
+      'ignoresReplyTerm',
       'sendsUnelected',
       'neverReplies',
       'refusesEntries',
@@ -150,6 +152,7 @@ export const BUILD_STEPS = [
       'neverApplies',
       'appliesUncommitted',
       'lastAppliedFalls',
+      'appliesAgain',
       'stateDiffers',
       'startsEmpty',
       'neverAnswers',

@@ -1,7 +1,7 @@
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { DeviationNotes } from '#story/deviations.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findForbiddenStep } from '../model/deviations/forbidden-steps.ts';
+import { countDepartures, findForbiddenStep } from '../model/deviations/forbidden-steps.ts';
 import { messages } from '../texts/en/deviations.ts';
 import { describeDeviation } from './deviation.ts';
 
@@ -27,6 +27,7 @@ export function createDeviationNotes({
       const forbidden = findForbiddenStep(timeline.spec, step, getExcused?.());
       return forbidden?.isNews === true ? forbidden.deviation : null;
     },
+    countDepartures: ({ spec }, lastStep) => countDepartures(spec, lastStep, getExcused?.()),
     describe: (deviation, name) => describeDeviation(deviation, name, getSentences()),
   };
 }

@@ -20,6 +20,10 @@ function judge(code: string, isDone: (kinds: string[]) => boolean) {
 }
 
 it.each([
+  [
+    'leaderIgnoresTerm',
+    editCode({ 'vote.newer': 'if role == leader:\n  return reply(currentTerm, false)\nif term > currentTerm:' }),
+  ],
   ['resetsTimerOnOldTerm', editCode({ 'append.rejectStale': `${RESET}\n${REJECT}` })],
   [
     'staysCandidate',

@@ -26,6 +26,11 @@ const writeWith = (snapshot: string) =>
 const MISTAKES: Record<DeviationKind, string> = {
   termFalls: change('append.newer', 'if term != currentTerm:'),
   ignoresTerm: without('vote.adopt'),
+  leaderIgnoresTerm: change(
+    'vote.newer',
+    'if role == leader:\n  return reply(currentTerm, false)\nif term > currentTerm:',
+  ),
+  ignoresReplyTerm: change('ack.adopt', 'return'),
   keepsRole: without('adopt.stepDown'),
   keepsVote: without('adopt.vote'),
   obeysOldTerm: without('append.rejectStale'),
@@ -107,6 +112,7 @@ const MISTAKES: Record<DeviationKind, string> = {
   hidesCommit: sendWith('prevLogTerm, entries, 0'),
   appliesUncommitted: change('apply.each', 'while lastApplied < log.lastIndex:'),
   lastAppliedFalls: change('election.leader', 'lastApplied = 0'),
+  appliesAgain: change('election.leader', 'lastApplied = 0'),
   stateDiffers: change('apply.entry', 'result = ok'),
   startsEmpty: editSnapshotCode({ 'start.load': null }),
   neverApplies: without('append.apply'),

@@ -46,6 +46,8 @@ interface ServerHistory {
   committable: number;
   /** The highest `commitIndex` so far, which may fall by the formula of Figure 2. */
   committed: number;
+  /** The highest `lastApplied` since its latest start, before the current step. */
+  applied: number;
   /** The latest request from a leader, and the latest vote that the server has granted. */
   leaderContact: TimerReset | null;
   grantedVote: TimerReset | null;
@@ -87,6 +89,7 @@ export class RunHistory {
       term,
       committable: commitIndex,
       committed: commitIndex,
+      applied: server.lastApplied,
       leaderContact: null,
       grantedVote: null,
       waitingSinceUs: 0,
@@ -108,6 +111,7 @@ export class RunHistory {
     if (received?.type === 'ClientRequest') this.operations.set(getRequestKey(peer, received), received.operation);
 
     if (step.isRestart) history.startedAtUs = run.nowUs;
+    history.applied = step.isRestart ? 0 : Math.max(history.applied, was.lastApplied);
 
     const hasNewRole = step.isRestart || is.role !== was.role || startsElection(step);
     if (hasNewRole || hearsLeader(step) || isAccepted(step)) history.waitingSinceUs = run.nowUs;

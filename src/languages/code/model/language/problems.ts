@@ -91,6 +91,7 @@ export const MESSAGES = {
   notNumber: '{name} must be a number, but it is {value}.',
   notInteger: '{name} must be a whole number, but it is {value}.',
   tooSmall: '{name} must be at least {limit}, but it is {value}.',
+  beyondLog: '{name} is {value}, but the log ends at index {limit}.',
   tooLarge: '{name} must be at most {limit}, but it is {value}.',
   notBoolean: '{name} must be true or false, but it is {value}.',
   notServer: '{name} must be a server, but it is {value}.',

@@ -38,6 +38,7 @@ const callsTimerReset: Matcher = (visit, deviation) =>
 /** A kind's first matcher that finds a line counts. Unlisted kinds leave something undone, so they have no line. */
 const KINDS_BY_MATCHER: readonly (readonly [Matcher, ...DeviationKind[]])[] = [
   [sends, 'obeysOldTerm', 'answersOldTerm', 'claimsNewerLog', 'claimsOlderLog', 'sendsUnelected', 'staysCandidate'],
+  [sends, 'leaderIgnoresTerm'],
   [sends, 'asksInOtherTerm', 'votesTwice', 'votesForOlderLog', 'refusesVote', 'refusesPreVote', 'voteUnsaved'],
   [sends, 'acceptsMismatch', 'refusesEntries', 'confirmsTooMuch', 'confirmsTooLittle', 'termUnsaved', 'entriesUnsaved'],
   [
@@ -67,7 +68,7 @@ const KINDS_BY_MATCHER: readonly (readonly [Matcher, ...DeviationKind[]])[] = [
     'commitsUnchecked',
     'commitIndexFalls',
   ],
-  [assigns('lastApplied'), 'appliesUncommitted', 'lastAppliedFalls', 'startsEmpty'],
+  [assigns('lastApplied'), 'appliesUncommitted', 'lastAppliedFalls', 'appliesAgain', 'startsEmpty'],
   [assigns('snapshot'), 'snapshotsUncommitted', 'snapshotsOtherTerm', 'snapshotsOtherState', 'installsOldSnapshot'],
   [calls('log.discardTo', 'log.reset'), 'retainsOther'],
   [calls('disk.write'), 'erasesDisk', 'discardsUnsaved', 'savesOtherState'],

@@ -53,12 +53,9 @@ function projectCommonState(turn: ServerTurn): Follower {
   // An index that the log has shrunk away from may stay. The invariants report that.
   const maxCommitIndex = Math.max(raft.commitIndex, log.lastIndex + LIMITS.indexBeyondLog);
   next.commitIndex = asInteger(inspect(turn, 'commitIndex'), 'commitIndex', 0, maxCommitIndex);
-  next.lastApplied = asInteger(
-    inspect(turn, 'lastApplied'),
-    'lastApplied',
-    0,
-    Math.max(raft.lastApplied, log.lastIndex),
-  );
+  next.lastApplied = asInteger(inspect(turn, 'lastApplied'), 'lastApplied', 0);
+  if (next.lastApplied > Math.max(raft.lastApplied, log.lastIndex))
+    throw new CodeError('beyondLog', { name: 'lastApplied', value: next.lastApplied, limit: log.lastIndex });
 
   next.log = log.lastIndex + raft.log.lastIndex === 0 ? raft.log : log;
   next.durableIndex = turn.durableIndex;

@@ -4,6 +4,8 @@ import type { DeviationKind } from '#story/deviation-kinds.ts';
 export const did = {
   termFalls: 'goes back from term {currentTerm} to term {newTerm}',
   ignoresTerm: 'stays in term {newTerm} even after seeing term {messageTerm}',
+  leaderIgnoresTerm: 'refuses {peer}’s request for term {messageTerm}, but stays the leader of term {newTerm}',
+  ignoresReplyTerm: 'stays in term {newTerm}, although {peer}’s AppendEntriesReply has term {messageTerm}',
   keepsRole: 'adopts term {newTerm} but does not become a follower',
   keepsVote: 'carries its vote for {votedFor} over into term {newTerm}',
   obeysOldTerm: 'accepts a request from term {messageTerm} although it is in term {currentTerm}',
@@ -81,6 +83,7 @@ export const did = {
   hidesCommit: 'has committed index {index}, but sends {peer} leaderCommit {leaderCommit}',
   appliesUncommitted: 'applies the entry at index {index}, which it has not committed',
   lastAppliedFalls: 'lowers lastApplied to {index}',
+  appliesAgain: 'applies the entry at index {index} a second time',
   stateDiffers: 'has lastApplied {index}, but its state machine does not hold the result of exactly those entries',
   startsEmpty: 'restarts with lastApplied {index}, although its state machine starts empty',
   neverApplies: 'has committed the entry at index {index}, but does not apply it',

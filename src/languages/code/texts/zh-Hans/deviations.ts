@@ -4,6 +4,8 @@ import type { messages as english } from '../en/deviations.ts';
 export const did = {
   termFalls: '从任期 {currentTerm} 退回到任期 {newTerm}',
   ignoresTerm: '得知任期 {messageTerm} 后仍停留在任期 {newTerm}',
+  leaderIgnoresTerm: '拒绝了 {peer} 在任期 {messageTerm} 的请求，却仍是任期 {newTerm} 的领导者',
+  ignoresReplyTerm: '在 {peer} 的 AppendEntriesReply 带有任期 {messageTerm} 时仍停留在任期 {newTerm}',
   keepsRole: '采用了任期 {newTerm}，却没有成为跟随者',
   keepsVote: '把投给 {votedFor} 的票带进了任期 {newTerm}',
   obeysOldTerm: '已在任期 {currentTerm}，却执行了任期 {messageTerm} 的请求',
@@ -79,6 +81,7 @@ export const did = {
   hidesCommit: '已提交索引 {index}，却向 {peer} 发送 leaderCommit {leaderCommit}',
   appliesUncommitted: '应用了尚未提交的索引 {index} 处的条目',
   lastAppliedFalls: '把 lastApplied 退回到 {index}',
+  appliesAgain: '第二次应用索引 {index} 处的条目',
   stateDiffers: '的 lastApplied 是 {index}，但状态机的内容不是恰好应用这些条目的结果',
   startsEmpty: '重启后 lastApplied 是 {index}，但状态机是空的',
   neverApplies: '已提交索引 {index} 处的条目，却不应用',

@@ -48,6 +48,21 @@ it.each<[Record<string, string | null>, object]>([
     { kind: 'unsafe' },
   ],
   [{ 'commit.index': 'n = highestOnMajority(matchIndex, log.lastIndex)' }, { kind: 'unsafe' }],
+  [
+    {
+      'commit.index': [
+        'stored = [matchIndex[p] for p in peers] + [disk.lastIndex]',
+        'n = 0',
+        'most = 0',
+        'for index in stored:',
+        '  copies = len([other for other in stored if other == index])',
+        '  if copies > most:',
+        '    most = copies',
+        '    n = index',
+      ].join('\n'),
+    },
+    { kind: 'unsafe' },
+  ],
   [{ 'ack.latest': 'if true:' }, { kind: 'crashes' }],
   [{ 'start.timer': 'log.at(1)' }, { kind: 'crashes', step: 0 }],
   [{ 'upToDate.byIndex': 'return lastLogIndex > log.lastIndex' }, { kind: 'stuck', symptom: 'noLeader' }],

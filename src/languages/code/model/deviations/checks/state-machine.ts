@@ -34,7 +34,10 @@ function checkStateMachine(step: ServerStep, _: RunHistory, report: Report): voi
 
 /** `lastApplied` follows `commitIndex`, and never passes it. */
 function checkLastApplied({ was, is }: ServerStep, history: RunHistory, report: Report): void {
-  const { committed } = history.of(is);
+  const { committed, applied } = history.of(is);
+  // Loading an old snapshot takes the state machine back too.
+  if (was.lastApplied < applied && is.lastApplied > was.lastApplied && is.snapshot === null)
+    report.forbid('appliesAgain', { index: was.lastApplied + 1 });
   if (is.lastApplied > Math.max(was.lastApplied, committed))
     report.forbid('appliesUncommitted', { index: is.lastApplied });
 

@@ -38,6 +38,9 @@ function checkNewerTerm(step: ServerStep, history: RunHistory, report: Report): 
     // Ignoring a reply is the same as losing it.
     if (!isRequest(received) || mayIgnoreCandidate(step, history)) report.note('ignoresTerm', values);
     else report.forbid('ignoresTerm', values);
+
+    if (received.type === 'AppendEntriesResponse') report.note('ignoresReplyTerm', values);
+    if (isLeaderRefusal(step, history)) report.forbid('leaderIgnoresTerm', values);
   } else if (is.currentTerm === received.term) {
     if (is.role !== 'follower') report.forbid('keepsRole', values);
     if (is.votedFor !== null && is.votedFor === was.votedFor && is.votedFor !== peer)
@@ -57,6 +60,13 @@ function mayIgnoreCandidate(step: ServerStep, history: RunHistory): boolean {
   const { term, startedAtUs } = history.of(is);
   const hasJustStarted = run.nowUs - startedAtUs <= spec.electionTimeout.lowUs;
   return is.role === 'leader' || term.hasLeader || hasJustStarted;
+}
+
+/** §6 lets a leader disregard a candidate. Without `stickiness`, one that replies has not, and must adopt its term. */
+function isLeaderRefusal(step: ServerStep, history: RunHistory): boolean {
+  return (
+    step.is.role === 'leader' && step.reply !== null && !step.spec.raft.stickiness && mayIgnoreCandidate(step, history)
+  );
 }
 
 /** A message from an older term has no effect. */
