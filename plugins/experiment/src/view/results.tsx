@@ -123,9 +123,9 @@ function Answer(props: {
   if (answer === undefined) return null;
   return (
     <div className="experiment-advice" role={state === 'complete' ? 'status' : undefined}>
+      {state !== 'complete' && <p>{texts.experiments.notFinal}</p>}
       <p className="place-large">{answer}</p>
       <p>{why}</p>
-      {state !== 'complete' && <p>{texts.experiments.notFinal}</p>}
     </div>
   );
 }
