@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runTimeline } from '../../../test/run-timeline.ts';
 import { diagnoseClusterLogs } from '../src/model/conclusions/investigate.ts';
 import { buildClusterDiagramData, getCutLinksAt, getLaneStatesAt } from '../src/state/lanes.ts';
-import { createScenarioFromLogsAt } from '../src/state/scenario.ts';
+import { createScenarioFromLogsAt, showsLogEnds } from '../src/state/scenario.ts';
 import { loadSampleLogs, parseSampleLogs, SAMPLE_CLUSTERS, type SampleClusterName } from './samples.ts';
 
 function incidentOf(cluster: SampleClusterName, without = '') {
@@ -62,4 +62,10 @@ it('continues with the members at that moment, and assumes that a server without
   };
   expect(runningAt('03:41:35')).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
   expect(runningAt('03:42:36')).toEqual(['n1', 'n2', 'n3', 'n4', 'n6']);
+});
+
+it('knows whether a simulation has to assume that all logs are equal', () => {
+  const { report, lanes } = incidentOf('etcd-cluster');
+  expect(showsLogEnds(lanes, -1)).toBe(false);
+  expect(showsLogEnds(lanes, (report.toUs ?? 0) - (report.fromUs ?? 0))).toBe(true);
 });
