@@ -132,7 +132,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   const isAsked = ({ client, request }: AppliedRequest): boolean =>
     asked.kind === 'answer' && client === asked.client && request === asked.request;
   const answer = answerWhyNotQuestion(spec, world, asked, applied.find(isAsked));
-  const outlook = new WhyNotForecast(spec, world, asked);
+  const outlook = new WhyNotForecast(spec, world, asked, { writesLines: name.script !== undefined });
   for (const _ of outlook.work) io.progress?.(words.outlook.searching(outlook.experiment?.trials ?? 0));
 
   const finding = { ...createFinding(moment, answer), outlook };

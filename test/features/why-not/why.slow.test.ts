@@ -157,3 +157,9 @@ it('gives a remedy of several steps as one repair with timed actions', async () 
   ];
   expect(JSON.parse(output)).toMatchObject({ repairs: [{ actions }] });
 });
+
+it('gives the steps for a script as lines', async () => {
+  const script = 'S1 becomes leader\nS3 crashes\nS1 commits x=1';
+  const { output } = await runCliInMemory('why a.raft --about S3', { 'a.raft': script });
+  expect(output).toMatch(/“S3 restarts”.*“time passes”.*“S3 becomes leader”/);
+});

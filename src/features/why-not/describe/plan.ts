@@ -13,7 +13,7 @@ export function describePlanStep(step: PlanStep, position: number, context: WhyN
 
   switch (step.kind) {
     case 'wait': {
-      const wait = texts.whyNot.outlook.goThere(formatMs(step.untilUs));
+      const wait = name.script ? steps.letTimePass : texts.whyNot.outlook.goThere(formatMs(step.untilUs));
       return step.caughtUp === null ? wait : fillTemplate(steps.catchUp, { wait, server: name(step.caughtUp) });
     }
     case 'line':

@@ -123,6 +123,7 @@ const whyAnswers = {
     label: 'Steps that lead there',
     between: ', then ',
     addLine: 'Add the line “{line}”',
+    letTimePass: 'Let time pass',
     catchUp: '{wait} while {server} catches up',
     timeOut: 'Time out {server}',
     timeOutRepeatedly: 'Time out {server} {count} times',

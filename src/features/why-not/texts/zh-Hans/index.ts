@@ -115,6 +115,7 @@ const whyAnswers = {
     label: '达到目标的步骤',
     between: '，然后',
     addLine: '添加一行“{line}”',
+    letTimePass: '让时间流逝',
     catchUp: '{wait}，让 {server} 追上日志',
     timeOut: '让 {server} 超时',
     timeOutRepeatedly: '让 {server} 超时 {count} 次',
