@@ -44,7 +44,9 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
     return { kind: 'fine' };
   }
 
-  if (isScript(text, file.name)) {
+  // An image or an archive has enough words in it to pass for a script.
+  const isBinary = text.includes('\0');
+  if (!isBinary && isScript(text, file.name)) {
     const refusal = refuseScript();
     if (refusal) return refusal;
 
@@ -53,7 +55,12 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   }
 
   const read = parseScenarioFile(bytes);
-  if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
+  if (!read.ok) {
+    // A position helps only in a file that may have been meant as a scenario.
+    const namesFormat = text.includes('"raftlight"');
+    const problems = namesFormat || /^\s*\{/.test(text) ? read.error.map(formatScenarioProblem) : [];
+    return { kind: 'problem', message: (namesFormat ? problems : [links.notAScenario, ...problems]).join('\n') };
+  }
   const { scenario } = read.value;
 
   const refusal = scenario.script && refuseScript();

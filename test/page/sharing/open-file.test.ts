@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { openScenarioFile } from '#page/sharing/open-file.ts';
+import { en } from '#texts/en/index.ts';
+
+const { notAScenario } = en.links;
+
+async function readProblem(name: string, text: string): Promise<string | null> {
+  const result = await openScenarioFile(new File([text], name));
+  return result.kind === 'problem' ? result.message : null;
+}
+
+it.each([
+  ['empty.json', ''],
+  ['notes.json', 'Raft is a consensus algorithm.'],
+  ['page.html', '<!doctype html><title>Raft in pictures</title>'],
+  ['list.json', '[1, 2]'],
+  ['picture.png', 'PNG\r\n\0\0\0\rIHDR some words'],
+])('says what a file should be instead of %s', async (name, text) => {
+  expect(await readProblem(name, text)).toBe(notAScenario);
+});
+
+it('also says what another JSON object lacks', async () => {
+  const [first, second] = (await readProblem('mine.json', '{ "servers": 3 }'))?.split('\n') ?? [];
+  expect(first).toBe(notAScenario);
+  expect(second).toContain('raftlight');
+});
+
+it('gives only the position of the mistake in a scenario', async () => {
+  expect(await readProblem('mine.json', '{ "raftlight": 1, "servers": }')).toMatch(/^line 1, column 30: [^\n]+$/);
+});
