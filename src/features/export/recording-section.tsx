@@ -90,7 +90,9 @@ export function AnimationExportSection({ settings, view, onProblem }: Props) {
             <Button
               key={kind}
               variant="secondary"
-              onClick={() => {
+              onClick={({ detail: clickCount }) => {
+                // The second click of a double-click would undo the first.
+                if (clickCount > 1) return;
                 if (progress === null) void exportAnimation(kind);
                 else controller.current?.abort();
               }}

@@ -81,3 +81,13 @@ test('each frame of a GIF shows the cluster at its time', { tag: '@release' }, a
   expect(nearest).toEqual(FRAMES);
   expect(traces, 'points that are nearly white, where something was before').toBe(0);
 });
+
+test('a double-click records one GIF', async ({ page }) => {
+  await page.getByLabel(en.figures.picture.stretch).selectOption('100 ms');
+  await page.getByLabel(en.figures.recording.pace).selectOption('200 ms');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'GIF', exact: true }).dblclick(),
+  ]);
+  expect(String(await readFile(await download.path()))).toMatch(/^GIF89a/);
+});
