@@ -7,16 +7,18 @@ import { downloadFile } from '#page/sharing/save-file.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { svgTextToPng } from '#picture/svg/svg-file.ts';
-import { getStops } from '#scenario/types.ts';
+import { getStops, isSmallProtocol } from '#scenario/types.ts';
 import type { ExportFormatName } from './formats/picture.ts';
 import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';
 import {
-  buildExportedSvg,
+  canExportAs,
   exportAsText,
+  getFigureDisplayNames,
   getPictureFileName,
   getRecordedFigure,
-  isScenePicture,
+  listScreenFigures,
   type PictureExportSettings,
+  useExportedSvg,
   usePictureExportSettings,
 } from './picture-settings.tsx';
 import { AnimationExportSection } from './recording-section.tsx';
@@ -33,7 +35,7 @@ export default function PictureExportDialog() {
   const [problem, setProblem] = useState<string | null>(null);
   const [settings, fields] = usePictureExportSettings();
   const recorded = getRecordedFigure(settings);
-  const svg = buildExportedSvg(settings);
+  const svg = useExportedSvg(settings);
   const [paper, setPaper] = useState<PrintJob | null>(null);
 
   return (
@@ -79,14 +81,16 @@ function StillPictureSection({
   readonly onPrint: (paper: PrintJob) => void;
   readonly onProblem: (text: string | null) => void;
 }) {
-  const { picture } = useFeatureTexts(getPicturesTexts).figures;
+  const texts = useFeatureTexts(getPicturesTexts);
+  const { picture } = texts.figures;
   const [width, setWidth] = useState(1920);
-  const isFigure = !isScenePicture(settings);
+  const names = getFigureDisplayNames(texts, isSmallProtocol(appStore.getState().scenario));
+  const redrawn = settings.source === 'screen' ? listScreenFigures().map((name) => names[name]) : [];
 
   const saveText = (format: ExportFormatName): void =>
     downloadFile(
       `${getPictureFileName(settings)}.${format}`,
-      exportAsText(settings, format) ?? svg,
+      format === 'svg' ? svg : exportAsText(settings, format),
       format === 'svg' ? 'image/svg+xml' : 'text/plain',
     );
   const savePng = async (): Promise<void> => {
@@ -99,11 +103,15 @@ function StillPictureSection({
     }
   };
 
-  const formats = (Object.keys(FORMAT_LABELS) as ExportFormatName[]).filter((format) => isFigure || format === 'svg');
+  const formats = (Object.keys(FORMAT_LABELS) as ExportFormatName[]).filter((format) => canExportAs(settings, format));
   return (
     <>
       <h3>{picture.heading}</h3>
-      {isFigure && <p className="window-note">{picture.about}</p>}
+      {formats.includes('tex') && (
+        <p className="window-note">
+          {picture.about} {redrawn.length > 0 && picture.redrawn(redrawn)}
+        </p>
+      )}
       <SelectField
         label={picture.width}
         value={String(width)}

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { SelectField } from '#page/controls/fields.tsx';
 import { useHeadlineContent } from '#page/headline/headline.tsx';
@@ -7,17 +7,19 @@ import { getLayout } from '#page/layout/use-layout.ts';
 import { getSceneDiagram, getTimestampMode } from '#page/scene/diagram-options.ts';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { getTopic } from '#page/scene/narration.ts';
+import { getDisplayedQuestion } from '#page/scene/quiz.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
-import { useFeatureTexts } from '#page/store/texts.ts';
-import type { AppState } from '#page/store/types.ts';
+import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
 import type { PaneId } from '#page/store/view/pane-choice.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
 import { describeHistory } from '#picture/logs/describe-history.ts';
 import type { Figure, FigureTheme } from '#picture/marks/mark.ts';
-import { figureToSvg } from '#picture/svg/svg.ts';
-import { captureAsSvg, serializeSvg } from '#picture/svg/svg-file.ts';
-import { isSmallProtocol } from '#scenario/types.ts';
+import { formatNotRaftWarning } from '#picture/not-raft.ts';
+import { formatFigureTitle } from '#picture/svg/title.ts';
+import { formatChoiceLabel, getChoiceLabels } from '#scenario/choice-labels.ts';
+import { getChoiceText, isSmallProtocol } from '#scenario/types.ts';
 import type { Texts } from '#texts/texts.ts';
+import { capturePagePart, findPagePart, isPagePart, type PagePart } from './capture/page-parts.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,
   EXPORT_VIEWS,
@@ -31,20 +33,18 @@ import { buildScreenFigure } from './formats/screen.ts';
 import { figureToTikz } from './formats/tikz.ts';
 import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
 
-const SCENE_PICTURE = Symbol('the picture that a scene brings');
-const SCREEN = Symbol('the headline with the figures that the page shows');
-const findScenePicture = () => document.querySelector<HTMLElement>('.picture:has(svg)');
-
-/** Something that can be exported: the screen, a figure, or a scene's own picture. */
+/** Something that can be exported: a figure that is drawn for the file, or a part of the page as it is displayed. */
 interface ExportSource {
   readonly name: string;
-  readonly source: ExportViewName | typeof SCREEN | typeof SCENE_PICTURE;
+  readonly source: ExportViewName | PagePart;
 }
 
 /** What an exported picture or recording shows. */
 export interface PictureExportSettings extends ExportSource {
   readonly theme: FigureTheme;
   readonly headline: HeadlineContent;
+  /** The choices of the open question, with their labels. */
+  readonly answers: readonly string[];
   /** The length of the time range before the current moment. */
   readonly spanUs: number;
 }
@@ -59,6 +59,7 @@ export function usePictureExportSettings() {
   const { picture } = texts.figures;
   const [choices] = useState(() => listExportSources(texts));
   const headline = useHeadlineContent();
+  const answers = useOpenChoices();
   const [selectedIndex, setSelectedIndex] = useState(0);
   const [theme, setTheme] = useState<FigureTheme>('light');
   const [chosenSpanUs, setSpan] = useState<number | null>(null);
@@ -76,15 +77,13 @@ export function usePictureExportSettings() {
         options={choices.map(({ name }, index) => ({ value: String(index), label: name }))}
         onChange={(value) => setSelectedIndex(Number(value))}
       />
-      {choice.source !== SCENE_PICTURE && (
-        <SelectField
-          label={picture.ground}
-          value={theme}
-          options={THEMES.map((value) => ({ value, label: picture.grounds[value] }))}
-          onChange={(value) => setTheme(value as FigureTheme)}
-        />
-      )}
-      {choice.source !== SCENE_PICTURE && (
+      <SelectField
+        label={picture.ground}
+        value={theme}
+        options={THEMES.map((value) => ({ value, label: picture.grounds[value] }))}
+        onChange={(value) => setTheme(value as FigureTheme)}
+      />
+      {hasTimeRange(choice) && (
         <SelectField
           label={picture.stretch}
           value={shorter.includes(spanUs) ? String(spanUs) : 'all'}
@@ -96,7 +95,21 @@ export function usePictureExportSettings() {
     </>
   );
 
-  return [{ ...choice, theme, headline, spanUs } satisfies PictureExportSettings, fields] as const;
+  return [{ ...choice, theme, headline, answers, spanUs } satisfies PictureExportSettings, fields] as const;
+}
+
+function useOpenChoices(): readonly string[] {
+  const localize = useSceneTextLocalizer();
+  const state = appStore.getState();
+  const question = getDisplayedQuestion(state);
+  const labels = getChoiceLabels(state.scenario);
+  const choices = question?.stage === 'asked' ? (question.json.choices ?? []) : [];
+  return choices.map((choice, index) => `(${formatChoiceLabel(labels, index)}) ${localize(getChoiceText(choice))}`);
+}
+
+/** The screen has a time range for its recording and its list of messages. */
+function hasTimeRange({ source }: ExportSource): boolean {
+  return source === 'screen' || !isPagePart(source);
 }
 
 /** Returns the figures' display names. For the small protocols, the logs figure is called "processes". */
@@ -113,14 +126,13 @@ function listExportSources(texts: PicturesTexts): readonly ExportSource[] {
     story: texts.story.name,
   };
   const picture = getSceneDiagram(appStore.getState());
-  const parts: ExportSource[] =
-    findScenePicture() === null || picture === 'none'
-      ? []
-      : [{ name: texts.pictures.names[picture], source: SCENE_PICTURE }];
+  const offer = (source: PagePart, name: string): ExportSource[] =>
+    findPagePart(source) === null ? [] : [{ name, source }];
   return [
-    { name: texts.figures.picture.screen, source: SCREEN },
+    ...offer('screen', texts.figures.picture.screen),
     ...(Object.keys(EXPORT_VIEWS) as ExportViewName[]).map((source) => ({ name: names[source], source })),
-    ...parts,
+    ...offer('code', texts.shell.code),
+    ...(picture === 'none' ? [] : offer('scenePicture', texts.pictures.names[picture])),
   ];
 }
 
@@ -134,47 +146,64 @@ const FIGURES_BY_PANE = new Map<PaneId, FigureName>([
   ['spaceTime', 'diagram'],
 ]);
 
-/** Returns the figures that the page shows. A phone's tabs, or a stop's own figure, may leave none of them in sight. */
-function listShownFigures(state: AppState): readonly FigureName[] {
-  const { main, beside } = getLayout(state);
-  const shown = [main, ...beside].flatMap(({ active }) => FIGURES_BY_PANE.get(active) ?? []);
-  return shown.length > 0 ? shown : ['cluster', 'logs'];
+/** Returns the figures that can be drawn in place of the screen's panes. A comparison or a stop's figure has none. */
+export function listScreenFigures(): readonly FigureName[] {
+  const { main, beside, isComparison, column } = getLayout(appStore.getState());
+  if (isComparison && column !== 'debugger') return [];
+  return [main, ...beside].flatMap(({ active }) => FIGURES_BY_PANE.get(active) ?? []);
 }
 
-function buildCurrentScreen(settings: PictureExportSettings): Figure {
+/** TikZ needs marks, which a capture of the page does not have. */
+function redrawScreen(settings: PictureExportSettings): Figure {
   const { tag = '', above = '', main, below = '' } = settings.headline;
-  const screen = { above: `${tag} ${above}`, main, below, figures: listShownFigures(appStore.getState()) };
+  const screen = { above: `${tag} ${above}`, main, below, choices: settings.answers, figures: listScreenFigures() };
   return buildScreenFigure(getCurrentFigureSubject(settings), screen);
 }
 
-/** Returns the file's text. A list of messages is the same for every figure. */
-export function exportAsText(settings: PictureExportSettings, format: ExportFormatName): string | null {
-  const { source, theme } = settings;
-  if (format === 'svg' || source === SCENE_PICTURE) return buildExportedSvg(settings);
-  if (format === 'tex' && source === SCREEN) return figureToTikz(buildCurrentScreen(settings));
-  return FIGURE_EXPORTERS[format](getCurrentFigureSubject(settings), {
-    view: source === SCREEN ? 'cluster' : source,
-    theme,
-  });
+export function canExportAs(settings: PictureExportSettings, format: ExportFormatName): boolean {
+  if (format === 'tex' && settings.source === 'screen') return listScreenFigures().length > 0;
+  return format === 'svg' || hasTimeRange(settings);
 }
 
-export function isScenePicture({ source }: PictureExportSettings): boolean {
-  return source === SCENE_PICTURE;
+/** Returns the text of a file other than the SVG. A list of messages is the same for every figure. */
+export function exportAsText(settings: PictureExportSettings, format: Exclude<ExportFormatName, 'svg'>): string {
+  const { source, theme } = settings;
+  if (format === 'tex' && source === 'screen') return figureToTikz(redrawScreen(settings));
+  const view = isPagePart(source) ? 'cluster' : source;
+  return FIGURE_EXPORTERS[format](getCurrentFigureSubject(settings), { view, theme });
 }
 
 /** Returns the figure that a recording would show, or null. A headline's height changes, so the screen gives its first figure. */
 export function getRecordedFigure({ source }: PictureExportSettings): FigureName | null {
-  if (source === SCREEN) return listShownFigures(appStore.getState())[0] ?? null;
-  return source === SCENE_PICTURE || source === 'story' ? null : source;
+  if (source === 'screen') return listScreenFigures()[0] ?? 'cluster';
+  return isPagePart(source) || source === 'story' ? null : source;
 }
 
-/** Returns the SVG to export and preview. Null if the scene's picture has left the page. */
-export function buildExportedSvg(settings: PictureExportSettings): string | null {
+/** Returns the SVG to export and preview. Null until a part of the page is captured, or if it has left the page. */
+export function useExportedSvg(settings: PictureExportSettings): string | null {
   const { source, theme } = settings;
-  if (source === SCREEN) return figureToSvg(describeHistory(buildCurrentScreen(settings)), theme);
-  if (source !== SCENE_PICTURE) return FIGURE_EXPORTERS.svg(getCurrentFigureSubject(settings), { view: source, theme });
-  const part = findScenePicture();
-  return part === null ? null : serializeSvg(captureAsSvg(part));
+  const [captured, setCaptured] = useState<string | null>(null);
+
+  const capture = useEffectEvent((part: PagePart, partTheme: FigureTheme) => {
+    const subject = getCurrentFigureSubject(settings);
+    const isScreen = part === 'screen';
+    const caption = {
+      title: isScreen ? settings.headline.main : formatFigureTitle(settings.name, subject),
+      description: isScreen ? describeHistory(redrawScreen(settings)).description : undefined,
+      warning: formatNotRaftWarning(subject),
+    };
+    setCaptured(capturePagePart(part, partTheme, caption));
+  });
+  // The dialog pauses the run, and the page needs a frame to show that.
+  useEffect(() => {
+    if (!isPagePart(source)) return undefined;
+    const frame = requestAnimationFrame(() => capture(source, theme));
+    return () => cancelAnimationFrame(frame);
+  }, [source, theme]);
+
+  return isPagePart(source)
+    ? captured
+    : FIGURE_EXPORTERS.svg(getCurrentFigureSubject(settings), { view: source, theme });
 }
 
 /** Returns the current moment and the time range before it, as input for a figure. */

@@ -1,5 +1,3 @@
-import { SVG_PATTERN_DEFS } from './patterns.ts';
-
 /**
  * Exports drawings as standalone files. Text stays text, so that it can be searched, edited and printed at any size.
  */
@@ -11,7 +9,6 @@ const INLINED_PROPERTIES = [
   ...['visibility', 'transform', 'dominant-baseline', 'stroke-dashoffset', 'vector-effect'],
 ];
 
-const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 /** A PNG is rendered at twice the page's resolution, so that it stays sharp. */
 const PNG_SCALE = 2;
 
@@ -36,57 +33,7 @@ export function inlineComputedStyles(svg: SVGSVGElement): void {
   }
 }
 
-/**
- * Combines the SVGs inside an element into one drawing, always in the light theme. A clone is inserted next to the
- * element, so that the same styles apply, and is removed before it is painted.
- */
-export function captureAsSvg(node: HTMLElement): SVGSVGElement {
-  const copy = node.cloneNode(true) as HTMLElement;
-  const { width, height } = node.getBoundingClientRect();
-  copy.dataset['theme'] = 'light';
-  Object.assign(copy.style, { position: 'fixed', top: '0', left: '0', width: `${width}px`, height: `${height}px` });
-  node.after(copy);
-
-  try {
-    const drawings = [...copy.querySelectorAll('svg')].filter((svg) => svg.parentElement?.closest('svg') === null);
-    const paper = getComputedStyle(copy).getPropertyValue('--surface-page');
-    const boxes = drawings.map((svg) => svg.getBoundingClientRect());
-    const left = Math.min(...boxes.map((box) => box.left));
-    const top = Math.min(...boxes.map((box) => box.top));
-
-    const combined = document.createElementNS(SVG_NAMESPACE, 'svg');
-    const size = {
-      width: Math.max(...boxes.map((box) => box.right)) - left,
-      height: Math.max(...boxes.map((box) => box.bottom)) - top,
-    };
-    setAttributes(combined, { ...size, viewBox: `0 0 ${size.width} ${size.height}` });
-    combined.innerHTML = `<rect width="100%" height="100%" fill="${paper}"/>`;
-
-    drawings[0]?.insertAdjacentHTML('afterbegin', SVG_PATTERN_DEFS);
-    drawings.forEach((svg, index) => {
-      const box = boxes[index] as DOMRect;
-      inlineComputedStyles(svg);
-      for (const name of svg.getAttributeNames()) if (name !== 'viewBox') svg.removeAttribute(name);
-      setAttributes(svg, {
-        x: box.left - left,
-        y: box.top - top,
-        width: box.width,
-        height: box.height,
-        overflow: 'hidden',
-      });
-    });
-    combined.append(...drawings);
-    return combined;
-  } finally {
-    copy.remove();
-  }
-}
-
-function setAttributes(element: Element, attributes: { readonly [name: string]: string | number }): void {
-  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
-}
-
-export function serializeSvg(svg: SVGSVGElement): string {
+export function serializeSvg(svg: SVGElement): string {
   return new XMLSerializer().serializeToString(svg);
 }
 

@@ -13,7 +13,7 @@ import {
 
 const SANS_FONTS =
   "'IBM Plex Sans', 'Helvetica Neue', Arial, 'Noto Sans', 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
-const CODE_FONTS = "'IBM Plex Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sans CJK SC', monospace";
+export const CODE_FONTS = "'IBM Plex Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sans CJK SC', monospace";
 
 /** Serializes a figure as a standalone SVG. Text stays text, and the output is deterministic. */
 export function figureToSvg(figure: Figure, theme: FigureTheme): string {

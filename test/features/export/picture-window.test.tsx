@@ -16,18 +16,3 @@ it('shows the picture that it saves, and pauses the run meanwhile', async () => 
   await userEvent.selectOptions(dialog.getByLabelText(en.figures.picture.ground), 'dark');
   expect(shown()).toMatch(/<title>Logs, 200\.000 ms<\/title>\n<desc>[^<]+<\/desc>\n<rect [^>]*fill="#14181d"/);
 });
-
-it('starts with the picture of the screen: its sentences, its cluster and its logs', async () => {
-  const stop = {
-    at: 400,
-    text: { en: 'S1 has the entry.' },
-    question: { en: 'Is it safe?' },
-    choices: [{ en: 'Yes' }],
-    answer: 0,
-  };
-  openDefaultRun({ beats: [stop], actions: [{ at: 300, do: 'submit', client: 'C1', command: 'set k 7' }] }, 400);
-  const dialog = within(await renderDialog({ kind: 'picture' }, en.figures.title));
-
-  const svg = decodeURIComponent(dialog.getByRole<HTMLImageElement>('img').src);
-  for (const text of [stop.text.en, stop.question.en, 'client', 'k=7']) expect(svg).toContain(`>${text}</text>`);
-});

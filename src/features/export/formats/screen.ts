@@ -3,11 +3,12 @@ import { wrapText } from '#picture/layout/text-metrics.ts';
 import { type Figure, type FigureMark, groupAt, type TextMark } from '#picture/marks/mark.ts';
 import { FIGURE_BUILDERS, type FigureName, withNotRaftWarning } from './picture.ts';
 
-/** What the page shows at a moment: its headline, and the figures beside each other. */
+/** The screen as marks: its headline, a question's choices, and the figures beside each other. */
 export interface Screen {
   readonly above: string;
   readonly main: string;
   readonly below: string;
+  readonly choices: readonly string[];
   readonly figures: readonly FigureName[];
 }
 
@@ -25,9 +26,9 @@ export function buildScreenFigure(subject: FigureInput, screen: Screen): Figure 
   return withNotRaftWarning(() => arrange(parts, screen))(subject);
 }
 
-function arrange(parts: readonly Figure[], { above, main, below }: Screen): Figure {
+function arrange(parts: readonly Figure[], { above, main, below, choices }: Screen): Figure {
   const partsWidth = parts.reduce((sum, part) => sum + part.width, 0);
-  const partsHeight = Math.max(...parts.map((part) => part.height));
+  const partsHeight = Math.max(0, ...parts.map((part) => part.height));
   const width = Math.max(MIN_WIDTH, partsWidth);
   const marks: FigureMark[] = [];
 
@@ -41,6 +42,7 @@ function arrange(parts: readonly Figure[], { above, main, below }: Screen): Figu
   write(above, SMALL_TEXT);
   write(main, LARGE_TEXT);
   write(below, SMALL_TEXT);
+  for (const choice of choices) write(choice, { size: SMALL_TEXT.size });
 
   let x = (width - partsWidth) / 2;
   for (const part of parts) {

@@ -9,6 +9,8 @@ export const figures = {
   picture: {
     heading: 'Picture of this moment',
     about: 'SVG and TikZ (for LaTeX) stay sharp at any size. Mermaid and Markdown list the messages.',
+    redrawn: (figures: readonly string[]) =>
+      `TikZ differs from the preview: it has the text and the standard picture of “${figures.join('” and “')}”.`,
     of: 'Picture of',
     screen: 'Screen',
     failed: 'The browser could not create this picture. Try a different format.',

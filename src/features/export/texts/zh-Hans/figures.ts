@@ -10,6 +10,7 @@ export const figures: typeof english = {
   picture: {
     heading: '此刻的图片',
     about: 'SVG 与用于 LaTeX 的 TikZ 在任何尺寸下都清晰。Mermaid 和 Markdown 列出消息。',
+    redrawn: (figures) => `TikZ 与预览不同：它只含文字和“${figures.join('”、“')}”的标准图。`,
     of: '内容',
     screen: '当前画面',
     failed: '浏览器无法生成这张图片。请换另一种文件。',
