@@ -107,6 +107,11 @@ export default {
           'error',
           { object: 'appStore', property: 'setState' },
           { property: 'openScenario', message: 'Call openTool, which decides what the run inherits.' },
+          {
+            property: 'scrollIntoView',
+            allowObjects: ['EditorView'],
+            message: 'Call scrollIntoSight, which does not scroll an embedding page.',
+          },
         ],
       },
     },

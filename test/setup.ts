@@ -41,7 +41,7 @@ HTMLDialogElement.prototype.close = function close() {
   // As in a browser, the event is dispatched asynchronously.
   queueMicrotask(() => this.dispatchEvent(new Event('close')));
 };
-Object.assign(Element.prototype, { scrollTo: () => undefined, scrollIntoView: () => undefined });
+Object.assign(Element.prototype, { scrollTo: () => undefined });
 Object.assign(HTMLElement.prototype, { hidePopover: () => undefined });
 Object.assign(Range.prototype, { getClientRects: () => [] });
 // Without layout no size ever changes. Tests that need sizes use stub-element-size.ts.

@@ -176,7 +176,7 @@ async function renderFrames(plugins: PluginOption[]): Promise<string> {
       disconnect = ignore;
     },
   });
-  Object.assign(window.Element.prototype, { scrollTo: ignore, scrollIntoView: ignore });
+  Object.assign(window.Element.prototype, { scrollTo: ignore });
   for (const [index, name] of ['clientWidth', 'clientHeight'].entries()) {
     Object.defineProperty(window.Element.prototype, name, {
       get(this: Element) {

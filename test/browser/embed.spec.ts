@@ -6,6 +6,7 @@ import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { buildOembedResponse } from '../../scripts/vite/hosting.ts';
 import { findAxeViolations } from './axe.ts';
+import { compareWithPreVote } from './compare-runs.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { serveStaticFiles } from './serve.ts';
@@ -366,4 +367,64 @@ test('the whole page in a frame submits its forms without allow-forms, and lets 
   expect(errors).toEqual([]);
   await page.close();
   host.close();
+});
+
+test.describe('below 1,000 px of text', () => {
+  let host: Page;
+  let closeServer: () => void;
+
+  test.beforeEach(async ({ browser }) => {
+    host = await browser.newPage({ hasTouch: true });
+  });
+  test.afterEach(async () => {
+    await host.close();
+    closeServer();
+  });
+
+  async function embed(link: string, width: number, height: number): Promise<FrameLocator> {
+    const frameCode = `<iframe src="${link}" title="Raftlight" width="${width}" height="${height}"></iframe>`;
+    const server = await serveStaticFiles(null, {
+      'index.html': hostPage(`<p style="height: 1000px">Text</p>${frameCode}`),
+    });
+    closeServer = () => server.close();
+    await host.goto(server.url);
+    return host.frameLocator('iframe');
+  }
+
+  test('a comparison scrolls to where its runs part, and leaves its host alone', async ({ page }) => {
+    await compareWithPreVote(page);
+    await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
+    await page.locator('summary', { hasText: en.embed.frame }).click();
+    const code = page.getByRole('textbox', { name: en.embed.code });
+    await expect(code).toHaveValue(/show=/);
+    const [, link = ''] = / src="([^"]+)"/.exec(await code.inputValue()) ?? [];
+
+    const frame = await embed(link, 800, 300);
+    await expect.poll(() => frame.locator('.story-scroll').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+    await expect(frame.locator('.side')).toHaveCount(2);
+    expect(await host.evaluate(() => scrollY)).toBe(0);
+  });
+
+  test('a page that takes the focus as it opens leaves its host alone', async ({ baseURL }) => {
+    const frame = await embed(`${baseURL ?? ''}#/teach`, 800, 480);
+    await expect.poll(() => frame.locator('.place').evaluate((main) => main === document.activeElement)).toBe(true);
+    await expect(frame.getByRole('link', { name: learnTexts.playlistCards.pick })).toBeAttached();
+    expect(await host.evaluate(() => scrollY)).toBe(0);
+  });
+
+  test('a phone shows all choices of a question, or a button that leads to them', async ({ baseURL }) => {
+    const frame = await embed(`${baseURL ?? ''}#/scene/first-election?stop=2&m=embed`, 390, 480);
+    const iframe = host.locator('iframe');
+    await iframe.scrollIntoViewIfNeeded();
+    const hint = frame.getByRole('button', { name: en.quiz.moreChoices });
+    await expect(frame.locator('.answer')).toHaveCount(3);
+    for (const choice of await frame.locator('.answer').all()) await expect(choice).toBeInViewport({ ratio: 0.95 });
+    await expect(hint).toHaveCount(0);
+
+    await iframe.evaluate((element) => element.setAttribute('height', '400'));
+    await expect(hint).toBeInViewport({ ratio: 0.9 });
+    await hint.tap();
+    await expect(frame.locator('.answer').last()).toBeInViewport({ ratio: 0.95 });
+    await expect(hint).toHaveCount(0);
+  });
 });

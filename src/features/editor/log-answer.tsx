@@ -30,6 +30,7 @@ import { buildVerdictTable } from '#languages/script/picture/verdict-table.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useElementSize } from '#page/hooks/use-size.ts';
 import { useWork } from '#page/hooks/use-work.ts';
+import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
@@ -275,7 +276,7 @@ function Endings({ index, term, scrolls }: EntryId & { readonly scrolls: boolean
   const fate = useWork(find, WORK_OPTIONS);
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (scrolls && fate !== null) element.current?.scrollIntoView({ block: 'nearest' });
+    if (scrolls && fate !== null) scrollIntoSight(element.current);
   }, [scrolls, fate]);
   if (fate === null || !('endings' in fate)) return <p>{texts.whyAnswers.fate.trying}</p>;
 

@@ -2,6 +2,7 @@ import './playlists.css';
 import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react';
 import { hasNotes } from '#languages/script/model/writing/student-copy.ts';
 import { Button } from '#page/controls/button.tsx';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getActivePlaylist, openPlaylist, persistedUserPlaylist, updateUserPlaylist } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
@@ -255,7 +256,7 @@ function EditableRows({ list }: { readonly list: Playlist }) {
   const remove = (scene: SceneRef, index: number): void => {
     // The focused button is about to go away.
     const neighbour = rows.current?.children[index + 1] ?? rows.current?.children[index - 1];
-    neighbour?.querySelector<HTMLElement>('.playlist-grip')?.focus();
+    focusInSight(neighbour?.querySelector<HTMLElement>('.playlist-grip'));
     editWithUndo((now) => withoutScene(now, scene), messages.removed(getTitle(scene)));
   };
 

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { omit } from '#base/omit.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { Button } from '#page/controls/button.tsx';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { findStopByIndex, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
@@ -26,7 +27,7 @@ export function StopEditor({ stop, index, onChange }: Props & { readonly index: 
   const isAtAnyStop = useAppState((state) => getStopFinder(state).at(state.cursor) !== null);
 
   useEffect(() => {
-    if (focusRequests > 0) first.current?.focus();
+    if (focusRequests > 0) focusInSight(first.current);
   }, [focusRequests]);
 
   const asks = stop.question !== undefined;

@@ -1,4 +1,5 @@
 import { type ComponentProps, type KeyboardEvent, useId } from 'react';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useSceneTextLocalizer } from '#page/store/texts.ts';
 import type { TranslatedTextJson } from '#scenario/types.ts';
@@ -16,7 +17,7 @@ function focusNextOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
   if (event.key !== 'Enter' || event.shiftKey) return;
   event.preventDefault();
   const fields = [...(event.currentTarget.closest('.author-fields')?.querySelectorAll('textarea') ?? [])];
-  fields[fields.indexOf(event.currentTarget) + 1]?.focus();
+  focusInSight(fields[fields.indexOf(event.currentTarget) + 1]);
 }
 
 /** Edits a text of a scene in the user's language. Without a translation of its own, it edits the only text, `en`. */

@@ -11,6 +11,7 @@ import { runCommand } from '../commands/menu-lifecycle.ts';
 import { findMessageInFlight } from '../commands/message-commands.ts';
 import { Button } from '../controls/button.tsx';
 import { getShortcutKey } from '../input/keyboard-layout.ts';
+import { focusInSight } from '../input/scrolling.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { type CommandContext, createCommandContext, hasKey, isEnabled, type UiCommand } from '../store/command.ts';
 import { isShownToOthers } from '../store/current-run.ts';
@@ -39,7 +40,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
   const card = useRef<HTMLDivElement>(null);
   // The card itself takes the focus, so that Space resumes playback and does not drop the message.
   useEffect(() => {
-    if (request.isPreview !== true) card.current?.focus();
+    if (request.isPreview !== true) focusInSight(card.current);
   }, [request]);
 
   const context = createCommandContext(getWorldAtCursor(store), store);
@@ -165,8 +166,8 @@ function handleCardKey({ key, shiftKey, currentTarget }: KeyboardEvent<HTMLEleme
   const buttons = [...currentTarget.querySelectorAll('button')];
   const index = buttons.findIndex((button) => button.matches(':focus'));
   if (key === 'Escape') cancelMenu();
-  else if (key === 'ArrowDown' || (key === 'Tab' && !shiftKey)) buttons[(index + 1) % buttons.length]?.focus();
-  else if (key === 'ArrowUp' || key === 'Tab') buttons.at(Math.max(0, index) - 1)?.focus();
+  else if (key === 'ArrowDown' || (key === 'Tab' && !shiftKey)) focusInSight(buttons[(index + 1) % buttons.length]);
+  else if (key === 'ArrowUp' || key === 'Tab') focusInSight(buttons.at(Math.max(0, index) - 1));
   else if (index >= 0 && (key === 'Enter' || key === ' ')) buttons[index]?.click();
   else return false;
   return true;

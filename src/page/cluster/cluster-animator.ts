@@ -206,7 +206,7 @@ export class ClusterAnimator {
 
   private removeNodes(stale: ReadonlyMap<string, MessageNode>): void {
     for (const [id, { root, trail, message }] of stale) {
-      if (document.activeElement === root) this.hostElement(message.envelopes[0].to)?.focus();
+      if (document.activeElement === root) this.hostElement(message.envelopes[0].to)?.focus({ preventScroll: true });
       root.remove();
       trail.remove();
       this.nodes.delete(id);

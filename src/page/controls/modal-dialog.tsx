@@ -4,6 +4,7 @@ import { useTexts } from '../store/texts.ts';
 import { isSandboxed } from '../store/view/page-url.ts';
 import '../styles/controls.css';
 import '../styles/dialogs.css';
+import { focusInSight } from '../input/scrolling.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { Button } from './button.tsx';
 
@@ -27,7 +28,7 @@ export function ModalDialog(props: {
     const first = element.querySelector<HTMLElement>(
       'form :is(input, select), .palette-input, .scene, [data-autofocus], [data-first] :is(button, select)',
     );
-    first?.focus();
+    focusInSight(first);
     // The initial text is only an example, so select it for the user to overwrite.
     if (first instanceof HTMLInputElement) first.select();
     // The focus is restored only if the dialog is closed before it is removed from the DOM.

@@ -5,6 +5,7 @@ import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import { expectsFraction } from '#scenario/conditions/tokens.ts';
 import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { submitForm } from '../input/form-submission.ts';
+import { focusInSight } from '../input/scrolling.ts';
 import { useTexts } from '../store/texts.ts';
 import { Button } from './button.tsx';
 
@@ -48,7 +49,7 @@ export function QueryEditor(props: Props) {
     caretAfterCompletion.current = completion.from + word.length;
     setCaret(caretAfterCompletion.current);
     onChange(source.slice(0, completion.from) + word + source.slice(caret));
-    field.current?.focus();
+    focusInSight(field.current);
   };
 
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {

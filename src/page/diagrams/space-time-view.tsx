@@ -530,8 +530,8 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, zoom: Zoom): void {
   const moves: { readonly [key: string]: () => void } = {
     ArrowRight: () => go(1),
     ArrowLeft: () => go(-1),
-    ArrowDown: () => (head.nextElementSibling as SVGElement | null)?.focus(),
-    ArrowUp: () => (head.previousElementSibling as SVGElement | null)?.focus(),
+    ArrowDown: () => (head.nextElementSibling as SVGElement | null)?.focus({ preventScroll: true }),
+    ArrowUp: () => (head.previousElementSibling as SVGElement | null)?.focus({ preventScroll: true }),
     Enter: () => selectAndOpenMenu(item, head),
     '+': () => zoom.zoomBy(ZOOM_STEP),
     '-': () => zoom.zoomBy(1 / ZOOM_STEP),

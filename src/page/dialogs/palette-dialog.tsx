@@ -14,6 +14,7 @@ import { applySettings } from '../commands/apply-settings.ts';
 import { describeMenuTarget, listCommands } from '../commands/commands.ts';
 import { CLUSTER_SETTINGS_FIELDS, withServers } from '../commands/settings-form.ts';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
+import { scrollIntoSight } from '../input/scrolling.ts';
 import { takeTypedAhead } from '../input/type-ahead.ts';
 import { openSceneAside } from '../scene/interrupt-lecture.ts';
 import { toSceneEntry } from '../search/scene-entries.ts';
@@ -108,9 +109,9 @@ export default function CommandPaletteDialog() {
             aria-disabled={!isEnabled(item)}
             className="palette-item"
             ref={(element) => {
-              if (row === current && element !== null && 'scrollIntoView' in element) {
+              if (row === current && element !== null) {
                 // Deferred, because scrolling now would force a layout that the next frame does anyway.
-                requestPageFrame(() => element.scrollIntoView({ block: 'nearest' }));
+                requestPageFrame(() => scrollIntoSight(element));
               }
             }}
             onClick={() => runItem(item)}

@@ -10,6 +10,7 @@ import { Button } from '../controls/button.tsx';
 import { interceptSelectionClicks } from '../input/pointing.ts';
 import { stopStrayTap } from '../input/stray-taps.ts';
 import { useLayout } from '../layout/use-layout.ts';
+import { lazyComponent } from '../loading/lazy-component.ts';
 import { advanceScene } from '../scene/presenting.ts';
 import {
   computeCorrectAnswer,
@@ -25,6 +26,12 @@ import { appStore } from '../store/store.ts';
 import { useTextContext } from '../store/texts.ts';
 import { listWrongGuessFeedback } from './headline-content.ts';
 import { keepEquationsWhole } from './sentence.tsx';
+
+const MoreChoicesHint = lazyComponent(
+  () => import('./more-choices-hint.tsx'),
+  'component',
+  () => null,
+);
 
 /** Answer options for the headline's question. One click submits a guess, and the run then reveals the answer. */
 export function QuestionAnswers() {
@@ -59,7 +66,7 @@ function AnswerForm(question: DisplayedQuestion) {
   const { stopIndex, json, stage } = question;
   const context = useTextContext();
   const { quiz } = context.texts;
-  const { column } = useLayout();
+  const { column, shell } = useLayout();
   const guessed = useAppState((state) => state.guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS);
 
   const answer = stage === 'resolved' ? computeCorrectAnswer(appStore.getState(), stopIndex) : null;
@@ -91,6 +98,7 @@ function AnswerForm(question: DisplayedQuestion) {
         <p className="button answer right">{quiz.rightIs(formatGuess(context, json, right))}</p>
       )}
       {stage === 'asked' && <SkipButton />}
+      {stage === 'asked' && shell === 'embed' && <MoreChoicesHint />}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
       {column !== 'reading' && <GuessFeedback />}
     </fieldset>
@@ -137,7 +145,7 @@ function SkipButton() {
 /** The submit, skip and "ask again" buttons unmount when pressed, so this moves the keyboard focus to the fieldset. */
 function keepFocus({ target, currentTarget }: MouseEvent<HTMLElement>): void {
   if (target instanceof Element && target.matches(':is(.quiet, .primary):focus-visible'))
-    currentTarget.closest('.live')?.querySelector<HTMLElement>('fieldset.answers')?.focus();
+    currentTarget.closest('.live')?.querySelector<HTMLElement>('fieldset.answers')?.focus({ preventScroll: true });
 }
 
 const VERDICT_SIGNS = { right: '✓', wrong: '✗' };

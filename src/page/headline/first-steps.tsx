@@ -51,14 +51,14 @@ export function FirstSteps() {
 function useFocusKeeper() {
   const ref = useRef<HTMLFieldSetElement>(null);
   useLayoutEffect(() => {
-    if (ref.current === document.activeElement) ref.current?.querySelector('button')?.focus();
+    if (ref.current === document.activeElement) ref.current?.querySelector('button')?.focus({ preventScroll: true });
   });
   return {
     ref,
     tabIndex: -1,
     onMouseDown: (event: { preventDefault: () => void }): void => event.preventDefault(),
     onClickCapture: (): void => {
-      if (ref.current?.contains(document.activeElement) === true) ref.current.focus();
+      if (ref.current?.contains(document.activeElement) === true) ref.current.focus({ preventScroll: true });
     },
   };
 }

@@ -8,6 +8,7 @@ import { inGeneral, type MarkKind } from '#picture/marks/meaning.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { Icon } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
+import { focusInSight, scrollIntoSight } from '../input/scrolling.ts';
 import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import { openMarkCard, restoreFocusTo } from '../store/view/open-menu.ts';
@@ -58,7 +59,7 @@ function KindButton({ kind }: { readonly kind: MarkKind }) {
   const showNext = (button: Element): void => {
     const examples = listExamples(kind);
     const example = examples[presses.current++ % examples.length] ?? { meaning: inGeneral(kind), element: button };
-    example.element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    scrollIntoSight(example.element);
     openMarkCard(locateMark(example), { opener: button });
   };
 
@@ -79,7 +80,7 @@ export default function Legend() {
   const kinds = useShownKinds();
   const section = useRef<HTMLElement>(null);
   const [opener] = useState(document.activeElement);
-  useLayoutEffect(() => section.current?.focus(), []);
+  useLayoutEffect(() => focusInSight(section.current), []);
 
   const close = (): void => {
     setLegendOpen(false);

@@ -12,6 +12,7 @@ import { findHistorySubject } from '../commands/mark-subject.ts';
 import { runCommand } from '../commands/menu-lifecycle.ts';
 import { Button } from '../controls/button.tsx';
 import { formatShortcut, getShortcutKey } from '../input/keyboard-layout.ts';
+import { focusInSight } from '../input/scrolling.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
@@ -192,17 +193,17 @@ function handleMenuKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSma
   const index = items.findIndex((item) => item.matches(':focus'));
   const item = items[index];
   const firstCommand = items.find((each) => each.matches('.menu-item'));
-  if (key === 'ArrowDown' && item === undefined && firstCommand !== undefined) firstCommand.focus();
-  else if (key === 'ArrowDown') items[(index + 1) % items.length]?.focus();
-  else if (key === 'ArrowUp') items.at(Math.max(0, index) - 1)?.focus();
+  if (key === 'ArrowDown' && item === undefined && firstCommand !== undefined) focusInSight(firstCommand);
+  else if (key === 'ArrowDown') focusInSight(items[(index + 1) % items.length]);
+  else if (key === 'ArrowUp') focusInSight(items.at(Math.max(0, index) - 1));
   else if (key === 'Escape' || key === 'Tab') cancelMenu();
   else if (item === undefined) return false;
   else if (isActivationKey(key, item)) item.click();
-  else if (['Home', 'End'].includes(key)) items.at(key === 'Home' ? 0 : -1)?.focus();
+  else if (['Home', 'End'].includes(key)) focusInSight(items.at(key === 'Home' ? 0 : -1));
   else if (isSmall) return false;
   else {
     const order = [...items.slice(index + 1), ...items];
-    order.find(({ textContent }) => textContent.trim().charAt(0).toLowerCase() === key.toLowerCase())?.focus();
+    focusInSight(order.find(({ textContent }) => textContent.trim().charAt(0).toLowerCase() === key.toLowerCase()));
   }
   return true;
 }
@@ -226,7 +227,7 @@ function useMenuFocus(
     // After a click, focus the menu rather than its first item. Otherwise Space would run that item, such as "Crash",
     // instead of resuming playback.
     const isClicked = isSmall && opener === null && path.length === 0;
-    (isClicked || first === null ? element : first).focus();
+    focusInSight(isClicked || first === null ? element : first);
   }, [opener, isSmall, path]);
 
   return menu;

@@ -25,7 +25,7 @@ function Page({ place, part }: RouteLocation) {
   const page = useRef<HTMLElement>(null);
   // Move the focus to the new page for keyboard and screen reader users, unless a child has already taken it.
   useEffect(() => {
-    if (page.current?.contains(document.activeElement) === false) page.current.focus();
+    if (page.current?.contains(document.activeElement) === false) page.current.focus({ preventScroll: true });
   }, []);
   return (
     <main ref={page} className={`place place-${place}`} aria-label={places[place]} tabIndex={-1}>

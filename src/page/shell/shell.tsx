@@ -92,7 +92,7 @@ function SkipLink() {
 
 /** The action bar precedes the playback controls, which stand in for it on a screen that has none. */
 function focusActions(): void {
-  document.querySelector<HTMLElement>('.action-bar button, .transport-play')?.focus();
+  document.querySelector<HTMLElement>('.action-bar button, .transport-play')?.focus({ preventScroll: true });
 }
 
 /** These load once the picture is there and the page has started, or earlier if the user opens one. */

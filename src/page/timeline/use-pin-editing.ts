@@ -128,7 +128,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
       nudge(pin, (key === 'ArrowLeft' ? -1 : 1) * (event.shiftKey ? SHIFT_KEY_STEP_US : KEY_STEP_US));
     } else if (key === 'Delete' || key === 'Backspace') {
       // The pin is about to unmount, so hand the focus to the timeline.
-      currentTarget.closest('.transport')?.querySelector<HTMLElement>('.scrubber')?.focus();
+      currentTarget.closest('.transport')?.querySelector<HTMLElement>('.scrubber')?.focus({ preventScroll: true });
       remove(pin);
     } else if (key === 'Enter') goToPin(pin, currentTarget);
     else if (key === 'Escape') {
@@ -142,7 +142,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
     onPointerDown: (event) => {
       if (event.button !== 0) return;
       // Focus first: the blur of another pin ends that pin's move.
-      event.currentTarget.focus();
+      event.currentTarget.focus({ preventScroll: true });
       event.currentTarget.setPointerCapture(event.pointerId);
       begin(pin, { fromX: event.clientX });
     },

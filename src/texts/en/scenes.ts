@@ -86,6 +86,7 @@ export const quiz = {
   sheetHead: 'Name:',
   moment: 'This moment in Raftlight',
   typeIndex: 'Type the index as a number, or 0 for none.',
+  moreChoices: 'More choices',
   tapIndex: 'Choose an entry in the logs, or select its index here.',
   tapServers: 'Choose the servers.',
   index: (index: number) => (index === 0 ? 'none' : `index ${index}`),

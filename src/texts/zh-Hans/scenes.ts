@@ -72,6 +72,7 @@ export const quiz: Texts['quiz'] = {
   sheetHead: '姓名：',
   moment: '在 Raftlight 中看这一时刻',
   typeIndex: '请输入索引的数字；没有则输入 0。',
+  moreChoices: '更多选项',
   tapIndex: '在日志中选一个条目，或在这里选它的索引。',
   tapServers: '请选择服务器。',
   index: (index) => (index === 0 ? '无' : `索引 ${index}`),

@@ -8,6 +8,7 @@ import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { withScriptVersion } from '#languages/script/page/versions.ts';
 import { HeadlineActions, WhatIfActions } from '#page/headline/headline-actions.tsx';
+import * as scrolling from '#page/input/scrolling.ts';
 import { askWhyNot, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { getSharedScreen } from '#page/sharing/link-screen.ts';
@@ -228,14 +229,14 @@ it('does not call two runs the same before it has compared them', async () => {
 });
 
 it('opens where the runs part, even if the cursor is far before that', async () => {
-  const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
+  const scroll = vi.spyOn(scrolling, 'scrollIntoSight');
   onTestFinished(() => scroll.mockRestore());
   seekToMs(600);
   applyActions({ do: 'crash', server: 2 });
   seekStep(1);
   act(() => compareWith(1));
   render(<ComparisonView />);
-  await expect.poll(() => scroll.mock.contexts.at(-1)).toBe(document.querySelector('.sides'));
+  await expect.poll(() => scroll.mock.lastCall?.[0]).toBe(document.querySelector('.sides'));
 });
 
 describe('what was changed', () => {
@@ -248,14 +249,14 @@ describe('what was changed', () => {
   }
 
   it('names an action from either side, and keeps a later moment in view', async () => {
-    const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
+    const scroll = vi.spyOn(scrolling, 'scrollIntoSight');
     onTestFinished(() => scroll.mockRestore());
     seekToMs(600);
     applyActions({ do: 'crash', server: 2 });
     seekToMs(900);
     compare();
     await screen.findByText(startingWith(side.part(ANY, ANY)));
-    expect(scroll.mock.contexts.at(-1)).toBe(document.querySelector('.side[aria-current] .story-row[aria-current]'));
+    expect(scroll.mock.lastCall?.[0]).toBe(document.querySelector('.side[aria-current] .story-row[aria-current]'));
 
     const added = received.added(en.pins.at(fillTemplate(en.actions.crash.sentence, { server: 'S2' }), '600'));
     await expect.poll(readChanges).toContain(added);

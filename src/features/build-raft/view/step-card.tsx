@@ -6,6 +6,7 @@ import { isFlawless } from '#features/find-run/model/code/judge.ts';
 import { useCodeVerdict } from '#features/find-run/state/code-verdict-store.ts';
 import { Button } from '#page/controls/button.tsx';
 import { PaneHeader } from '#page/controls/pane-header.tsx';
+import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { bringTabToFront, isPaneInView } from '#page/layout/panes.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -98,7 +99,7 @@ function Task({ exercise, isFolded, onWatch }: NextStepProps & { readonly isFold
           ))}
         </ul>
         {hints.slice(0, hintCount).map((hint) => (
-          <p key={hint} ref={scrollIntoView} className="build-hint">
+          <p key={hint} ref={scrollIntoSight} className="build-hint">
             <TextWithCode text={hint} />
           </p>
         ))}
@@ -132,10 +133,6 @@ function HandInButton({ step, variant }: { readonly step: number; readonly varia
       {build.handIn}
     </Button>
   );
-}
-
-function scrollIntoView(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest' });
 }
 
 function TextWithCode({ text }: { readonly text: string }) {

@@ -3,6 +3,7 @@ import './query-list.css';
 import { type ComponentProps, type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { QueryEditor } from '#page/controls/query-editor.tsx';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
 import { useHostNamer, useTexts } from '#page/store/texts.ts';
@@ -86,7 +87,7 @@ function QueryField({ label, example, parse, kind, refuse, renderOffers, onAdd }
   const isRequested = useAppState((state) => state.requestedField) === kind;
   useEffect(() => {
     if (!isRequested) return;
-    input.current?.focus();
+    focusInSight(input.current);
     clearFocusRequest();
   }, [isRequested]);
 
@@ -107,7 +108,7 @@ function QueryField({ label, example, parse, kind, refuse, renderOffers, onAdd }
     setSource('');
     // Move the focus to the input: the submit button is about to be disabled, and a disabled button swallows key
     // presses, including Escape.
-    input.current?.focus();
+    focusInSight(input.current);
   };
 
   return (

@@ -1,6 +1,7 @@
 import { type MouseEvent, useMemo } from 'react';
 import type { Visit } from '#languages/code/model/language/interpreter.ts';
 import { Button } from '#page/controls/button.tsx';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, findSteppingLimit, findVisibleStep } from '#page/store/store.ts';
 import { jumpToStep } from '#page/store/view/view-actions.ts';
@@ -27,7 +28,7 @@ export function MessageButtons({ visit, values, startsPath }: Props) {
 /** A jump removes its button. The listing takes the focus, and passes it on to the new path. */
 function keepFocusInListing({ currentTarget, detail }: MouseEvent<HTMLElement>): void {
   const isByKeyboard = detail === 0;
-  if (isByKeyboard) currentTarget.closest<HTMLElement>('.code-view')?.focus();
+  if (isByKeyboard) focusInSight(currentTarget.closest<HTMLElement>('.code-view'));
 }
 
 /** Leads from a handler's first line to the line that sent its message. */

@@ -1,4 +1,5 @@
 import type { KeyboardEvent } from 'react';
+import { focusInSight } from '#page/input/scrolling.ts';
 
 /** The row of a path that must be in sight, from the most to the least important. */
 const KEY_ROW_SELECTORS = [
@@ -92,5 +93,5 @@ export function moveFocusByArrowKey(event: KeyboardEvent<HTMLElement>): void {
   const direction = event.key === 'ArrowDown' ? 1 : -1;
   const next =
     position < 0 ? rows.find((row) => getOffset(view, row) >= view.scrollTop - 1) : rows[position + direction];
-  next?.focus();
+  focusInSight(next);
 }

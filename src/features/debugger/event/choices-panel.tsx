@@ -9,6 +9,7 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { hoverHighlightProps } from '#page/input/pointing.ts';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { stopManualScheduling } from '#page/layout/panes.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore, isSameSelection } from '#page/store/store.ts';
@@ -132,7 +133,7 @@ function handleKey(key: string, take: (index: number) => void, panel: HTMLElemen
   else if (key === 'ArrowDown' || key === 'ArrowUp') {
     const rows = getRows(panel);
     const next = getFocusedRowIndex(panel) + (key === 'ArrowDown' ? 1 : -1);
-    rows[clamp(next, 0, rows.length - 1)]?.focus();
+    focusInSight(rows[clamp(next, 0, rows.length - 1)]);
   } else return false;
   return true;
 }
@@ -147,14 +148,14 @@ function useRefocusRow(
 ): (index: number) => void {
   const wanted = useRef<number | null>(null);
   useEffect(() => {
-    heading.current?.focus();
+    focusInSight(heading.current);
   }, [heading]);
   useEffect(() => {
     if (wanted.current === null) return;
     const rows = getRows(panel.current);
     const row = rows[Math.min(wanted.current, rows.length - 1)] ?? heading.current;
     wanted.current = null;
-    row?.focus();
+    focusInSight(row);
   });
   return (index) => {
     wanted.current = Math.max(0, index);

@@ -8,6 +8,7 @@ import { listServerAddresses } from '#page/commands/topology.ts';
 import { Button } from '#page/controls/button.tsx';
 import { CheckboxField, SelectField, TextField } from '#page/controls/fields.tsx';
 import { ModalDialog, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
+import { focusInSight, scrollIntoSight } from '#page/input/scrolling.ts';
 import { useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
@@ -41,7 +42,7 @@ export function useServerStateEditor(host: ClusterHost): Editor {
   };
   const close = (): void => {
     setTarget(null);
-    opener.current?.focus();
+    focusInSight(opener.current);
   };
 
   return {
@@ -77,13 +78,12 @@ function EditForm({ member, target, onDone }: Props) {
 
   useEffect(() => {
     const first = form.current?.querySelector<HTMLElement>('input, select');
-    first?.focus();
+    focusInSight(first);
     if (first instanceof HTMLInputElement) first.select();
   }, []);
   // Keeps the whole form in view, even after an error message makes it taller.
   useEffect(() => {
-    // Do not return the result of scrollIntoView from the effect: it differs between browsers.
-    form.current?.scrollIntoView({ block: 'nearest' });
+    scrollIntoSight(form.current);
   });
 
   const apply = (event: SubmitEvent): void => {

@@ -4,6 +4,7 @@ import type { TraceEvent } from '#engine/cluster/types.ts';
 import { Button } from '#page/controls/button.tsx';
 import { type ScanProgress, ScanProgressBar, useScans } from '#page/controls/scan-progress.tsx';
 import { useWork } from '#page/hooks/use-work.ts';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { takeTypedAhead } from '#page/input/type-ahead.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -174,7 +175,7 @@ function useFocusOnRequest(
   const isRequested = useAppState((state) => state.requestedField === 'eventSearch');
   useEffect(() => {
     if (!isRequested) return;
-    input.current?.focus();
+    focusInSight(input.current);
     input.current?.select();
     takeTypedAhead(setText);
     // In a debugger that is just opening, the field moves into the toolbar and mounts again.

@@ -4,6 +4,7 @@ import type { TraceEvent } from '#engine/cluster/types.ts';
 import { listEditCommands } from '#page/commands/edit-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import { getElementCentre, openClickedMark } from '#page/input/pointing.ts';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { playStep } from '#page/scene/played-step.ts';
 import { createCommandContext, hasKey, isEnabled } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
@@ -62,7 +63,7 @@ function showEventMenu(timeline: Timeline, step: number, click: MouseEvent<HTMLE
 function deleteOnKey(step: number, event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'Delete' && event.key !== 'Backspace') return;
   event.preventDefault();
-  event.currentTarget.closest<HTMLElement>('.story-scroll')?.focus();
+  focusInSight(event.currentTarget.closest<HTMLElement>('.story-scroll'));
   goToStep(step);
   const context = createCommandContext(getWorldAtCursor(appStore.getState()), appStore.getState());
   listEditCommands(step, context)

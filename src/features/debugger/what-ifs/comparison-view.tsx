@@ -5,6 +5,7 @@ import { usToMs } from '#base/time.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useElementSize } from '#page/hooks/use-size.ts';
+import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { compareWith, getComparedBranches, switchSides } from '#page/store/branches/comparison.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
@@ -89,7 +90,7 @@ function Comparison({ pair }: { readonly pair: Pair }) {
   // A comparison opens where the runs part. From then on, it follows the cursor.
   useLayoutEffect(() => {
     if (!hasSize || differsAt === Infinity) return;
-    scroller.current?.querySelector('.sides')?.scrollIntoView({ block: 'start' });
+    scrollIntoSight(scroller.current?.querySelector('.sides'), 'start');
   }, [scroller, hasSize, differsAt]);
 
   // A later moment stays in sight, also when the sentence about the changes comes late and takes some of the height.
@@ -147,7 +148,7 @@ function scrollToCursor(scroller: HTMLElement | null, isInShared: boolean): void
     ? '.story-row[aria-current]'
     : '.side[aria-current] .story-row[aria-current], .side[aria-current]';
   const candidates = scroller?.querySelectorAll(selector) ?? [];
-  [...candidates].at(-1)?.scrollIntoView({ block: 'nearest' });
+  scrollIntoSight([...candidates].at(-1));
 }
 
 function FirstDifferenceSentence({ found }: { readonly found: FirstDifference | null }) {

@@ -2,6 +2,7 @@ import { useRef, useState } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import './branches.css';
 import '#page/styles/dialogs.css';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { compareWith } from '#page/store/branches/comparison.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
@@ -59,7 +60,7 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
             aria-label={labels.switchToName(name)}
             onClick={(event) => {
               // This button is about to unmount, so move the focus to the input in the same row.
-              event.currentTarget.closest('.branch-row')?.querySelector('input')?.focus();
+              focusInSight(event.currentTarget.closest('.branch-row')?.querySelector('input'));
               switchBranch(id);
             }}
           >
@@ -71,7 +72,7 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
           <Button
             aria-label={labels.removeName(name)}
             onClick={(event) => {
-              event.currentTarget.closest('ul')?.querySelector('input')?.focus();
+              focusInSight(event.currentTarget.closest('ul')?.querySelector('input'));
               removeBranch(id);
             }}
           >

@@ -3,6 +3,7 @@ import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '#engine/b
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { Button } from '#page/controls/button.tsx';
 import { SelectField } from '#page/controls/fields.tsx';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { openQueryList } from '#page/layout/panes.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useResultLink } from '#page/sharing/route-link.ts';
@@ -284,7 +285,7 @@ function describeFound({ task, state, script }: SearchSession, found: FoundScena
 function FoundResult({ session, found }: { readonly session: SearchSession; readonly found: FoundScenario }) {
   const { task, script } = session;
   const texts = useFeatureTexts(getSearchTexts);
-  const focus = useCallback((button: HTMLButtonElement | null) => button?.focus(), []);
+  const focus = useCallback((button: HTMLButtonElement | null) => focusInSight(button), []);
   const name = getFoundRunBranchName(task.aim, found.broken, texts);
   const title = task.breaking === null ? name : texts.brokenRules[task.breaking];
 

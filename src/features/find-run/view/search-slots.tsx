@@ -1,5 +1,6 @@
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '#engine/safety/healing.ts';
 import { Button } from '#page/controls/button.tsx';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { playNextEvent } from '#page/scene/played-step.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
@@ -68,7 +69,7 @@ export function ShowFoundEventButton({ timeline, step }: FeatureSlotProps['event
     <Button
       variant="quiet"
       // Take the focus: the search page has just closed, and this is the button that the user will press next.
-      ref={(button) => button?.focus()}
+      ref={(button) => focusInSight(button)}
       onClick={show}
     >
       {isPermanent ? messages.showLasting[kind] : messages.showEvent}

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { usToMs } from '#base/time.ts';
 import { Button } from '#page/controls/button.tsx';
 import { TextField } from '#page/controls/fields.tsx';
+import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { useFollowUp } from '#page/scene/follow-up.ts';
 import { copyLinkToClipboard } from '#page/shell/route-page.tsx';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
@@ -87,8 +88,7 @@ function AttemptControls({ task, acts, state, given }: TaskAttempt) {
   const hint = useRef<HTMLParagraphElement>(null);
   // On a phone, a long hint ends below the card's edge.
   useEffect(() => {
-    if (isHinted && hint.current !== null && 'scrollIntoView' in hint.current)
-      hint.current.scrollIntoView({ block: 'nearest' });
+    if (isHinted) scrollIntoSight(hint.current);
   }, [isHinted]);
 
   const isOpen = state === 'open';

@@ -7,6 +7,7 @@ import { RULE_SEARCH_EVENTS, type RuleVerdict } from '#features/find-run/model/r
 import { CounterexampleView } from '#features/find-run/view/counterexample-view.tsx';
 import { Button } from '#page/controls/button.tsx';
 import { VerdictRow } from '#page/controls/verdict-row.tsx';
+import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useFollowUp } from '#page/scene/follow-up.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -173,7 +174,7 @@ type Step = readonly [label: string, onClick: () => void];
 /** Plays the counterexample and scrolls to the picture, which on a narrow screen is below the editor. */
 function playInView(): void {
   flushSync(playCounterexample);
-  document.querySelector('.rule-pane.side-pane ~ .live')?.scrollIntoView();
+  scrollIntoSight(document.querySelector('.rule-pane.side-pane ~ .live'), 'start');
 }
 
 /** Only a rule that is the same as Raft's is a solution. */

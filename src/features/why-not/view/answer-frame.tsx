@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '#page/controls/button.tsx';
+import { focusInSight } from '#page/input/scrolling.ts';
 import { closeWhyNotPanel } from '#page/layout/panes.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
@@ -18,7 +19,7 @@ export function AnswerFrame({ title, sentences, isBusy, children }: Props) {
 
   // Focus the heading, so that screen readers read the answer from the start.
   useEffect(() => {
-    heading.current?.focus();
+    focusInSight(heading.current);
   }, []);
 
   return (

@@ -72,7 +72,7 @@ export function closeMenu(): void {
 /** Focuses the element if it is still in the document. */
 export function restoreFocusTo(opener: Element | null): void {
   const canFocus = opener instanceof HTMLElement || opener instanceof SVGElement;
-  if (canFocus && opener.isConnected) opener.focus();
+  if (canFocus && opener.isConnected) opener.focus({ preventScroll: true });
 }
 
 /** Keeps a previewed message card open when the pointer leaves it. */

@@ -7,6 +7,7 @@ import {
 import { defaultKeymap } from '@codemirror/commands';
 import { EditorState, type Extension } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
+import { focusInSight } from '#page/input/scrolling.ts';
 import type { Texts } from '#texts/texts.ts';
 
 /** What the editors of programs and of scripts share. */
@@ -28,7 +29,7 @@ export function acceptFirstCompletion(view: EditorView): boolean {
 
 /** Gives the keys back to the page. */
 export function leaveEditor({ dom }: EditorView): boolean {
-  dom.closest('section')?.focus();
+  focusInSight(dom.closest('section'));
   return true;
 }
 
