@@ -50,6 +50,17 @@ window.ResizeObserver = class {
   unobserve = () => undefined;
   disconnect = () => undefined;
 };
+// user-event's clipboard stub takes items, whose texts may come later.
+Object.assign(window, {
+  ClipboardItem: class {
+    readonly types: string[];
+    readonly getType: (type: string) => Promise<Blob | undefined>;
+    constructor(blobs: Record<string, Promise<Blob>>) {
+      this.types = Object.keys(blobs);
+      this.getType = async (type) => blobs[type];
+    }
+  },
+});
 // Nothing ever scrolls into view, either.
 Object.assign(window, { IntersectionObserver: window.ResizeObserver });
 // Animations start but never finish.

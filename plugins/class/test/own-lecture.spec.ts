@@ -53,8 +53,9 @@ async function prepareLecture(page: Page): Promise<{ readonly link: string; read
   await button(page, 'Move My crash').press('Home');
   await page.keyboard.press('ArrowDown');
   await button(page, playlistCards.moreFor(playlistCards.own)).click();
+  await page.getByLabel(en.dialogs.share.withSpeakerNotes).check();
   await button(page, 'Copy link: Your playlist').click();
-  const confirmation = [en.playlists.copied, playlistCards.includesNotes, en.embed.onlyHere].join(' ');
+  const confirmation = [en.playlists.copied, en.embed.onlyHere].join(' ');
   await expect(page.getByText(confirmation, { exact: true })).toBeVisible();
   return { link: await page.evaluate(() => navigator.clipboard.readText()), hash };
 }

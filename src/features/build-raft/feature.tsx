@@ -8,7 +8,6 @@ import { createCommand } from '#page/store/command.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { LAST_STEP } from './model/step-numbers.ts';
@@ -62,10 +61,10 @@ export const buildRaftFeature: Feature = {
     if (request?.kind === 'build') return (await session.load()).openStepLink(request);
     return view.build === undefined ? null : (await session.load()).openHandedInLink(view.build);
   },
-  getLinkHash: (view) => {
-    const exercise = getCodeExercise(appStore.getState());
+  getLinkHash: (view, content) => {
+    const exercise = getCodeExercise(content.state);
     if (exercise === undefined) return null;
-    return buildScenarioLinkHash({ build: String(Math.max(exercise.step, exercise.dueStep ?? 0)), ...view });
+    return buildScenarioLinkHash({ build: String(Math.max(exercise.step, exercise.dueStep ?? 0)), ...view }, content);
   },
 };
 

@@ -1,4 +1,3 @@
-import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
@@ -239,26 +238,21 @@ function useCourseLinks(list: Playlist): CourseLinks | null {
   return links;
 }
 
-function toStudentScene(ref: SceneRef): SceneRef {
-  return ref.own === undefined ? ref : { ...ref, own: { ...ref.own, scenario: withoutNotes(ref.own.scenario) } };
-}
-
 /** The links include the current language unless that is English. */
-async function buildCourseLinks(withNotes: Playlist): Promise<CourseLinks> {
-  const list = withNotes.map(toStudentScene);
+async function buildCourseLinks(list: Playlist): Promise<CourseLinks> {
   const { language } = appStore.getState();
   const view = language === 'en' ? {} : { language };
   const [first, second] = list;
   return {
     hash: await (first !== undefined && second === undefined
       ? buildSceneHash(first, view)
-      : buildPlaylistHash(list, view)),
+      : buildPlaylistHash(list, 'students', view)),
     embeds: await Promise.all(list.map((ref) => buildSceneHash(ref, { ...view, mode: 'embed' }))),
   };
 }
 
 async function buildSceneHash(ref: SceneRef, view: LinkViewOptions): Promise<string> {
-  if (ref.own !== undefined) return buildPlaylistHash([ref], view);
+  if (ref.own !== undefined) return buildPlaylistHash([ref], 'students', view);
   return formatSceneLink({ scene: ref.id, variant: ref.variant, position: null, view });
 }
 

@@ -1,6 +1,7 @@
+import { CheckboxField } from '#page/controls/fields.tsx';
 import './playlists.css';
 import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react';
-import { hasNotes } from '#languages/script/model/writing/student-copy.ts';
+import { hasSpeakerNotes } from '#languages/script/model/writing/private-lines.ts';
 import { Button } from '#page/controls/button.tsx';
 import { focusInSight } from '#page/input/scrolling.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
@@ -16,7 +17,6 @@ import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
-import { getPageBaseUrl } from '#page/store/view/page-url.ts';
 import { LIBRARY_PART } from '#page/store/view/route.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { isCoursePlaylist } from '#scenario/library/course.ts';
@@ -81,15 +81,13 @@ export function PlaylistCards() {
   );
 }
 
-async function copyPlaylistLink(list: Playlist): Promise<void> {
-  const hash = await buildPlaylistHash(list);
+function copyPlaylistLink(list: Playlist, withSpeakerNotes: boolean): Promise<void> {
   const { language } = appStore.getState();
-  const { copiedLong, includesNotes } = getLearnTexts(language).playlistCards;
-  const { playlists, betweenSentences } = getTexts(language);
+  const { copiedLong } = getLearnTexts(language).playlistCards;
+  const { copied } = getTexts(language).playlists;
 
-  const sentences = [isLinkTooLong(getPageBaseUrl().url + hash) ? copiedLong : playlists.copied];
-  if (list.some(({ own }) => own !== undefined && hasNotes(own.scenario))) sentences.push(includesNotes);
-  await copyLinkToClipboard(hash, sentences.join(betweenSentences));
+  const hash = buildPlaylistHash(list, withSpeakerNotes ? 'speaker' : 'recipient');
+  return copyLinkToClipboard(hash, (link) => (isLinkTooLong(link) ? copiedLong : copied));
 }
 
 function PresentButton({ name, list }: CardProps) {
@@ -103,12 +101,14 @@ function PresentButton({ name, list }: CardProps) {
 }
 
 function PlaylistButtons({ name, list, children }: CardProps & { readonly children: ReactNode }) {
-  const { playlistCards: messages, playlists } = useFeatureTexts(getLearnTexts);
+  const { playlistCards: messages, playlists, dialogs } = useFeatureTexts(getLearnTexts);
+  const [withSpeakerNotes, setWithSpeakerNotes] = useState(false);
+  const hasNotes = list.some(({ own }) => own !== undefined && hasSpeakerNotes(own.scenario));
   const isOpen = useAppState(({ view }) => view.list === formatPlaylist(list));
 
   const actions = [
     { label: messages.openList(name), text: messages.open, run: () => openPlaylist(list) },
-    { label: messages.copyList(name), text: messages.copy, run: () => copyPlaylistLink(list) },
+    { label: messages.copyList(name), text: messages.copy, run: () => copyPlaylistLink(list, withSpeakerNotes) },
   ];
 
   return (
@@ -118,6 +118,13 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
           {text}
         </Button>
       ))}
+      {hasNotes && (
+        <CheckboxField
+          label={dialogs.share.withSpeakerNotes}
+          checked={withSpeakerNotes}
+          onChange={setWithSpeakerNotes}
+        />
+      )}
       {children}
       <FeatureSlot at="scenes" name={name} list={list} />
       {isOpen && (

@@ -10,7 +10,6 @@ import { getCurrentRun } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { sceneHasQuestions } from '#page/store/scene/scene-stops.ts';
-import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import { openRoute } from '#page/store/view/route.ts';
@@ -62,10 +61,10 @@ export const practiseFeature: Feature = {
   headline: (state, defaultHeadline) => taskAttempt.peek()?.getTaskHeadline(state, defaultHeadline) ?? null,
   openLink: async (view, request) =>
     request?.kind === 'task' || view.task !== undefined ? (await taskAttempt.load()).openTaskLink(view, request) : null,
-  getLinkHash: (view) => {
-    const { source } = appStore.getState();
+  getLinkHash: (view, content) => {
+    const { source } = content.state;
     return source.kind === 'task'
-      ? taskAttempt.load().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view))
+      ? taskAttempt.load().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view, content))
       : null;
   },
   getCourseSteps: () => ({

@@ -8,7 +8,6 @@ import { buildScenarioLinkHash } from '#page/sharing/share.ts';
 import { createCommand } from '#page/store/command.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { solvedRules } from './state/solved-rules.ts';
@@ -76,10 +75,10 @@ export const rulesFeature: Feature = {
     if (rule !== undefined) (await editor.load()).openLinkedRule(rule);
     return null;
   },
-  getLinkHash: (view) => {
-    const rule = appStore.getState().ruleEditor?.name;
-    const isUsed = rule !== undefined && appStore.getState().scenario.rules?.[rule] !== undefined;
-    return isUsed ? buildScenarioLinkHash({ ...view, rule }) : null;
+  getLinkHash: (view, content) => {
+    const rule = content.state.ruleEditor?.name;
+    const isUsed = rule !== undefined && content.state.scenario.rules?.[rule] !== undefined;
+    return isUsed ? buildScenarioLinkHash({ ...view, rule }, content) : null;
   },
 };
 

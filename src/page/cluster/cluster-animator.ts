@@ -22,6 +22,7 @@ import {
 import { requestPageFrame, setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { shouldEase } from '../hooks/motion.ts';
 import type { StopFocus } from '../scene/focus.ts';
+import { narrator } from '../scene/narration.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { appStore } from '../store/store.ts';
 import type { AnimationFrameState } from '../store/types.ts';
@@ -231,11 +232,14 @@ export class ClusterAnimator {
 
   private updateHighlights(): void {
     const { selection, hover } = appStore.getState();
+    const mark = narrator.peek()?.findPointedMark(appStore.getState());
+    const pointed = mark?.kind === 'message' ? mark : null;
     for (const { root, trail, message } of this.nodes.values()) {
       const { envelopes } = message;
       const isTargeted = (item: Selection | null): boolean =>
         item?.kind === 'message' && envelopes.some((envelope) => isSameMessage(envelope, item.ref));
-      for (const element of [root, trail]) element.classList.toggle('selected', isTargeted(selection));
+      const isSelected = isTargeted(selection) || isTargeted(pointed);
+      for (const element of [root, trail]) element.classList.toggle('selected', isSelected);
       const isDimmed = !envelopes.some((envelope) => isMessageInFocus(envelope, this.focus));
       for (const element of [root, trail]) element.classList.toggle('dimmed', isDimmed);
       root.classList.toggle('hovered', isTargeted(hover));

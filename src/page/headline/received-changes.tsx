@@ -1,25 +1,48 @@
+import { diffArrays } from 'diff';
 import { describeInheritedCuts } from '#texts/describe/inherited-cuts.ts';
+import type { Texts } from '#texts/texts.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
 import { useTextContext } from '../store/texts.ts';
 import type { Branch } from '../store/types.ts';
-import { useBranchChanges } from './use-branch-changes.ts';
+import { useBranchChanges, useBranchSetup } from './use-branch-changes.ts';
+
+/** Names the lines that only one of two versions of a script has. */
+function describeLineChanges(before: string, after: string, { branches }: Texts): string[] {
+  const toLines = (text: string): string[] => text.split('\n').map((line) => line.trim());
+  const sentences: string[] = [];
+
+  let number = 1;
+  for (const { value, added, removed } of diffArrays(toLines(before), toLines(after))) {
+    const quoted = value.filter(Boolean).map(branches.side.quote);
+    const lines = branches.received.list(quoted, 0);
+    if (added && quoted.length > 0)
+      sentences.push(branches.received.addedAtLine(lines, number + value.findIndex(Boolean)));
+    if (removed && quoted.length > 0) sentences.push(branches.received.removed(lines));
+    if (!removed) number += value.length;
+  }
+  return sentences;
+}
 
 /** Says how a what-if from a link differs from its original, since its recipient has not seen the change being made. */
 export default function ReceivedChanges({ original }: { readonly original: Branch }) {
   const context = useTextContext();
   const { branches, betweenSentences } = context.texts;
   const changed = useAppState(currentBranch);
-  const sentences = useBranchChanges(original, changed);
+  const runChanges = useBranchChanges(original, changed);
+  const textBefore = useBranchSetup(original).script?.text ?? '';
+  const textAfter = useBranchSetup(changed).script?.text ?? '';
+  const isVersion = changed.parent === null;
+  const sentences = isVersion ? describeLineChanges(textBefore, textAfter, context.texts) : runChanges;
 
   const { timeline, step } = useDisplayedStep();
-  const cuts = describeInheritedCuts(timeline, changed.forkStep, step, context);
+  const cuts = isVersion ? null : describeInheritedCuts(timeline, changed.forkStep, step, context);
   if (cuts !== null) sentences.push(cuts);
 
   return (
     <p className="headline-above headline-changes">
-      <b>{branches.received.tag}</b> {sentences.join(betweenSentences)}
+      <b>{isVersion ? branches.received.scriptTag : branches.received.tag}</b> {sentences.join(betweenSentences)}
     </p>
   );
 }

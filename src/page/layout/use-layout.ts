@@ -12,7 +12,7 @@ import { getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
 import { getBesideBranch } from '../store/branches/comparison.ts';
-import { hasStops, isStandaloneRun } from '../store/current-run.ts';
+import { hasRemarks, hasStops, isStandaloneRun } from '../store/current-run.ts';
 import { getFeatures, type LayoutNeeds } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
@@ -101,6 +101,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     isFreePlay: !hasStops(state) && isStandaloneRun(state),
     isExercise: ['task', 'lab'].includes(state.source.kind),
     isFirstVisit: state.firstVisit,
+    hasNote: hasRemarks(state),
     isScriptOpen: state.scriptDraft !== null,
     isAwaitingAnswer: isAwaitingAnswer(state),
     showsVerdicts: scriptRuntimePort.peek()?.showsLogAnswer(state) === true,
@@ -153,6 +154,7 @@ export function measureViewport(): void {
   const viewport = {
     screen: measureScreen(),
     isTall,
+    fitsNote: matches('(min-height: 720px)'),
     isVeryTall,
     isSpacious,
     fitsThreePanes: matches('(min-width: 1400px)'),

@@ -21,7 +21,7 @@ export interface StopFocus {
 
 const NO_FOCUS: StopFocus = { servers: [], entries: [], messages: [], majorities: [] };
 
-const parseFocus = weakMemoize(
+export const parseFocus = weakMemoize(
   ({ servers = [], entries = [], messages = [], majorities = [] }: FocusJson): StopFocus => ({
     servers: servers.map(parseAddressOrThrow),
     entries,

@@ -9,6 +9,7 @@ import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { FIRST_MOMENT_US } from './first-run.ts';
+import { getStopFocus, parseFocus, type StopFocus } from './focus.ts';
 import { isAtSceneEnd } from './presenting.ts';
 import { getDisplayedQuestion } from './quiz.ts';
 
@@ -45,6 +46,9 @@ export function getTopic(state: AppState): Topic {
   const isTold = isNarrated(state) && !isAtFirstScreen(state);
   const story: Topic = isTold ? { kind: 'story', isStepping: isStepping(state) } : { kind: 'nothing' };
   if (isPictureMoving(state)) return story;
+
+  const pointed = narrator.peek()?.findPointedStop(state);
+  if (pointed !== undefined) return { kind: 'stop', stop: pointed, keepsMessages: true };
   if ((state.panes ?? state.savedPanes).isDebuggerOpen) return { kind: 'event' };
 
   const { headline } = getRunRules(state);
@@ -57,6 +61,12 @@ export function getTopic(state: AppState): Topic {
 
   if (isEventRequested(state) || headline === 'event' || isSmallProtocol(state.scenario)) return { kind: 'event' };
   return story;
+}
+
+/** Returns what the ring and the table leave undimmed: the mark that a note points at, or else the stop's focus. */
+export function getPictureFocus(state: AppState): StopFocus {
+  const pointed = narrator.peek()?.findPointedStop(state)?.focus;
+  return pointed === undefined ? getStopFocus(state) : parseFocus(pointed);
 }
 
 /** The first screen shows before the story has loaded, and must not change when it has. */

@@ -15,6 +15,8 @@ import type { TimelineStep } from '../hooks/displayed-step.ts';
 export { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 export { describeViolationDetails } from '#texts/describe/violations.ts';
 export { countSceneTallyColumns, getRingLayer, getTableLayers } from './moment-view.ts';
+export { findPointedMark } from './note-moments.ts';
+export { findPointedStop } from './pointed-stop.ts';
 export { describeWhatIf } from './what-if-changes.ts';
 
 export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: Texts, name: HostNamer): string {

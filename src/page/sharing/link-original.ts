@@ -1,4 +1,3 @@
-import { omit } from '#base/omit.ts';
 import type { AsyncWork, Work } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
@@ -9,12 +8,18 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario, withNewBranch } from '../store/branches/branching.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { findReceivedOriginal, getCurrentRun, getSnapshotBranch, listLineage } from '../store/current-run.ts';
+import {
+  findReceivedBranch,
+  findReceivedOriginal,
+  getCurrentRun,
+  getSnapshotBranch,
+  listLineage,
+} from '../store/current-run.ts';
 import { clampCursorToRun, STEPS_PER_BUDGET_CHECK } from '../store/playback/playhead.ts';
-import { withStopsOrNone } from '../store/scene/stop-list.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
 
@@ -26,17 +31,27 @@ import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types
  * adds the link's run as a what-if of it.
  */
 
-/** Returns null if the current run is not a what-if with a way back. */
+/** Returns the received run if the current one answers it, however many what-ifs lie between the two. */
+function findAnsweredBranch(state: AppState): Branch | null {
+  const received = findReceivedBranch(state);
+  const { base } = getCurrentRun(state);
+  return received?.id === state.branchId || base === 'task' || base === 'recording' ? null : received;
+}
+
+/** Returns the last step that two branches share: the earliest fork on the way from one to the other. */
+function findSharedStep(state: AppState, other: Branch): number {
+  const [own, others] = [listLineage(state), listLineage({ ...state, branchId: other.id })];
+  const way = [...own, ...others].filter((branch) => own.includes(branch) !== others.includes(branch));
+  return Math.min(...way.map(({ forkStep }) => forkStep));
+}
+
+/** Returns null if the current run is neither a reply nor a what-if with a way back. */
 export function* describeOriginal(state: AppState): Work<LinkOriginal | null, number> {
-  const lineage = listLineage(state);
-  // Stops turn a what-if into a scene of its own, but a reply still has to say what it has changed.
-  const isReply = state.source.kind === 'custom' && state.source.isReply === true;
-  const replied = isReply ? (lineage[1] ?? null) : findReceivedOriginal(state);
-  const original = getCurrentRun(state).original ?? replied;
+  const original = findAnsweredBranch(state) ?? findReceivedOriginal(state) ?? getCurrentRun(state).original;
   const run = original && describeRun(state, original);
   if (original === null || run === null) return null;
 
-  const forkStep = Math.min(...lineage.slice(0, lineage.indexOf(original)).map((branch) => branch.forkStep));
+  const forkStep = findSharedStep(state, original);
   const { step, atUs, tie } = original.cursor;
   const cursor = { step, atUs, ...(tie !== undefined && { tie }) };
   return { run, forkStep, cursor, fingerprint: yield* computeFingerprint(original.timeline, cursor) };
@@ -50,13 +65,13 @@ function describeRun(state: AppState, original: Branch): LinkOriginal['run'] | n
   if (source.kind === 'scene' && hasOnlyOwnActions(scenario, original.timeline))
     return { scene: source.id, variant: source.variant };
 
-  // Another text would bring its notes and comments along.
-  if (scenario.script?.text !== state.scenario.script?.text) return null;
+  // An earlier text of the user's own may have comments that they have deleted since.
+  const isOtherText = scenario.script?.text !== state.scenario.script?.text;
+  if (isOtherText && findReceivedBranch(state) === null) return null;
 
-  const stops = getStops(scenario).map((stop) => omit(stop, 'notes'));
   return createScenarioPatch(
     toScenarioWithActions(state.scenario, currentTimeline(state)),
-    toScenarioWithActions(withStopsOrNone(scenario, stops), original.timeline),
+    toScenarioWithActions(scenario, original.timeline),
   );
 }
 
@@ -120,6 +135,10 @@ export function branchFromOriginal(original: OriginalRun, { scenario, branch }: 
 
     const branches = [{ ...root, setup: { scenario: original.scenario, source } }];
     const setup: Branch['setup'] = { scenario, source: source.kind === 'link' ? source : { kind: 'link' } };
-    return { ...withNewBranch({ ...opened, cursor, branches }, { ...whatIf, setup }), ...setup };
+    const next = { ...withNewBranch({ ...opened, cursor, branches }, { ...whatIf, setup }), ...setup };
+
+    // A reply that has edited a script is a later version of it, which plays its own lines.
+    const isVersion = 'script' in members && findScriptEnd(whatIf.timeline.spec) !== null;
+    return isVersion ? { ...next, branches: next.branches.map((each) => ({ ...each, parent: null })) } : next;
   }, true);
 }

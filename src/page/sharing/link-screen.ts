@@ -4,7 +4,9 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isAboutExistingHosts, type LinkScreen } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { getPaneChoice } from '../layout/layout.ts';
+import { bringTabToFront } from '../layout/panes.ts';
 import { getLayout } from '../layout/use-layout.ts';
+import { findPointedMark } from '../scene/note-moments.ts';
 import type { FieldName } from '../store/fields.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
@@ -17,7 +19,13 @@ import {
 } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { type PaneId, SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
-import { chooseColumns, reorderTabs, showLinkedPanes, showWhyNotAnswer } from '../store/view/view-actions.ts';
+import {
+  chooseColumns,
+  reorderTabs,
+  showLinkedPanes,
+  showWhyNotAnswer,
+  unfoldTable,
+} from '../store/view/view-actions.ts';
 
 /** Converts between the page's state and what a link says about the screen. */
 
@@ -106,6 +114,21 @@ export function putEventBeforeLists(): void {
   const items = openList === 'list-watches' ? watches : breakpoints;
   const front = [...new Set([...others.filter((name) => name !== 'logs'), 'story', ...others])];
   reorderTabs(items.length > 0 ? [...front, openList] : front);
+}
+
+/** Brings the ring or the table into sight if a note points into it. A phone shows only one pane at a time. */
+export function revealPointedMark(): void {
+  const state = appStore.getState();
+  const mark = findPointedMark(state);
+  if (mark === undefined) return;
+
+  const isInTable = mark.kind === 'entry' || mark.kind === 'value';
+  if (isInTable) unfoldTable();
+  if (!['phone', 'sideways'].includes(getLayout(state).screen)) return;
+
+  // Where the table is no tab of its own, it stands below the cluster.
+  bringTabToFront('cluster');
+  if (isInTable) bringTabToFront('logs');
 }
 
 /** A phone's debugger shows one pane in place of the picture, so only the details can show a selected message. */

@@ -1,83 +1,61 @@
-import { type RefObject, useEffect, useEffectEvent, useId, useMemo, useRef, useState } from 'react';
-import { MAX_NOTE_LENGTH, MAX_NOTES } from '#scenario/links/link-screen.ts';
+import { useId } from 'react';
+import { groupToMap } from '#base/arrays.ts';
+import { MAX_NOTE_LENGTH, MAX_NOTES, MAX_TITLE_LENGTH } from '#scenario/links/link-screen.ts';
 import { Button } from '../controls/button.tsx';
-import { useAppState } from '../store/hooks.ts';
+import { TextField } from '../controls/fields.tsx';
+import { findEditableNote } from '../scene/note-moments.ts';
+import { getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useTexts } from '../store/texts.ts';
+import { useScenarioTitle, useTextContext, useTexts } from '../store/texts.ts';
 import type { RunNote } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
-import { setNoteDraft } from '../store/view/view-actions.ts';
+import { editShareDraft } from '../store/view/view-actions.ts';
 import { NoteList } from './note-list.tsx';
-import { createNoteAtCursor, findEditableNote } from './note-moments.ts';
+import { describeNoteMark, listNoteMarks, toMarkKey } from './note-marks.ts';
+import { findNoteMark, getNoteText, getTitleText, listOtherNotes } from './share-draft.ts';
 
 /** A link may not contain control characters, which pasted text can have. */
-function toPlainText(typed: string): string {
-  return typed.replace(/[^\P{Cc}\n\t]/gu, ' ').slice(0, MAX_NOTE_LENGTH);
+function toPlainText(typed: string, maxLength: number): string {
+  return typed.replace(/[^\P{Cc}\n\t]/gu, ' ').slice(0, maxLength);
 }
 
-interface Props {
-  readonly takesFocus: boolean;
-  /** Whether the user has copied the link. Without that, closing the dialog turns the typed note back into a draft. */
-  readonly isSent: RefObject<boolean>;
+function removeNote(note: RunNote): void {
+  const { notes, editRemarks } = appStore.getState();
+  editRemarks({ notes: notes.filter((other) => other !== note) });
 }
 
-/** The part of the share dialog that lists the link's notes, and adds one about the current moment. */
-export function NoteEditor({ takesFocus, isSent }: Props) {
-  const labels = useTexts().dialogs.share.notes;
+/** Emptying the field removes a note that has been sent, which needs no further sending. */
+function writeNote(typed: string): void {
+  const sent = findEditableNote(appStore.getState());
+  if (typed === '' && sent !== null) removeNote(sent);
+  editShareDraft({ noteDraft: typed === '' ? null : toPlainText(typed, MAX_NOTE_LENGTH) });
+}
+
+/** The part of the share dialog that names the moment, lists the link's notes, and adds one about the current moment. */
+export function NoteEditor({ takesFocus }: { readonly takesFocus: boolean }) {
+  const { notes: labels, momentTitle } = useTexts().dialogs.share;
   const id = useId();
-  const notes = useAppState((state) => state.notes);
-  const draft = useAppState(findEditableNote);
-  const [sentNote] = useState(draft);
-  const [text, setText] = useState(() => appStore.getState().noteDraft ?? draft?.text ?? '');
-  const others = useMemo(() => notes.filter((note) => note !== draft), [notes, draft]);
-  /** The store's `editId` after the latest keystroke. All the typing is one undo step. */
-  const typingEditId = useRef<number | null>(null);
-
-  const writeNote = (plain: string): void => {
-    const note = plain.trim() === '' ? null : createNoteAtCursor(plain.trim());
-    const { editNotes, editId } = appStore.getState();
-    editNotes(note === null ? others : [...others, note], editId === typingEditId.current);
-    typingEditId.current = appStore.getState().editId;
-  };
-
-  const write = (typed: string): void => {
-    const plain = toPlainText(typed);
-    setText(plain);
-    writeNote(plain);
-  };
-
-  const resumeDraft = useEffectEvent((): void => {
-    const { noteDraft } = appStore.getState();
-    if (noteDraft !== null && others.length < MAX_NOTES) writeNote(noteDraft);
-  });
-
-  const keepUnsentDraft = useEffectEvent((): void => {
-    if (typingEditId.current === null) return;
-    setNoteDraft(isSent.current || draft === null ? null : text);
-
-    // Emptying the field removes the note, which needs no sending.
-    const { notes: current, editNotes, editId } = appStore.getState();
-    if (isSent.current || draft === null || !current.includes(draft)) return;
-    editNotes(sentNote === null ? others : [...others, sentNote], editId === typingEditId.current);
-  });
-
-  useEffect(() => {
-    resumeDraft();
-    return () => keepUnsentDraft();
-  }, []);
-
-  const remove = (note: RunNote): void => {
-    appStore.getState().editNotes(notes.toSpliced(notes.indexOf(note), 1), false);
-  };
+  const title = useAppState(getTitleText);
+  const runTitle = useScenarioTitle();
+  const text = useAppState(getNoteText);
+  const others = useAppStateShallow(listOtherNotes);
 
   const renderRemove = (note: RunNote, index: number) => (
-    <Button variant="quiet" aria-label={labels.removeNote(index + 1)} onClick={() => remove(note)}>
+    <Button variant="quiet" aria-label={labels.removeNote(index + 1)} onClick={() => removeNote(note)}>
       {labels.remove}
     </Button>
   );
 
   return (
     <div className="note-editor">
+      <TextField
+        label={momentTitle}
+        dir="auto"
+        maxLength={MAX_TITLE_LENGTH}
+        placeholder={runTitle}
+        value={title}
+        onChange={(typed) => editShareDraft({ titleDraft: toPlainText(typed, MAX_TITLE_LENGTH) })}
+      />
       {others.length > 0 && <NoteList notes={others} renderActions={renderRemove} onGo={closeDialog} />}
       {others.length >= MAX_NOTES ? (
         <p className="window-note">{labels.atCountLimit(MAX_NOTES)}</p>
@@ -92,15 +70,47 @@ export function NoteEditor({ takesFocus, isSent }: Props) {
             maxLength={MAX_NOTE_LENGTH}
             placeholder={labels.example}
             value={text}
-            onChange={(event) => write(event.target.value)}
+            onChange={(event) => writeNote(event.target.value)}
           />
           {text.length >= MAX_NOTE_LENGTH && (
             <p className="window-note" role="alert">
               {labels.atLengthLimit(MAX_NOTE_LENGTH)}
             </p>
           )}
+          {text !== '' && <MarkField />}
         </>
       )}
+    </div>
+  );
+}
+
+function MarkField() {
+  const context = useTextContext();
+  const labels = context.texts.dialogs.share.notes.marks;
+  const id = useId();
+  const state = useAppState((current) => current);
+  const marks = listNoteMarks(state);
+  if (marks.length === 0) return null;
+
+  return (
+    <div className="field">
+      <label htmlFor={id}>{labels.choose}</label>
+      <select
+        id={id}
+        value={toMarkKey(findNoteMark(state))}
+        onChange={(event) => editShareDraft({ markDraft: event.target.value })}
+      >
+        <option value="">{labels.none}</option>
+        {[...groupToMap(marks, ({ kind }) => kind)].map(([kind, group]) => (
+          <optgroup key={kind} label={labels.kinds[kind]}>
+            {group.map((mark) => (
+              <option key={toMarkKey(mark)} value={toMarkKey(mark)}>
+                {describeNoteMark(mark, getWorldAtCursor(state), context)}
+              </option>
+            ))}
+          </optgroup>
+        ))}
+      </select>
     </div>
   );
 }

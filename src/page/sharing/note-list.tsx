@@ -1,14 +1,16 @@
+import type { NoteMark } from '#scenario/links/link-screen.ts';
+import { describeNoteMark } from './note-marks.ts';
 import './notes.css';
 import { type ReactNode, useCallback } from 'react';
 import { usToMs } from '#base/time.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { Button } from '../controls/button.tsx';
 import { useWork } from '../hooks/use-work.ts';
+import { goToNote, locateNotes } from '../scene/note-moments.ts';
 import { listLineage } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { useTexts } from '../store/texts.ts';
+import { useTextContext, useTexts } from '../store/texts.ts';
 import type { AppState, Branch, RunNote } from '../store/types.ts';
-import { goToNote, locateNotes } from './note-moments.ts';
 
 interface NoteListProps {
   /** Must be memoized. */
@@ -41,7 +43,12 @@ export function NoteList({ notes, renderActions, onGo }: NoteListProps) {
         // biome-ignore lint/suspicious/noArrayIndexKey: notes have no identity, and their rows have no state
         <li key={index}>
           <b className="note-author">{getAuthor(note)}</b>
-          <blockquote dir="auto">{note.text}</blockquote>
+          <div className="note-text">
+            <blockquote dir="auto">{note.text}</blockquote>
+            {note.mark !== undefined && (
+              <MarkName mark={note.mark} step={note.cursor.step} branchId={branchIds?.[index] ?? null} />
+            )}
+          </div>
           <div className="note-actions">
             {branchIds !== null && <MomentLink note={note} branchId={branchIds[index] ?? null} onGo={onGo} />}
             {renderActions?.(note, index)}
@@ -50,6 +57,20 @@ export function NoteList({ notes, renderActions, onGo }: NoteListProps) {
       ))}
     </ol>
   );
+}
+
+interface MarkNameProps {
+  readonly mark: NoteMark;
+  readonly step: number;
+  readonly branchId: number | null;
+}
+
+function MarkName({ mark, step, branchId }: MarkNameProps) {
+  const context = useTextContext();
+  const timeline = useAppState(({ branches }) => branches.find(({ id }) => id === branchId)?.timeline);
+  const world = timeline !== undefined && step <= timeline.steps ? timeline.worldAt(step) : null;
+  const { pointsAt } = context.texts.dialogs.share.notes.marks;
+  return <p className="note-mark">{pointsAt(describeNoteMark(mark, world, context))}</p>;
 }
 
 interface MomentLinkProps extends Pick<NoteListProps, 'onGo'> {
@@ -71,7 +92,7 @@ function MomentLink({ note, branchId, onGo }: MomentLinkProps) {
 
   // The button stays, so that it keeps the focus and nothing moves.
   return (
-    <Button variant="quiet" aria-disabled={isThere} onClick={go}>
+    <Button variant="quiet" className="note-moment" aria-disabled={isThere} onClick={go}>
       {isThere ? labels.here : labels.goTo(Math.floor(usToMs(note.cursor.atUs)))}
     </Button>
   );

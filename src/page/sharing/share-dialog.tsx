@@ -1,10 +1,12 @@
-import type { Scenario } from '#scenario/types.ts';
 import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
+import type { AppState } from '../store/types.ts';
 import { useRoute } from '../store/view/route.ts';
+import { copyText } from './copy-text.ts';
+import { type Audience, hasSpeakerNotes } from './disclosure.ts';
+import { getTitleText, markDraftAsSent, withSentDraft } from './share-draft.ts';
 import './share-dialog.css';
-import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { withoutLinkPart } from '#scenario/links/link.ts';
+import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField } from '../controls/fields.tsx';
@@ -21,7 +23,7 @@ import { NoteEditor } from './note-editor.tsx';
 import { OpenFileButton } from './open-file-button.tsx';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 import { downloadScenario } from './save-file.ts';
-import { buildShareUrl, getSharedNotes, type ShareUrl } from './share.ts';
+import { buildShareUrl, type ShareUrl } from './share.ts';
 
 /** Dialog for sharing what is on the screen. A page has a link and a QR code, and a run also an iframe and a file. */
 export default function ShareDialog({ request }: { readonly request: DialogParams['share'] }) {
@@ -32,19 +34,18 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
   const reportProblem = useCallback((problem: string) => setProblems([problem]), []);
-  const { shareUrl, pending } = useShareUrl(
-    inLanguage ? { language: appStore.getState().language } : {},
-    reportProblem,
-  );
+  const [withSpeakerNotes, setWithSpeakerNotes] = useState(false);
+  const view = inLanguage ? { language: appStore.getState().language } : {};
+  const { shareUrl, pending } = useShareUrl(view, withSpeakerNotes ? 'speaker' : 'recipient', reportProblem);
+  const offersSpeakerNotes = useOffersSpeakerNotes();
   const { title, copied, tooLong } = isPage ? labels.page : labels;
-  const takesNotes = useAppState((state) => hasScenario && !isShownToOthers(state));
+  const takesNotes = useAppState(canWriteDraft);
   const hasNotes = useHasSharedNotes();
-  const isSent = useRef(false);
 
   return (
     <ModalDialog title={title}>
       {!isPage && <FeatureSlot at="aboveShareLink" />}
-      {takesNotes && <NoteEditor takesFocus={request.isReply === true} isSent={isSent} />}
+      {takesNotes && <NoteEditor takesFocus={request.isReply === true} />}
       <CopyField
         label={labels.link}
         pendingText={pending && (async () => getBestAddress((await pending).url))}
@@ -52,55 +53,84 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
         isReady={shareUrl !== null}
         button={labels.copy}
         copied={copied}
-        onCopy={() => {
-          isSent.current = true;
-        }}
+        onCopy={sendDraft}
         onProblem={reportProblem}
       >
         {shareUrl?.tooLong === true && <p className="window-note">{hasNotes ? labels.notes.tooLong : tooLong}</p>}
       </CopyField>
-      <LinkContentsNote />
+      {isPage && <PageLinkNote />}
       {isLocalUrl(getPageBaseUrl().url) && (
         <p className="window-note">
           {embed.onlyHere} {hasScenario && embed.sendInstead}
         </p>
       )}
+      {offersSpeakerNotes && (
+        <CheckboxField label={labels.withSpeakerNotes} checked={withSpeakerNotes} onChange={setWithSpeakerNotes} />
+      )}
       <CheckboxField label={labels.inLanguage} checked={inLanguage} onChange={setInLanguage} />
       <ValidationErrorList problems={problems} />
-      {!isPage && <RunOptions url={shareUrl?.url} hasScenario={hasScenario} onProblem={reportProblem} />}
+      {!isPage && <RunOptions shareUrl={shareUrl} hasScenario={hasScenario} onProblem={reportProblem} />}
       {(isPage || hasScenario) && getPageBaseUrl().isPublic && (
-        <ShareOption title={embed.qr}>{shareUrl !== null && <QrSection shareUrl={shareUrl} />}</ShareOption>
+        <ShareOption title={embed.qr}>
+          <QrSection view={view} onProblem={reportProblem} />
+        </ShareOption>
       )}
     </ModalDialog>
   );
 }
 
+function canWriteDraft(state: AppState): boolean {
+  return state.route === null && getCurrentRun(state).base !== 'recording' && !isShownToOthers(state);
+}
+
+function sendDraft(): void {
+  if (canWriteDraft(appStore.getState())) markDraftAsSent();
+}
+
 function useHasSharedNotes(): boolean {
-  return useAppState((state) => state.route === null && getSharedNotes(state, {}).length > 0);
+  return useAppState((state) => canWriteDraft(state) && (state.notes.length > 0 || state.noteDraft !== null));
 }
 
-function hasSpeakerNotes({ beats = [], script }: Scenario): boolean {
-  if (beats.some(({ notes }) => notes !== undefined)) return true;
-  return script !== undefined && scriptRuntimePort.peek()?.hasNoteLines(script.text) === true;
+/** The place may have notes that its link does not carry, such as those of other scenes in the playlist. */
+async function canLinkCarrySpeakerNotes(): Promise<boolean> {
+  if (!(await hasSpeakerNotes(appStore.getState()))) return false;
+
+  const whole = await buildShareUrl('', {}, { audience: 'speaker' });
+  return whole.url !== (await buildShareUrl('', {}, { audience: 'recipient' })).url;
 }
 
-/** Says where the link has less, or more, than the screen shows. */
-function LinkContentsNote() {
-  const { page, includesNotes } = useTexts().dialogs.share;
-  const note = useAppState(({ route, resultLinks, source, scenario }) => {
-    if (route === null) return source.kind !== 'scene' && hasSpeakerNotes(scenario) ? includesNotes : null;
-    return resultLinks.length > 0 ? page.withResult : page.withoutOwnData;
-  });
-  return note !== null && <p className="window-note">{note}</p>;
+function useOffersSpeakerNotes(): boolean {
+  const scenario = useAppState((state) => state.scenario);
+  const [isOffered, setOffered] = useState(false);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the links depend on the scenario.
+  useEffect(() => {
+    let isCurrent = true;
+    // The dialog's own link reports a failure.
+    void canLinkCarrySpeakerNotes().then(
+      (canCarry) => isCurrent && setOffered(canCarry),
+      () => undefined,
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [scenario]);
+  return isOffered;
+}
+
+function PageLinkNote() {
+  const { page } = useTexts().dialogs.share;
+  const hasResult = useAppState(({ resultLinks }) => resultLinks.length > 0);
+  return <p className="window-note">{hasResult ? page.withResult : page.withoutOwnData}</p>;
 }
 
 interface RunOptionsProps {
-  readonly url: string | undefined;
+  readonly shareUrl: ShareUrl | null;
   readonly hasScenario: boolean;
   readonly onProblem: ProblemHandler;
 }
 
-function RunOptions({ url, hasScenario, onProblem }: RunOptionsProps) {
+function RunOptions({ shareUrl, hasScenario, onProblem }: RunOptionsProps) {
   const labels = useTexts().dialogs.share;
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
   const hasNotes = useHasSharedNotes();
@@ -110,6 +140,7 @@ function RunOptions({ url, hasScenario, onProblem }: RunOptionsProps) {
       {hasScenario && getPageBaseUrl().isPublic && <EmbedSection onProblem={onProblem} />}
       <ShareOption title={hasScript ? labels.fileOrText : labels.file}>
         <SandboxWarning />
+        <p className="window-note">{labels.aboutFile}</p>
         {hasNotes && <p className="window-note">{labels.notes.notInFile}</p>}
         <div className="share-row">
           <Button variant="secondary" disabled={!hasScenario} onClick={downloadScenario}>
@@ -117,7 +148,7 @@ function RunOptions({ url, hasScenario, onProblem }: RunOptionsProps) {
           </Button>
           <OpenFileButton className="button" onProblem={onProblem} />
         </div>
-        <ScriptSection url={url} onProblem={onProblem} />
+        <ScriptSection shareUrl={shareUrl} onProblem={onProblem} />
         <SingleFileDownload />
       </ShareOption>
     </>
@@ -148,8 +179,15 @@ interface ShareUrlState {
   readonly pending?: Promise<ShareUrl>;
 }
 
-/** Returns the URL of the screen with the given view options. */
-function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: ProblemHandler): ShareUrlState {
+/** A search goes on behind the dialog, and code that was typed just before it opened has yet to run. */
+const LINKED_FIELDS = ['resultLinks', 'scenario', 'playing', 'notes', 'noteDraft', 'markDraft', 'titleDraft'] as const;
+
+/** Returns the URL of the screen with the given view options, and with as much of the draft as the audience may see. */
+function useShareUrl(
+  { mode, theme, language }: LinkViewOptions,
+  audience: Audience,
+  onProblem: ProblemHandler,
+): ShareUrlState {
   const { failed } = useTexts().dialogs.share;
   const [state, setState] = useState<ShareUrlState>({ shareUrl: null });
   useEffect(() => {
@@ -160,7 +198,9 @@ function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: Prob
       ...(language && { language }),
     };
     const build = (): void => {
-      const pending = buildShareUrl(getPageBaseUrl().url, view);
+      const state = appStore.getState();
+      const sent = canWriteDraft(state) ? withSentDraft(state) : undefined;
+      const pending = buildShareUrl(getPageBaseUrl().url, view, { audience, sent });
       latest = pending;
       setState(({ shareUrl }) => ({ shareUrl, pending }));
       void pending.then(
@@ -170,16 +210,14 @@ function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: Prob
     };
 
     build();
-    // A search goes on behind the dialog, and code that was typed just before it opened has yet to run.
     const unsubscribe = appStore.subscribe((now, before) => {
-      if (now.resultLinks !== before.resultLinks || now.scenario !== before.scenario || now.notes !== before.notes)
-        build();
+      if (LINKED_FIELDS.some((name) => now[name] !== before[name])) build();
     });
     return () => {
       latest = null;
       unsubscribe();
     };
-  }, [mode, theme, language, failed, onProblem]);
+  }, [mode, theme, language, audience, failed, onProblem]);
   return state;
 }
 
@@ -213,9 +251,10 @@ export function CopyField(props: {
   };
 
   const copy = async (): Promise<void> => {
+    const copying = copyText(pendingText?.() ?? text);
     onCopy?.();
     try {
-      await navigator.clipboard.writeText(pendingText === undefined ? text : await pendingText());
+      await copying;
       closeDialog();
       appStore.getState().setNotice({ kind: 'info', text: copied });
     } catch {
@@ -242,13 +281,16 @@ export function CopyField(props: {
 }
 
 /** Offers the run's script as Markdown, with its verdicts and the link. */
-function ScriptSection({ url, onProblem }: { readonly url: string | undefined; readonly onProblem: ProblemHandler }) {
+function ScriptSection({ shareUrl, onProblem }: Omit<RunOptionsProps, 'hasScenario'>) {
   const texts = useTexts();
   // The block can be pasted as a script, which would run without the edited code.
-  const script = useAppState(({ scenario }) => (scenario.code === undefined ? scenario.script : undefined));
+  const script = useAppState(({ scenario }) => (scenario.code === undefined ? shareUrl?.script : undefined));
   const runtime = useAppState(scriptRuntimePort.peek);
   const language = useAppState((state) => state.language);
-  const block = useMemo(() => script && runtime?.formatAsMarkdown(script.text, language), [script, runtime, language]);
+  const block = useMemo(
+    () => (script === undefined ? undefined : runtime?.formatAsMarkdown(script, language)),
+    [script, runtime, language],
+  );
   if (block === undefined) return null;
 
   const labels = texts.scriptEditor;
@@ -257,9 +299,10 @@ function ScriptSection({ url, onProblem }: { readonly url: string | undefined; r
       <p className="window-note">{labels.markdown}</p>
       <CopyField
         label={labels.markdown}
-        text={`${block}\n\n[${labels.openLink}](${url ?? ''})\n`}
+        text={`${block}\n\n[${labels.openLink}](${shareUrl?.url ?? ''})\n`}
         rows={4}
-        isReady={url !== undefined}
+        isReady
+        onCopy={sendDraft}
         button={labels.copyMarkdown}
         copied={labels.markdownCopied}
         onProblem={onProblem}
@@ -269,12 +312,13 @@ function ScriptSection({ url, onProblem }: { readonly url: string | undefined; r
 }
 
 /** Shows the link as a QR code, with a button to enlarge it for an audience. */
-function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
+function QrSection({ view, onProblem }: { readonly view: LinkViewOptions; readonly onProblem: ProblemHandler }) {
   const { embed, dialogs } = useTexts();
   const runTitle = useScenarioTitle();
   const hasNotes = useHasSharedNotes();
-  // Every character makes the code harder to scan, and the notes are not meant for an audience.
-  const url = withoutLinkPart(withoutLinkPart(shareUrl.url, 'notes'), 'original');
+  const url = useShareUrl(view, 'qrCode', onProblem).shareUrl?.url;
+  if (url === undefined) return null;
+
   const enlarge = (): void => {
     // A page's heading comes from its feature.
     const pageTitle = document.querySelector('.place h1')?.textContent;
@@ -299,9 +343,10 @@ type FrameTheme = (typeof FRAME_THEMES)[number];
 /** Shows the iframe code that embeds this moment in another page (docs/guides/embedding.md). */
 function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
   const { embed } = useTexts();
-  const title = useScenarioTitle();
+  const runTitle = useScenarioTitle();
+  const title = useAppState((state) => (canWriteDraft(state) ? getTitleText(state).trim() : '')) || runTitle;
   const [theme, setTheme] = useState<FrameTheme>('own');
-  const { shareUrl } = useShareUrl({ mode: 'embed', ...(theme !== 'own' && { theme }) }, onProblem);
+  const { shareUrl } = useShareUrl({ mode: 'embed', ...(theme !== 'own' && { theme }) }, 'students', onProblem);
 
   return (
     <ShareOption title={embed.frame}>

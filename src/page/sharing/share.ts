@@ -1,3 +1,4 @@
+import { omit } from '#base/omit.ts';
 import { US_PER_MS } from '#base/time.ts';
 import type { AsyncWork } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
@@ -13,6 +14,7 @@ import type {
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import {
   appendLinkDebug,
+  appendLinkMoment,
   appendLinkNotes,
   appendLinkOriginal,
   appendLinkScreen,
@@ -25,7 +27,6 @@ import {
   parseLinkIncrementally,
   type RunLink,
 } from '#scenario/links/link.ts';
-import type { LinkNote } from '#scenario/links/link-screen.ts';
 import type { LinkProblem } from '#scenario/links/mangled-link.ts';
 import { failWithLinkProblem } from '#scenario/links/mangled-link.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '#scenario/links/scene-link.ts';
@@ -55,12 +56,13 @@ import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { appStore, beginLink, currentBranch, waitForSeekToFinish } from '../store/store.ts';
-import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
+import type { AppState, Branch, Disclosed, RunCursor, ScenarioOrigin } from '../store/types.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
-import { followServers, showLinkedNotes } from '../store/view/view-actions.ts';
-import { getSharedDebug } from './link-debug.ts';
+import { followServers, showLinkedRemarks } from '../store/view/view-actions.ts';
+import { type Audience, disclose, disclosePlaylist } from './disclosure.ts';
+import { describeMoment, findTitleAtCursor, showMoment } from './link-moment.ts';
 import { branchFromOriginal, describeOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
-import { getSharedScreen, putEventBeforeLists, showScreen } from './link-screen.ts';
+import { getSharedScreen, putEventBeforeLists, revealPointedMark, showScreen } from './link-screen.ts';
 import { formatRouteLink } from './route-link.ts';
 import { hideSecretRules, revealsSecretRule } from './secret-rules.ts';
 
@@ -98,48 +100,67 @@ function getDefaultLinkView(state: AppState): LinkViewOptions {
   return { ...(languageOfLink && { language }), ...getPlaylistLinkView(state) };
 }
 
-/** Returns the notes that a link with these options carries. They are private, so an audience's link has none. */
-export function getSharedNotes(state: AppState, view: LinkViewOptions): readonly LinkNote[] {
-  if (isShownToOthers(state) || isShownToOthers({ view })) return [];
-  return state.notes.map(({ text, cursor, fingerprint }) => ({ text, cursor, fingerprint }));
+interface LinkOptions {
+  /** By default, a frame or a presentation is for students, and any other link for a recipient. */
+  readonly audience?: Audience;
+  /** The notes and the title that the link is about to send, in place of the run's own. */
+  readonly sent?: Pick<AppState, 'notes' | 'sharedMoment'> | undefined;
 }
 
-/** Builds the URL hash that opens the current moment with the given view options. Features can supply their own. */
+function discloseMoment(view: LinkViewOptions, { audience, sent }: LinkOptions): Promise<Disclosed> {
+  const state = { ...appStore.getState(), cursor: appStore.playhead.position(), ...sent };
+  return disclose(state, audience ?? (isShownToOthers({ view }) ? 'students' : 'recipient'));
+}
+
+/** Builds the URL hash that opens the current moment with the given view options. */
 export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(appStore.getState())): Promise<string> {
+  return buildDisclosedHash(view, await discloseMoment(view, {}));
+}
+
+/** Features can supply their own kinds of link. */
+function buildDisclosedHash(requested: LinkViewOptions, content: Disclosed): Promise<string> {
+  const { list } = content.state.view;
+  const view = requested.list === undefined || list === undefined ? requested : { ...requested, list };
+
   for (const { getLinkHash } of getFeatures()) {
-    const hash = getLinkHash?.(view) ?? null;
+    const hash = getLinkHash?.(view, content) ?? null;
     if (hash !== null) return hash;
   }
-  return buildScenarioLinkHash(view);
+  return buildScenarioLinkHash(view, content);
 }
 
-/** Builds the hash of the current moment as a scene or run link, ignoring any feature-specific link format. */
-export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<string> {
-  const state = appStore.getState();
-  const cursor = appStore.playhead.position();
+/** Builds the hash of a moment as a scene or run link, ignoring any feature-specific link format. */
+export async function buildScenarioLinkHash(view: LinkViewOptions, content: Disclosed): Promise<string> {
+  const { state, debug, hasOriginal } = content;
+  const { cursor } = state;
   const { recorded } = currentBranch(state).timeline.spec;
   if (recorded !== undefined) return recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
 
-  const screen = getSharedScreen(state, view);
+  const screen = getSharedScreen(appStore.getState(), view);
   const pair = getComparedBranches(state);
   const first = pair?.[0] ?? currentBranch(state);
   const comparison = pair && (await loadComparisonLinks());
   const moment = await buildBranchHash(state, first, comparison?.getCursorIn(state, first, cursor) ?? cursor, view);
-  const debug = view.mode === 'embed' ? undefined : getSharedDebug(state);
-  const notes = getSharedNotes(state, view);
-  const withNotes = await appendLinkNotes(moment, notes, deflateCompression);
+  const named = await appendLinkMoment(moment, describeMoment(state, view.mode === 'embed'), deflateCompression);
+  const notes = state.notes.map((note) => omit(note, 'isOwn'));
+  const withNotes = await appendLinkNotes(named, notes, deflateCompression);
   const run = debug === undefined ? withNotes : await appendLinkDebug(withNotes, debug, deflateCompression);
 
-  // A comparison has both runs already, a frame shows one, and the rule editor opens runs of its own.
-  const leadsBack = pair === null && view.mode !== 'embed' && view.rule === undefined;
+  // A comparison has both runs already, and the rule editor opens runs of its own.
+  const leadsBack = hasOriginal && pair === null && view.rule === undefined;
   const original = leadsBack ? await runWork(describeOriginal(state)) : null;
   const hash = original === null ? run : await appendLinkOriginal(run, original, deflateCompression);
   const beside = pair && comparison && (await runWork(comparison.describeBeside(state, pair, cursor)));
   const exact = await appendLinkScreen(hash, { ...screen, ...(beside && { beside }) }, deflateCompression);
 
-  // The text of a script is much shorter than the actions that it compiles to, but it holds no code, notes or breakpoints.
+  // The text of a script is much shorter than the actions that it compiles to, but it holds no code, title, notes or breakpoints.
   const { script, code } = state.scenario;
-  const isOnlyScript = pair === null && code === undefined && run === moment && getCurrentRun(state).kind === 'script';
+  const isOnlyScript =
+    pair === null &&
+    code === undefined &&
+    run === named &&
+    findTitleAtCursor(state) === null &&
+    getCurrentRun(state).kind === 'script';
   if (script === undefined || !isOnlyScript || !isLinkTooLong(getPageBaseUrl().url + exact)) return exact;
   return formatScriptLink(script.text, cursor.step, view);
 }
@@ -189,7 +210,12 @@ async function buildSceneHash(
 }
 
 /** Returns the URL hash that opens a playlist at its first scene. With own scenes, it may be too long for a mail. */
-export async function buildPlaylistHash(list: Playlist, view: LinkViewOptions = {}): Promise<string> {
+export async function buildPlaylistHash(
+  whole: Playlist,
+  audience: Audience,
+  view: LinkViewOptions = {},
+): Promise<string> {
+  const list = await disclosePlaylist(whole, audience);
   const [first] = list;
   if (first === undefined) throw new Error('an empty playlist has no link');
   const formatted = formatPlaylist(list);
@@ -201,24 +227,31 @@ export async function buildPlaylistHash(list: Playlist, view: LinkViewOptions = 
 export interface ShareUrl {
   readonly url: string;
   readonly tooLong: boolean;
+  /** The text of the run's script, as far as the link has it. */
+  readonly script?: string | undefined;
 }
 
 /**
  * Builds the full URL of what is on the screen and reports whether it is too long to share, in which case a file is
  * needed.
  */
-export async function buildShareUrl(page: string, view: LinkViewOptions = {}): Promise<ShareUrl> {
-  const url = `${page.replace(/#.*$/, '')}${await buildScreenHash(view)}`;
-  return { url, tooLong: isLinkTooLong(url) };
-}
-
-async function buildScreenHash(view: LinkViewOptions): Promise<string> {
+export async function buildShareUrl(
+  page: string,
+  view: LinkViewOptions = {},
+  options: LinkOptions = {},
+): Promise<ShareUrl> {
   const state = appStore.getState();
-  if (state.route !== null) return formatRouteLink(state.route, state.resultLinks.at(-1), view.language);
+  const toShareUrl = (hash: string): ShareUrl => {
+    const url = page.replace(/#.*$/, '') + hash;
+    return { url, tooLong: isLinkTooLong(url) };
+  };
+  if (state.route !== null) return toShareUrl(formatRouteLink(state.route, state.resultLinks.at(-1), view.language));
 
-  // A frame shows one scene, and a list with own scenes would carry all of them, with their notes.
+  // A frame shows one scene, and a list with own scenes would carry all of them.
   const keepsList = view.mode !== 'embed' && !hasOwnScenes(state.view.list ?? '');
-  return buildLinkHash(keepsList ? { ...view, ...getPlaylistLinkView(state) } : view);
+  const content = await discloseMoment(view, options);
+  const hash = await buildDisclosedHash(keepsList ? { ...view, ...getPlaylistLinkView(state) } : view, content);
+  return { ...toShareUrl(hash), script: content.state.scenario.script?.text };
 }
 
 /** Opens a URL hash. If the link is invalid, the page is left unchanged. */
@@ -245,7 +278,7 @@ async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWor
     const link = hideSecretRules(read.value, getTexts(appStore.getState().language).shell.branchName);
     const opened = await openLinkDebug(link.debug, yield* openLink(link, navigation), navigation);
     const shown = yield* openLinkScreen(link, opened, navigation);
-    return navigation.isSuperseded() ? SUPERSEDED : openLinkNotes(link, shown);
+    return navigation.isSuperseded() ? SUPERSEDED : yield* openLinkMoment(link, openLinkNotes(link, shown), navigation);
   }
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
@@ -270,7 +303,24 @@ function openLinkNotes(link: PageLink, opened: OpenLinkResult): OpenLinkResult {
   if (notes === undefined || !isRunOpen(opened)) return opened;
   if (notes === 'damaged') return opened.kind === 'differs' ? opened : { kind: 'badNotes' };
 
-  showLinkedNotes(notes);
+  showLinkedRemarks({ notes });
+  return opened;
+}
+
+async function* openLinkMoment(
+  { details = {}, notes }: PageLink,
+  opened: OpenLinkResult,
+  navigation: Navigation,
+): AsyncWork<OpenLinkResult> {
+  if (!isRunOpen(opened)) return opened;
+  if (details === 'damaged') return opened.kind === 'fine' ? { kind: 'badScreen' } : opened;
+  if (notes === undefined && Object.keys(details).length === 0) return opened;
+
+  await waitForSeekToFinish();
+  if (navigation.isSuperseded()) return SUPERSEDED;
+
+  revealPointedMark();
+  for (const _ of showMoment(details)) yield;
   return opened;
 }
 
@@ -359,9 +409,10 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
   return yield* openRunLink(link, navigation);
 }
 
-function getOrigin({ ownScene, scenario, screen }: Extract<PageLink, RunLink>): ScenarioOrigin {
+function getOrigin({ ownScene, scenario, screen, details }: Extract<PageLink, RunLink>): ScenarioOrigin {
   if (ownScene !== undefined) return { kind: 'own', id: ownScene };
-  const isDebugged = scenario.code !== undefined && screen !== 'damaged' && screen?.panes?.isOpen === true;
+  const showsEditedCode = scenario.code !== undefined && screen !== 'damaged' && screen?.panes?.isOpen === true;
+  const isDebugged = showsEditedCode || (details !== 'damaged' && details?.hasNoStops === true);
   return { kind: 'link', ...(isDebugged && { isDebugged }) };
 }
 
@@ -373,7 +424,10 @@ async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<Op
   if (problem !== null) return { kind: 'problem', message: problem };
 
   const loaded = yield* loadValidOriginal(link);
-  const original = typeof loaded === 'string' || revealsSecretRule(loaded.scenario, link.scenario) ? null : loaded;
+  const shown = typeof loaded === 'string' || revealsSecretRule(loaded.scenario, link.scenario) ? null : loaded;
+  // Both versions of an edited script are shown as the sender saw them.
+  const isOtherText = shown !== null && shown.scenario.script?.text !== link.scenario.script?.text;
+  const original = isOtherText && shown.source.kind === 'link' ? { ...shown, source: getOrigin(link) } : shown;
   if (!navigation.open(original?.scenario ?? link.scenario, original?.source ?? getOrigin(link))) return SUPERSEDED;
   if (original !== null) branchFromOriginal(original, link);
   else if (link.branch !== null) appStore.getState().renameBranch(1, link.branch, true);

@@ -27,8 +27,9 @@ import { closeMenu } from '../store/view/open-menu.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/view/page-actions.ts';
 import { findUrlLanguage } from '../store/view/preferences.ts';
 import { closeRoute, parseRouteHash } from '../store/view/route.ts';
-import { showLinkedNotes } from '../store/view/view-actions.ts';
+import { showLinkedRemarks } from '../store/view/view-actions.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
+import { hasSpeakerNotes } from './disclosure.ts';
 import { readHistoryEntry } from './entry-migrations.ts';
 import { createHistoryEntry, ENTRY_VERSION, type HistoryEntry, restoreTab, serializeTab } from './history-entry.ts';
 import { reloadIfOutdated } from './offline.ts';
@@ -176,6 +177,8 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   // Changes that the user made while this module or the link was loading are not in the URL yet.
   if (mayHaveActed || parseRouteHash(location.hash) !== appStore.getState().route) update(0);
   if (state?.tab !== undefined) await restoreTab(state.tab);
+  // The address is still the link that has brought them.
+  if (await hasSpeakerNotes(appStore.getState())) update(0);
 }
 
 /** The link of a route opens no run, so nothing else reads its language once the page has loaded. */
@@ -390,8 +393,8 @@ function loadUnloadState(): HistoryEntry | null {
  */
 function hasUserProgress(saved: HistoryEntry | null): boolean {
   if (saved?.place === undefined) return false;
-  const { firstVisit, notes = [], noteDraft = null } = saved.place;
-  if (firstVisit !== true || notes.length > 0 || noteDraft !== null) return true;
+  const { firstVisit, notes = [], noteDraft = null, titleDraft = null } = saved.place;
+  if (firstVisit !== true || notes.length > 0 || noteDraft !== null || titleDraft !== null) return true;
 
   const { branches = [] } = restorePlace(saved.place) ?? {};
   return !branches.every(({ timeline }) => isFirstRunUnchanged(timeline));
@@ -442,9 +445,9 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   const isOpen = isRunOpen(outcome);
   if (!isOpen) startFresh();
 
-  const { scenario, view, notes } = appStore.getState();
+  const { scenario, view, notes, sharedMoment } = appStore.getState();
   // A link such as `#/task/1` brings no run, so the notes are still those of the place before.
-  const hasLinkedNotes = notes.length > 0 && appStore.getState().runId !== runId;
+  const hasLinkedRun = appStore.getState().runId !== runId;
   const texts = getTexts(appStore.getState().language);
   const notices = [describeLinkProblem(outcome, texts)];
   const request = outcome.kind === 'written' ? outcome.request : null;
@@ -452,7 +455,8 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
     notices.push(summarizeUnusedInput(withoutSecrets(findUnusedLinkInput(scenario, view, request), scenario), texts));
   for (const { openLink } of getFeatures()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
   // A task or an exercise opens the link's run once more, as its own.
-  if (hasLinkedNotes && location.hash === address) showLinkedNotes(notes);
+  const hasRemarks = hasLinkedRun && (notes.length > 0 || sharedMoment !== null);
+  if (hasRemarks && location.hash === address) showLinkedRemarks({ notes, sharedMoment });
 
   const text = notices.filter(Boolean).join(' ');
   if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });

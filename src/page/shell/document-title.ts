@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useAppState } from '../store/hooks.ts';
-import { useScenarioTitle, useTexts } from '../store/texts.ts';
+import { usePageTitle, useTexts } from '../store/texts.ts';
 import { isLibraryRoute, useRoute } from '../store/view/route.ts';
 
 /** The title of index.html. */
@@ -10,7 +10,7 @@ const APP_NAME = document.title;
 export function useDocumentTitle(): void {
   const { topbar } = useTexts();
   const route = useRoute();
-  const title = useScenarioTitle();
+  const title = usePageTitle();
   const isOpening = useAppState((state) => state.isOpeningLink);
   const hasName = !useAppState((state) => state.firstVisit) && !isOpening;
   const pageName = route && (isLibraryRoute(route) ? topbar.scenes : topbar.places[route.place]);

@@ -1,3 +1,4 @@
+import { copyText } from '../sharing/copy-text.ts';
 import { isLocalUrl } from '../store/view/page-url.ts';
 import '../styles/controls.css';
 import '../styles/dialogs.css';
@@ -74,16 +75,21 @@ export function LazySceneThumbnail(props: ComponentProps<typeof SceneThumbnail>)
 }
 
 /** Copies a link with this hash and shows a confirmation. If the clipboard is blocked, the notice shows the link. */
-export async function copyLinkToClipboard(hash: string, confirmation?: string): Promise<void> {
+export async function copyLinkToClipboard(
+  hash: string | Promise<string>,
+  confirm?: (link: string) => string,
+): Promise<void> {
   const { language, setNotice } = appStore.getState();
   const { playlists: labels, embed, betweenSentences } = getTexts(language);
-  const link = getPageBaseUrl().url + hash;
+  const { url } = getPageBaseUrl();
+  const pending = typeof hash === 'string' ? url + hash : hash.then((made) => url + made);
   try {
-    await navigator.clipboard.writeText(link);
-    const sentences = [confirmation ?? labels.copied];
+    await copyText(pending);
+    const link = await pending;
+    const sentences = [confirm?.(link) ?? labels.copied];
     if (isLocalUrl(link)) sentences.push(embed.onlyHere);
     setNotice({ kind: 'info', text: sentences.join(betweenSentences) });
   } catch {
-    setNotice({ kind: 'info', text: labels.notCopied(link) });
+    setNotice({ kind: 'info', text: labels.notCopied(await pending) });
   }
 }

@@ -1,3 +1,4 @@
+import { hasRemarks } from '../store/current-run.ts';
 import './shell.css';
 import type { MouseEvent } from 'react';
 import { Button } from '../controls/button.tsx';
@@ -38,7 +39,7 @@ export function AppShell() {
   useDocumentTitle();
   const { shell: kind, side, verdicts, isScriptDominant, screen } = useLayout();
   const isFirstVisit = useAppState((state) => state.firstVisit);
-  const hasNotes = useAppState((state) => state.notes.length > 0);
+  const hasNotes = useAppState(hasRemarks);
   const isLegendOpen = useAppState((state) => state.isLegendOpen);
 
   return (

@@ -12,7 +12,7 @@ import { getActivePlaylist, getPlaylistPosition, isCourseActive } from '../scene
 import { useFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useScenarioTitle, useTexts } from '../store/texts.ts';
+import { usePageTitle, useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
@@ -69,7 +69,7 @@ function getListControls(state: AppState): 'position' | 'arrows' | null {
 /** Shows the current title, the switch, the navigation links, the menu of tools, the share button and the main menu. */
 export function TopBar() {
   const { topbar } = useTexts();
-  const title = useScenarioTitle();
+  const title = usePageTitle();
   const isFirstVisit = useAppState((state) => state.firstVisit);
   const subtitle = useAppState(needsIntroduction) ? topbar.subtitle : undefined;
   const currentRoute = useRoute()?.place;

@@ -55,7 +55,11 @@ export function getCurrentRun(state: RunState): CurrentRun {
 
   // A counterexample in a presentation may be a script although the lecture is none, or the other way round.
   if ((root?.setup ?? state).scenario.script !== undefined) {
-    if (findScriptEnd(root?.timeline.spec ?? spec) === null) return whatIf('script', null);
+    // The original of a reply may itself be a what-if of the script.
+    if (findScriptEnd(root?.timeline.spec ?? spec) === null)
+      return root !== undefined && listLineage(state).some(({ isReceived }) => isReceived)
+        ? whatIf('free', at(ancestors, 0))
+        : whatIf('script', null);
     return root === undefined ? plain('script') : whatIf('script', root);
   }
 
@@ -73,14 +77,28 @@ export function findOriginalSceneBranch(state: RunState): Branch | null {
 
 /** Returns the original of a what-if that someone else has made, or null. A what-if with stops of its own has one too. */
 export function findReceivedOriginal(state: RunState): Branch | null {
-  const [branch, parent = null] = listLineage(state);
-  return branch?.isReceived === true ? parent : null;
+  const [branch, parent] = listLineage(state);
+  if (branch?.isReceived !== true) return null;
+  // The versions of a script have no parents.
+  return parent ?? state.branches.find(({ id }) => id < branch.id) ?? null;
+}
+
+/** Returns the run that a link has brought for discussion, which a reply answers. Null if there is none. */
+export function findReceivedBranch({ branches, notes, source }: UndoSnapshot): Branch | null {
+  const isDiscussed =
+    notes.some(({ isOwn }) => isOwn !== true) || (source.kind === 'custom' && source.isReply === true);
+  return branches.find(({ isReceived }) => isReceived) ?? (isDiscussed ? at(branches, 0) : null);
 }
 
 /** Whether the run has come with notes. A change then starts a what-if, so that the reply can say what was changed. */
 export function isRunUnderDiscussion(state: UndoSnapshot): boolean {
   const { parent, isReceived = false } = getSnapshotBranch(state);
   return (parent === null || isReceived) && !isSceneDraft(state) && state.notes.some(({ isOwn }) => isOwn !== true);
+}
+
+/** Whether there are notes or a received moment to show above the picture. */
+export function hasRemarks({ notes, sharedMoment }: UndoSnapshot): boolean {
+  return notes.length > 0 || sharedMoment?.isReceived === true;
 }
 
 export function getExampleRun({ source }: Pick<RunState, 'source'>): ExampleRun | undefined {

@@ -16,7 +16,7 @@ import { createPageStore } from './page-store.ts';
 import type { Persisted } from './persisted.ts';
 import type { SavedPiece } from './saved-work.ts';
 import type { SearchEntry } from './search-entry.ts';
-import type { AppState, ScenarioOrigin } from './types.ts';
+import type { AppState, Disclosed, ScenarioOrigin } from './types.ts';
 import type { PaneId } from './view/pane-choice.ts';
 import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view/view-types.ts';
 
@@ -52,8 +52,8 @@ export interface Feature {
   readonly onArrowKey?: (direction: 1 | -1) => boolean;
   /** Called after a link was opened. Resolves to a message about anything that the feature did not understand, or null. */
   readonly openLink?: (view: LinkViewOptions, request: LinkFeatureRequest | null) => Promise<string | null> | undefined;
-  /** Returns the link hash of the current moment if the feature created the run and has its own link format, else null. */
-  readonly getLinkHash?: (view: LinkViewOptions) => Promise<string> | null;
+  /** Returns the link hash of the disclosed moment if the feature created the run and has its own link format, else null. */
+  readonly getLinkHash?: (view: LinkViewOptions, content: Disclosed) => Promise<string> | null;
   /** Returns a better address under which to share a link, or null if the feature has none. */
   readonly toShareUrl?: (link: string) => string | null;
   /** Returns a function that opens the next scene if this feature generated the given one, else null. */

@@ -62,6 +62,7 @@ export const FIELDS = {
   firstGuesses: row('work', 'audience', {}),
   dismissedStop: row('work', 'audience', null),
   notes: row('work', 'recipient', []),
+  sharedMoment: row('work', 'recipient', null),
 
   runId: row('view', 'audience', 0),
   wayBack: row('view', 'audience', null),
@@ -81,6 +82,8 @@ export const FIELDS = {
   everyEvent: row('view', 'owner', null),
   lastJump: row('view', 'owner', null),
   noteDraft: row('view', 'owner', null),
+  markDraft: row('view', 'owner', null),
+  titleDraft: row('view', 'owner', null),
 
   breakpoints: row('tab', 'recipient', []),
   watches: row('tab', 'recipient', []),
@@ -118,6 +121,7 @@ export const FIELDS = {
   viewport: row('transient', 'owner', {
     screen: 'wide',
     isTall: true,
+    fitsNote: true,
     isVeryTall: true,
     isSpacious: true,
     fitsThreePanes: true,

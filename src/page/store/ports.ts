@@ -49,7 +49,9 @@ export interface ScriptRuntime {
   readonly returnToScript: () => void;
   readonly listLineCommands: (server: number) => UiCommand[] | null;
   readonly showsLogAnswer: (state: AppState) => boolean;
-  readonly hasNoteLines: (text: string) => boolean;
+  readonly withoutNoteLines: (text: string) => string;
+  /** Removes the comments too, except for a title before `firstStepLine`. */
+  readonly keepPublicLines: (text: string, firstStepLine: number) => string;
   readonly formatAsMarkdown: (text: string, language: Language) => string;
 }
 

@@ -577,7 +577,7 @@ function moveBehindTimedStop(state: AppState, { step, atUs }: RunCursor): RunCur
   return { step, atUs: hasStop && isBetweenSteps ? atUs + 1 : atUs };
 }
 
-/** An edit of notes or names, which leaves the moment and its headline as they are. */
+/** An edit of notes, a title or a name, which leaves the moment and its headline as they are. */
 function editLabels(next: UndoSnapshot, amends: boolean): void {
   const apply = amends ? amend : commit;
   apply(next, { hasStepped: appStore.getState().hasStepped });
@@ -606,7 +606,7 @@ function editActions() {
       apply(revise(before ?? now, now), PAUSE_AND_DESELECT);
     },
     amendRun: (revise) => amend(revise(takeSnapshot()), PAUSE_AND_DESELECT),
-    editNotes: (notes, amends) => editLabels({ ...takeSnapshot(), notes }, amends),
+    editRemarks: (change) => editLabels({ ...takeSnapshot(), ...change }, false),
     applyActions: (...actions) => applyAtCursor(actions),
     repeat: (action, times) => applyAtCursor([action], times),
     openBranch: (timeline, forkStep, name, stops) => {

@@ -63,6 +63,12 @@ export function useScenarioTitle(): string {
   return title === undefined ? topbar.untitled : localize(title);
 }
 
+/** Returns what names the tab and the top bar: the title of a shared moment, or else the scenario's. */
+export function usePageTitle(): string {
+  const scenarioTitle = useScenarioTitle();
+  return useAppState(({ sharedMoment }) => sharedMoment?.title) ?? scenarioTitle;
+}
+
 /** Returns the namer for the moment at the cursor. With every event shown, a script's run is described like any other. */
 export function getCurrentNamer(state: AppState): HostNamer {
   const { scenario, cursor } = state;

@@ -2,7 +2,7 @@ import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
-import type { LinkNote } from '#scenario/links/link-screen.ts';
+import type { LinkDebug, LinkNote } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Language } from '#texts/index.ts';
@@ -35,7 +35,7 @@ export interface Branch {
   readonly setup?: Pick<UndoSnapshot, 'scenario' | 'source'>;
   /** The actions of the parent that do not fit this branch's settings. */
   readonly leftOut?: readonly ClusterAction[];
-  /** Whether it is a what-if that a link has brought together with its original. */
+  /** Whether it is a what-if, or a script's later version, that a link has brought together with its original. */
   readonly isReceived?: boolean;
   /** Whether it has nothing in common with its parent, like a counterexample in a lecture. Its link has no way back. */
   readonly isDetour?: boolean;
@@ -51,7 +51,7 @@ export interface ScenarioOriginParams {
   scene: { readonly id: string; readonly variant: string | null };
   /** An own scene of the active playlist. */
   own: { readonly id: string };
-  /** `isDebugged`: its sender ran edited code in the debugger, and so saw a script's run without stops. */
+  /** `isDebugged`: its sender saw a script's run without stops. */
   link: { readonly isDebugged?: true };
   /** A practice task. It is declared here, not in the feature that opens it, because playback checks for it. */
   task: { readonly name: string };
@@ -211,6 +211,14 @@ export interface RunNote extends LinkNote {
   readonly isOwn?: true;
 }
 
+/** The moment that a link has opened, or that the user has given a title in *Share*. */
+export interface SharedMoment {
+  readonly title: string | null;
+  readonly branchId: number;
+  readonly cursor: RunCursor;
+  readonly isReceived?: true;
+}
+
 /** The work in a place, which an edit changes. References suffice, because navigating never modifies a timeline. */
 export interface UndoSnapshot {
   readonly scenario: Scenario;
@@ -235,6 +243,16 @@ export interface UndoSnapshot {
   readonly dismissedStop: number | null;
   /** Oldest first. They belong to all branches, and stay until another scenario opens. */
   readonly notes: readonly RunNote[];
+  readonly sharedMoment: SharedMoment | null;
+}
+
+/** What an audience may see of the place (sharing/disclosure.ts). Links are built from this alone. */
+export interface Disclosed {
+  /** Has no drafts, and nothing else that the audience may not see. */
+  readonly state: AppState;
+  readonly debug: LinkDebug | undefined;
+  /** Whether a what-if may lead back to its original. */
+  readonly hasOriginal: boolean;
 }
 
 export interface AppActions {
@@ -254,8 +272,8 @@ export interface AppActions {
   readonly reviseRun: (revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot, amends: boolean) => void;
   /** Changes the run without an undo step or a history entry. */
   readonly amendRun: (revise: (now: UndoSnapshot) => UndoSnapshot) => void;
-  /** Replaces the notes as one undo step. With `amends`, it goes on with the latest step. */
-  readonly editNotes: (notes: readonly RunNote[], amends: boolean) => void;
+  /** Changes the notes or the moment's title as one undo step. */
+  readonly editRemarks: (change: Partial<Pick<UndoSnapshot, 'notes' | 'sharedMoment'>>) => void;
   readonly play: () => void;
   readonly pause: () => void;
   readonly setSpeed: (speed: number | null) => void;
@@ -295,7 +313,7 @@ export interface AppActions {
   readonly switchBranch: (id: number) => void;
   /** Removes a branch other than the current one. Its children are reattached to its parent. */
   readonly removeBranch: (id: number) => void;
-  /** Like `editNotes`. An empty name changes nothing, and one that another branch has gets a number. */
+  /** With `amends`, it goes on with the latest undo step. An empty name changes nothing, and one that another branch has gets a number. */
   readonly renameBranch: (id: number, name: string, amends: boolean) => void;
   /** Cancels the long-running task and stays at the position reached so far. */
   readonly stopProgress: () => void;

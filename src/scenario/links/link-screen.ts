@@ -5,6 +5,7 @@ import { canonicalScenario } from '../format.ts';
 import {
   booleanSchema,
   eitherSchema,
+  enumSchema,
   integerSchema,
   listSchema,
   objectSchema,
@@ -20,6 +21,7 @@ import { MAX_OFFSET_US, MAX_STEP } from './scene-link.ts';
 
 const count = integerSchema(0, MAX_STEP);
 const entry = { index: count, term: count };
+const message = { ref: objectSchema({ from: count, to: count, ordinal: count, copy: count }) };
 const MAX_PATCHED_ACTIONS = 100_000;
 
 const scenarioPatchSchema = objectSchema({
@@ -57,7 +59,7 @@ export const linkScreenSchema = objectSchema({
         server: { id: count },
         client: { id: count },
         link: { from: count, to: count },
-        message: { ref: objectSchema({ from: count, to: count, ordinal: count, copy: count }) },
+        message,
         entry,
         event: { step: count, i: count },
       },
@@ -131,13 +133,40 @@ export const linkDebugSchema = objectSchema({
 export const MAX_NOTES = 10;
 export const MAX_NOTE_LENGTH = 500;
 
+export const MAX_TITLE_LENGTH = 120;
+
+/** The columns of the server table whose values a note can point at. */
+export const NOTE_COLUMNS = ['term', 'votedFor', 'commitIndex', 'lastApplied', 'nextIndex', 'matchIndex'] as const;
+
+const noteMarkSchema = taggedUnionSchema(
+  'kind',
+  {},
+  { server: { id: count }, message, entry, value: { server: count, column: enumSchema(...NOTE_COLUMNS) } },
+);
+
+/** How the sender's page named and framed the moment. */
+export const linkMomentSchema = objectSchema({
+  title: v.exactOptional(textSchema(MAX_TITLE_LENGTH)),
+  /** The last event of the sender's timeline, if that lies beyond the moment. */
+  lastStep: v.exactOptional(count),
+  /** The sender saw a script's run event by event, and not as a scene with a stop for each line. */
+  hasNoStops: v.exactOptional(booleanSchema),
+});
+
 /** What the senders have written, oldest first. The `stateHash` at a note's moment tells which runs have that moment. */
 export const linkNotesSchema = listSchema(
   MAX_NOTES,
-  objectSchema({ text: textSchema(MAX_NOTE_LENGTH), cursor: cursorSchema, fingerprint: textSchema(16) }),
+  objectSchema({
+    text: textSchema(MAX_NOTE_LENGTH),
+    cursor: cursorSchema,
+    fingerprint: textSchema(16),
+    mark: v.exactOptional(noteMarkSchema),
+  }),
 );
 
 export type LinkNote = v.InferOutput<typeof linkNotesSchema>[number];
+export type NoteMark = v.InferOutput<typeof noteMarkSchema>;
+export type LinkMomentDetails = v.InferOutput<typeof linkMomentSchema>;
 export type LinkDebug = v.InferOutput<typeof linkDebugSchema>;
 export type LinkOriginal = v.InferOutput<typeof linkOriginalSchema>;
 export type LinkScreen = v.InferOutput<typeof linkScreenSchema>;

@@ -19,10 +19,12 @@ import { type ParsedScenario, validateScenario } from '../validate.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
 import {
   type LinkDebug,
+  type LinkMomentDetails,
   type LinkNote,
   type LinkOriginal,
   type LinkScreen,
   linkDebugSchema,
+  linkMomentSchema,
   linkNotesSchema,
   linkOriginalSchema,
   linkScreenSchema,
@@ -105,6 +107,7 @@ export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | Handwr
   readonly screen?: LinkScreen | 'damaged';
   readonly debug?: LinkDebug | 'damaged';
   readonly notes?: readonly LinkNote[] | 'damaged';
+  readonly details?: LinkMomentDetails | 'damaged';
 };
 
 /** Why the run of a link does not match one of its fingerprints. */
@@ -219,7 +222,7 @@ export function appendLinkDebug(hash: string, debug: LinkDebug, compression: Com
   return appendPart(hash, 'debug', debug, compression);
 }
 
-/** Appends the `notes` parameter, unless there are none. It must be the first part, for the same reason. */
+/** Appends the `notes` parameter, unless there are none. It must precede `debug`, for the same reason. */
 export async function appendLinkNotes(
   hash: string,
   notes: readonly LinkNote[],
@@ -228,13 +231,16 @@ export async function appendLinkNotes(
   return notes.length === 0 ? hash : appendPart(hash, 'notes', notes, compression);
 }
 
-type PartName = 'notes' | 'debug' | 'original' | 'show';
-
-/** Removes a parameter from a generated link. */
-export function withoutLinkPart(link: string, name: PartName): string {
-  const part = new RegExp(`(#/(?:run|list|scene)/.*?)([?&])${name}=[\\w-]+(&?)`);
-  return link.replace(part, (_, run: string, sign: string, more: string) => (more === '' ? run : run + sign));
+/** Appends the `moment` parameter, unless it is empty. It must be the first part, for the same reason. */
+export async function appendLinkMoment(
+  hash: string,
+  details: LinkMomentDetails,
+  compression: Compression,
+): Promise<string> {
+  return Object.keys(details).length === 0 ? hash : appendPart(hash, 'moment', details, compression);
 }
+
+type PartName = 'moment' | 'notes' | 'debug' | 'original' | 'show';
 
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
   const json = canonicalJson((await withPackedCode(value)) as Json);
@@ -342,12 +348,14 @@ export async function* parseLinkIncrementally(
   const [beforeScreen, screen] = splitOffPart(hash, 'show');
   const [beforeOriginal, original] = splitOffPart(beforeScreen, 'original');
   const [beforeDebug, debug] = splitOffPart(beforeOriginal, 'debug');
-  const [run, notes] = splitOffPart(beforeDebug, 'notes');
+  const [beforeNotes, notes] = splitOffPart(beforeDebug, 'notes');
+  const [run, details] = splitOffPart(beforeNotes, 'moment');
 
   const parsed = yield* parseRunAndMoment(original === undefined ? run : `${run}?original${original}`, compression);
   if (!parsed.ok) return parsed;
 
   let link = parsed.value;
+  if (details !== undefined) link = { ...link, details: await parsePart(details, linkMomentSchema, compression) };
   if (notes !== undefined) link = { ...link, notes: await parsePart(notes, linkNotesSchema, compression) };
   if (debug !== undefined) link = { ...link, debug: await parsePart(debug, linkDebugSchema, compression) };
   if (screen !== undefined) link = { ...link, screen: await parsePart(screen, linkScreenSchema, compression) };

@@ -12,7 +12,8 @@ import { findNarratedFact } from '../narrated-fact.ts';
 
 /** What the text beside a picture tells of. */
 export type Topic =
-  | { readonly kind: 'stop' | 'answer'; readonly stop: StopJson }
+  /** With `keepsMessages`, the messages that the stop is not about recede, but are still drawn. */
+  | { readonly kind: 'stop' | 'answer'; readonly stop: StopJson; readonly keepsMessages?: true }
   /** The story's current fact, or the script's line. */
   | { readonly kind: 'story'; readonly isStepping?: boolean }
   /** The current event, whatever it is. */

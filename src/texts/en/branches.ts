@@ -50,6 +50,7 @@ export const branches = {
   /** How a what-if from a link differs from its original. */
   received: {
     tag: 'Changed in this what-if',
+    scriptTag: 'Changed in this script',
     list: (items: readonly string[], more: number) => items.join('; ') + (more > 0 ? `; and ${more} more` : ''),
     repeated: (action: string, fromMs: string, everyMs: number) => `${action} every ${everyMs} ms from ${fromMs} ms`,
     settings: (settings: string) => `It runs with “${settings}”.`,

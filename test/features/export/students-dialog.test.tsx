@@ -7,7 +7,7 @@ import { addStopAtCursor } from '#features/lecture/editing.ts';
 import { loadScriptStops } from '#page/script/open.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
-import { showLinkedNotes } from '#page/store/view/view-actions.ts';
+import { showLinkedRemarks } from '#page/store/view/view-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, renderDialog } from '../../page/page.tsx';
 
@@ -47,7 +47,7 @@ it('gives students the scene that a what-if has left', async () => {
 
 it('leaves the notes of a conversation out of the link for students', async () => {
   await openSceneAt('split-vote', null, 100);
-  showLinkedNotes([{ text: 'Ask Kim.', cursor: app().cursor, fingerprint: '' }]);
+  showLinkedRemarks({ notes: [{ text: 'Ask Kim.', cursor: app().cursor, fingerprint: '' }] });
 
   expect(await getStudentsHash()).toBe('#/scene/split-vote');
   expect(app().notes).toHaveLength(1);

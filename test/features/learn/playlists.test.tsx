@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { act, cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import PlaylistWay from '#features/learn/playlists.tsx';
 import { getPlaylistPosition, openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
@@ -56,13 +56,12 @@ it('is assembled in the library, reordered and persisted', async () => {
 
 it('is shared as a link', async () => {
   userEvent.setup(); // Also installs a clipboard stub in jsdom.
-  const written = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
   const teach = await openTeachPage();
   await userEvent.click(
     within(teach).getByRole('button', { name: en.playlistCards.copyList(en.playlistCards.lecture) }),
   );
-  expect(written).toHaveBeenCalledWith(expect.stringMatching(/#\/scene\/same-log\?list=lecture$/));
-  expect(app().notice?.text).toBe(`${en.playlists.copied} ${en.embed.onlyHere}`);
+  await expect.poll(() => navigator.clipboard.readText()).toMatch(/#\/scene\/same-log\?list=lecture$/);
+  await expect.poll(() => app().notice?.text).toBe(`${en.playlists.copied} ${en.embed.onlyHere}`);
 });
 
 it('navigates from scene to scene in the top bar', async () => {

@@ -106,7 +106,7 @@ it('offers to add a question to the author of a playlist, and not to those who g
   render(<FeatureSlot at="event" timeline={timeline()} step={0} />);
   expect(screen.getByRole('button', { name: en.menus.askHere })).toBeVisible();
 
-  const own = await buildPlaylistHash(persistedUserPlaylist.get());
+  const own = await buildPlaylistHash(persistedUserPlaylist.get(), 'recipient');
   localStorage.clear();
   for (const link of [own, '#/scene/same-log?list=short-lecture']) {
     await act(() => openUrlHash(link));

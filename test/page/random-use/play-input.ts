@@ -17,10 +17,10 @@ import { listPageCommands } from '#page/commands/page-commands.ts';
 import { getScenarioSettings, withSettings } from '#page/commands/settings-form.ts';
 import { switchWorkspace, type Workspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
+import { createNoteAtCursor, goToNote, locateNotes } from '#page/scene/note-moments.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { startPresenting } from '#page/scene/presenting.ts';
 import { getAnswerKeyHandler } from '#page/scene/quiz.ts';
-import { createNoteAtCursor, goToNote, locateNotes } from '#page/sharing/note-moments.ts';
 import { ActionEdit } from '#page/store/branches/action-edit.ts';
 import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
 import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '#page/store/command.ts';
@@ -180,11 +180,11 @@ function handleNotes(pick: number): void {
   const state = app();
   if (isShownToOthers(state)) return;
 
-  const { notes, branches, editNotes } = state;
+  const { notes, branches, editRemarks } = state;
   const note = choose(notes, Math.floor(pick / 4));
   if (note === undefined || (pick % 4 < 2 && notes.length < MAX_NOTES))
-    return editNotes([...notes, createNoteAtCursor(`Note ${pick}: <为什么>?`)], false);
-  if (pick % 4 === 2) return editNotes(notes.toSpliced(notes.indexOf(note), 1), false);
+    return editRemarks({ notes: [...notes, createNoteAtCursor(state, `Note ${pick}: <为什么>?`)] });
+  if (pick % 4 === 2) return editRemarks({ notes: notes.toSpliced(notes.indexOf(note), 1) });
 
   const [branchId = null] = runToCompletion(locateNotes([note], branches));
   if (branchId !== null) goToNote(note, branchId);

@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, vi } from 'vitest';
+import { omit } from '#base/omit.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { LineNote } from '#features/editor/decorations.ts';
 import { useNotes } from '#features/editor/use-notes.ts';
@@ -9,10 +10,10 @@ import { buildHeadline } from '#page/headline/headline-content.ts';
 import { getPlaylistLinkView } from '#page/scene/playlist.ts';
 import { isAtSceneEnd } from '#page/scene/presenting.ts';
 import { getSharedDebug, toLinkDebug } from '#page/sharing/link-debug.ts';
-import { buildShareUrl, getSharedNotes } from '#page/sharing/share.ts';
+import { buildShareUrl } from '#page/sharing/share.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { createCommandContext } from '#page/store/command.ts';
-import { getCurrentRun, hasStops } from '#page/store/current-run.ts';
+import { getCurrentRun, hasStops, isShownToOthers } from '#page/store/current-run.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { canonicalScenario } from '#scenario/format.ts';
@@ -124,7 +125,11 @@ function readLinkedScreen() {
   if (route !== null) return { route };
 
   const { line: _, ...moment } = readMoment();
-  const position = { ...moment, debug: getSharedDebug(app()), notes: getSharedNotes(app(), {}) };
+  const position = {
+    ...moment,
+    debug: getSharedDebug(app()),
+    notes: isShownToOthers(app()) ? [] : app().notes.map((note) => omit(note, 'isOwn')),
+  };
   // A changed scene arrives as a run of its own, outside the course.
   const isUnchangedScene = app().source.kind === 'scene' && app().branches.length === 1;
   return isUnchangedScene ? { route, ...position, ...getPlaylistLinkView(app()) } : { route, ...position };

@@ -18,7 +18,7 @@ import {
   chooseColumns,
   chooseTimestamps,
   editCommandDraft,
-  setNoteDraft,
+  editShareDraft,
   showEveryEvent,
   unfoldTable,
 } from '#page/store/view/view-actions.ts';
@@ -87,7 +87,12 @@ export const WORK_FIELDS = {
   },
   reply: (text: string): boolean => {
     if (isShownToOthers(app())) return false;
-    setNoteDraft(`${app().noteDraft ?? ''} ${text}`);
+    editShareDraft({ noteDraft: `${app().noteDraft ?? ''} ${text}` });
+    return true;
+  },
+  title: (text: string): boolean => {
+    if (isShownToOthers(app())) return false;
+    editShareDraft({ titleDraft: `${app().titleDraft ?? ''} ${text}` });
     return true;
   },
   whatIfName: (text: string): boolean => {

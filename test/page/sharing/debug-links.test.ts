@@ -14,13 +14,14 @@ import { buildShareUrl } from '#page/sharing/share.ts';
 import { lineBreakpointsPort } from '#page/store/ports.ts';
 import { resizeViewport } from '#page/store/view/page-actions.ts';
 import { followServers } from '#page/store/view/view-actions.ts';
-import { appendLinkDebug, withoutLinkPart } from '#scenario/links/link.ts';
+import { appendLinkDebug } from '#scenario/links/link.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '../../english.ts';
 import { app, timeline, world } from '../page.tsx';
 import { Tab } from '../tab.ts';
+import { withoutLinkPart } from './link-parts.ts';
 
 beforeEach(async () => {
   await lineBreakpointsPort.load();
@@ -72,8 +73,8 @@ it('puts the part before those of released versions, and keeps the way back', as
   removeCodeLine('vote.timer');
   await tab.settle();
   const link = await share();
-  expect(link).toMatch(/\?debug=[\w-]+&original=[\w-]+&show=[\w-]+$/);
-  expect(withoutLinkPart(link, 'original')).toMatch(/\?debug=[\w-]+&show=[\w-]+$/);
+  expect(link).toMatch(/[?&]debug=[\w-]+&original=[\w-]+&show=[\w-]+$/);
+  expect(withoutLinkPart(link, 'original')).toMatch(/[?&]debug=[\w-]+&show=[\w-]+$/);
 
   await tab.load(`${link.replaceAll('&', '&amp;')}).`);
   returnToOriginal();

@@ -11,7 +11,7 @@ import { buildScenarioFile, buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
 import { AppShell } from '#page/shell/shell.tsx';
 import { findReceivedOriginal } from '#page/store/current-run.ts';
-import { appendLinkDebug, appendLinkNotes, encodeRunLink, withoutLinkPart } from '#scenario/links/link.ts';
+import { appendLinkDebug, appendLinkNotes, encodeRunLink, parseLink } from '#scenario/links/link.ts';
 import { type LinkNote, MAX_NOTE_LENGTH, MAX_NOTES } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { getStops } from '#scenario/types.ts';
@@ -19,6 +19,7 @@ import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
 import { app, seekToMs, timeline, world } from '../page.tsx';
 import { Tab } from '../tab.ts';
+import { withoutLinkPart } from './link-parts.ts';
 
 const labels = en.dialogs.share.notes;
 const RUN = '#/run?servers=3&do=set-k-7@400ms&at=410ms';
@@ -67,7 +68,7 @@ async function showAllNotes(): Promise<HTMLElement[]> {
   render(<NoteStrip />);
   fireEvent.click(screen.getByRole('button', { expanded: false }));
   await settle();
-  return screen.getAllByRole('listitem');
+  return screen.getAllByRole('listitem').filter((item) => item.querySelector('blockquote') !== null);
 }
 
 it('carries a question, a changed run with its answer, and a second question', async () => {
@@ -131,6 +132,7 @@ it.each([
   await tab.load(address);
   app().pause();
   const link = await send('Why?');
+  await tab.settle();
   expect(location.hash).toContain('notes=');
 
   await receive(link);
@@ -142,9 +144,12 @@ it('keeps a reply whose link was not copied as a draft, which travels in no link
   await receive(await send('Question'));
   await openShareDialog();
   fireEvent.change(screen.getByPlaceholderText(labels.example), { target: { value: 'Half a rep' } });
+  await settle();
+  const address = location.hash;
+  await tab.reload();
   cleanup();
-
-  expect(listTexts()).toEqual(['Question']);
+  expect([listTexts(), app().noteDraft]).toEqual([['Question'], 'Half a rep']);
+  expect(await parseLink(address, deflateCompression)).toMatchObject({ value: { notes: [{ text: 'Question' }] } });
 
   performActions({ do: 'crash', server: 2 });
   await openShareDialog();
@@ -154,7 +159,7 @@ it('keeps a reply whose link was not copied as a draft, which travels in no link
   expect(listTexts()).toEqual(['Question', 'The whole reply']);
 });
 
-it('makes typing and removing one undo step each, and keeps the notes with their run', async () => {
+it('makes sending and removing one undo step each, and keeps the notes with their run', async () => {
   await tab.load(RUN);
   await receive(await send('First'));
   await send('Second');
@@ -259,7 +264,7 @@ it('keeps the sender’s stop, the change and the breakpoint in a reply that is 
   addStopAtCursor(false);
   const reply = await send('See my stop.');
   // Released versions skip what follows the run, but only before the parts that they know.
-  expect(reply).toMatch(/^#\/run\/v1\.[\w.-]+\?notes=[\w-]+&debug=[\w-]+&original=[\w-]+$/);
+  expect(reply).toMatch(/^#\/run\/v1\.[\w.-]+\?(moment=[\w-]+&)?notes=[\w-]+&debug=[\w-]+&original=[\w-]+$/);
   await receive(reply);
 
   expect(getStops(app().scenario)).toMatchObject([stop, { afterStep: 31 }]);

@@ -8,11 +8,12 @@ import { editActions } from '#page/store/branches/action-edit.ts';
 import { openVariant } from '#page/store/branches/variants.ts';
 import { findReceivedOriginal, getCurrentRun } from '#page/store/current-run.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { appendLinkOriginal, parseLink, withoutLinkPart } from '#scenario/links/link.ts';
+import { appendLinkOriginal, parseLink } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, renderDialog, seekToMs, timeline, world } from '../page.tsx';
 import { Tab } from '../tab.ts';
+import { withoutLinkPart } from './link-parts.ts';
 
 const { received } = en.branches;
 const RUN = '#/run?servers=3&do=crash-S2@300ms,restart-S2@500ms&at=600ms';

@@ -12,7 +12,7 @@ import { buildShareUrl } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { MAX_UNDO_DEPTH } from '#page/store/store.ts';
-import { setNoteDraft } from '#page/store/view/view-actions.ts';
+import { editShareDraft } from '#page/store/view/view-actions.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, seekStep, world } from '../page.tsx';
@@ -54,7 +54,7 @@ describe('in a tab', () => {
 
   it('keeps a reply as a draft through a reload, and behind another link', async () => {
     await tab.load(RUN);
-    await play(() => setNoteDraft('Why S2?'), { kind: 'reload' });
+    await play(() => editShareDraft({ noteDraft: 'Why S2?' }), { kind: 'reload' });
     expect([app().noteDraft, app().notes]).toEqual(['Why S2?', []]);
 
     await play({ kind: 'open', address: '#/scene/split-vote' });
@@ -66,7 +66,7 @@ describe('in a tab', () => {
   it('stores what was changed just before another run opened', async () => {
     await tab.load(RUN);
     await play(() => {
-      setNoteDraft('Why S2?');
+      editShareDraft({ noteDraft: 'Why S2?' });
       TOOLS.task();
     });
     await play({ kind: 'reload' }, { kind: 'back' });
@@ -75,7 +75,7 @@ describe('in a tab', () => {
 
   it('undoes Back, so that a new action does not take the later work with it', async () => {
     await tab.load(RUN);
-    await play(TOOLS.scene, () => setNoteDraft('Why S2?'), { kind: 'back' }, TOOLS.task, UNDO, UNDO);
+    await play(TOOLS.scene, () => editShareDraft({ noteDraft: 'Why S2?' }), { kind: 'back' }, TOOLS.task, UNDO, UNDO);
     expect([app().source, app().noteDraft]).toEqual([{ kind: 'scene', id: 'split-vote', variant: null }, 'Why S2?']);
   });
 

@@ -1,3 +1,4 @@
+import { findHiddenValues, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { hash64 } from '#base/hash.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
@@ -52,40 +53,47 @@ export function listServerStates({ hosts }: World): { readonly raft: Server; rea
   return hosts.filter(isServerHost).map(({ state, up }) => ({ raft: state.raft, up }));
 }
 
-/** Builds the table of roles, terms and log entries for phones. It reveals neither commit indexes nor timers. */
+/** Builds the table of roles, terms and log entries for phones. It reveals no commit index, no timer, and nothing that is `hidden`. */
 export function buildPhoneLogTable(
   state: AppState,
   servers: ReturnType<typeof listServerStates>,
+  hidden = NOTHING_HIDDEN,
 ): PhoneLogTable | null {
   if (servers.length === 0) return null;
 
   const { theClass, common } = getClassTexts(state.language);
-  const firstIndex = Math.max(1, ...servers.map(({ raft }) => raft.log.lastIndex - MAX_LOG_CELLS + 1));
-  const isShort = servers.every(({ raft }) => raft.log.lastIndex - firstIndex < MAX_CELLS_WITH_COMMANDS);
+  // The length of a hidden log must not show in the others' cells either.
+  const shownLogs = servers.flatMap(({ raft }) => (hidden.log.includes(raft.id) ? [] : raft.log));
+  const firstIndex = Math.max(1, ...shownLogs.map(({ lastIndex }) => lastIndex - MAX_LOG_CELLS + 1));
+  const isShort = shownLogs.every(({ lastIndex }) => lastIndex - firstIndex < MAX_CELLS_WITH_COMMANDS);
 
-  const rows = servers.map(({ raft: { id, role, currentTerm, log }, up }) => ({
-    name: getHostNamer(state.scenario)(id),
-    state: up ? theClass.inTerm(common.roles[role], currentTerm) : common.down,
-    cells: Array.from({ length: Math.max(0, log.lastIndex - firstIndex + 1) }, (_, index) => {
+  const listCells = ({ log }: Server): PhoneLogTable['rows'][number]['cells'] =>
+    Array.from({ length: Math.max(0, log.lastIndex - firstIndex + 1) }, (_, index) => {
       const entry = log.entryAt(firstIndex + index);
-      return entry === undefined
-        ? ([0, '…'] as const)
-        : ([entry.term, isShort ? formatCommandLabel(entry.command) : ''] as const);
-    }),
+      return entry === undefined ? [0, '…'] : [entry.term, isShort ? formatCommandLabel(entry.command) : ''];
+    });
+  const describeState = ({ id, role, currentTerm }: Server): string => {
+    if (hidden.role.includes(id)) return '?';
+    return hidden.term.includes(id) ? common.roles[role] : theClass.inTerm(common.roles[role], currentTerm);
+  };
+
+  const rows = servers.map(({ raft, up }) => ({
+    name: getHostNamer(state.scenario)(raft.id),
+    state: up ? describeState(raft) : common.down,
+    cells: hidden.log.includes(raft.id) ? [[0, '?'] as const] : listCells(raft),
   }));
   return { firstIndex, rows };
 }
 
 function buildQuestionView(state: AppState, { stopIndex, json }: DisplayedQuestion): PhoneQuestionView {
   const localize = createSceneTextLocalizer(state.language, state.scenario.about);
-  const servers = listServerStates(
-    currentTimeline(state).worldAt(findStopByIndex(getStopFinder(state), stopIndex)?.step ?? 0),
-  );
+  const world = currentTimeline(state).worldAt(findStopByIndex(getStopFinder(state), stopIndex)?.step ?? 0);
+  const servers = listServerStates(world);
   const view = {
     title: '',
     above: localize(json.text),
     question: localize(json.question ?? ''),
-    logs: buildPhoneLogTable(state, servers),
+    logs: buildPhoneLogTable(state, servers, findHiddenValues(json, world)),
   };
 
   if (json.tap === undefined) {

@@ -1,5 +1,5 @@
 import { stateHash } from '#engine/cluster/encode.ts';
-import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
+import { discloseScenario } from '#page/api/sharing.ts';
 import {
   type AppState,
   appStore,
@@ -61,7 +61,13 @@ async function buildTakeHomeLink(state: AppState): Promise<string | null> {
       : toScenarioWithActions(state.scenario, timeline);
   const position = { step: cursor.step, offsetUs: cursor.atUs - timeline.index.atUs(cursor.step) };
   const fingerprint = stateHash(timeline.worldAt(cursor.step));
-  const link = { scenario: withoutNotes(scenario), position, fingerprint, branch: null, view: {} };
+  const link = {
+    scenario: await discloseScenario(scenario, 'students'),
+    position,
+    fingerprint,
+    branch: null,
+    view: {},
+  };
   const hash = await encodeRunLink(link, deflateCompression);
   if (hash.length > MAX_TAKE_HOME_LENGTH) return null;
   if (state.language === 'en') return hash;

@@ -1,4 +1,5 @@
 import { omit } from '#base/omit.ts';
+import { discloseScenario } from '#page/api/sharing.ts';
 import { SWITCH_NAMES, SWITCHES, type Switch } from '#raft/switches.ts';
 import { encodeStartLink } from '#scenario/links/link.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -41,7 +42,7 @@ const DEFAULT_FORM: ExperimentFormState = {
 export async function buildExperimentLinkHash(form: ExperimentFormState, currentScenario: Scenario): Promise<string> {
   const cluster = omit(getSelectedClusterScenario(form, currentScenario), 'actions', 'beats');
   const view = { experiment: JSON.stringify({ ...form, cluster: 'own' }) };
-  return encodeStartLink(cluster, view, deflateCompression);
+  return encodeStartLink(await discloseScenario(cluster, 'recipient'), view, deflateCompression);
 }
 
 /** Parses the form state from a link. Missing or invalid fields get their default values. */

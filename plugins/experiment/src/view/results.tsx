@@ -170,7 +170,7 @@ function ResultActions(
   const renderSvg = (): string =>
     figureToSvg(layOutEnlargedLinePlot(buildExperimentPlot(found, texts), EXPORT_SIZE, 1.4), 'light');
   const savePng = async (): Promise<void> => downloadFile(`${name}.png`, await svgTextToPng(renderSvg()), 'image/png');
-  const copy = () => buildExperimentLinkHash(written, own).then(copyLinkToClipboard);
+  const copy = () => copyLinkToClipboard(buildExperimentLinkHash(written, own));
 
   return (
     <div className="place-row">

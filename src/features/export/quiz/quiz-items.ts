@@ -1,9 +1,9 @@
 import type { CorrectAnswer, RunStop } from '#analysis/questions/answer.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
-import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
 import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
 import { loadScriptStops } from '#page/script/open.ts';
+import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import type { PageTextContext } from '#page/store/texts.ts';
@@ -119,7 +119,7 @@ async function buildQuestionLink(scene: AppState, source: ScenarioOrigin, stopIn
     source.kind === 'scene'
       ? formatSceneLink({ scene: source.id, variant: source.variant, position, view: {} })
       : await encodeRunLink(
-          { scenario: withoutNotes(scenario), position, fingerprint, branch: null, view: {} },
+          { scenario: await discloseScenario(scenario, 'students'), position, fingerprint, branch: null, view: {} },
           deflateCompression,
         );
   return url + (await appendLinkScreen(hash, stop.tie === undefined ? {} : { tie: stop.tie }, deflateCompression));

@@ -3,6 +3,7 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '#page/commands/settings-form.ts';
 import { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '#page/controls/form.ts';
 import { openTool } from '#page/scene/tools.ts';
+import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
@@ -163,7 +164,8 @@ export async function buildSearchResultHash(
   found: FoundScenario | null,
   script: PlayedCounterexample | null,
 ): Promise<string | null> {
-  const text = script?.own.script.scenario.script?.text;
+  const scripted = script && (await discloseScenario(script.own.script.scenario, 'recipient'));
+  const text = scripted?.script?.text;
   if (text !== undefined) return formatScriptLink(text, null, {});
   if (found === null) return breaking === null ? null : `#/search?break=${breaking}`;
 
@@ -171,7 +173,13 @@ export async function buildSearchResultHash(
   const { scenario, timeline } = toFoundScene(aim, found);
   const fingerprint = stateHash(timeline.worldAt(step));
   return encodeRunLink(
-    { scenario, position: { step, offsetUs: 0 }, fingerprint, branch: null, view: {} },
+    {
+      scenario: await discloseScenario(scenario, 'recipient'),
+      position: { step, offsetUs: 0 },
+      fingerprint,
+      branch: null,
+      view: {},
+    },
     deflateCompression,
   );
 }

@@ -2,11 +2,12 @@ import { usToMs } from '#base/time.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
 import { openTool } from '#page/scene/tools.ts';
-import { buildScenarioLinkHash, getSharedNotes, seekToLinkPosition } from '#page/sharing/share.ts';
+import { findTitleAtCursor } from '#page/sharing/link-moment.ts';
+import { buildScenarioLinkHash, seekToLinkPosition } from '#page/sharing/share.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { appStore, currentTimeline, waitForSeekToFinish } from '#page/store/store.ts';
-import type { AppState } from '#page/store/types.ts';
+import type { AppState, Disclosed } from '#page/store/types.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { formatActionsShorthand } from '#scenario/links/action-shorthand.ts';
@@ -183,11 +184,13 @@ export function buildReadableTaskHash(state: AppState, name: string, until?: num
 }
 
 /** Builds the URL fragment for the current position of an attempt, for the address bar and for sharing. */
-export async function buildTaskAttemptHash(name: string, view: LinkViewOptions): Promise<string> {
-  const state = appStore.getState();
+export async function buildTaskAttemptHash(name: string, view: LinkViewOptions, content: Disclosed): Promise<string> {
+  const { state } = content;
   const hash = buildReadableTaskHash(state, name);
-  if (hash === null || getSharedNotes(state, view).length > 0) return buildScenarioLinkHash({ ...view, task: name });
-  const { step, atUs } = appStore.playhead.position();
+  const hasRemarks = state.notes.length > 0 || findTitleAtCursor(state) !== null;
+  if (hash === null || hasRemarks) return buildScenarioLinkHash({ ...view, task: name }, content);
+
+  const { step, atUs } = state.cursor;
   const isAtEvent = atUs === currentTimeline(state).index.atUs(step);
   const moment = isAtEvent ? `event=${step}` : `at=${usToMs(atUs)}ms`;
   const isAtStart = step === 0 && isAtEvent;

@@ -1,3 +1,4 @@
+import { buildLinkHash } from '#page/sharing/share.ts';
 import './practise.css';
 import { useEffect, useRef, useState } from 'react';
 import { usToMs } from '#base/time.ts';
@@ -20,13 +21,7 @@ import {
   type TaskMove,
 } from '../model/judge.ts';
 import { PRACTISE_TASKS } from '../model/tasks.ts';
-import {
-  buildReadableTaskHash,
-  buildTaskAttemptHash,
-  getCurrentTaskAttempt,
-  openTask,
-  type TaskAttempt,
-} from '../state/task-attempt.ts';
+import { buildReadableTaskHash, getCurrentTaskAttempt, openTask, type TaskAttempt } from '../state/task-attempt.ts';
 import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 
 /** The card next to a task's cluster, with the moves so far and the available controls. */
@@ -192,7 +187,7 @@ function useSolutionHash(name: string, reachedAt: number): string {
   const readableHash = useAppState((state) => buildReadableTaskHash(state, name, reachedAt));
   const [packed, setPacked] = useState('');
   useEffect(() => {
-    if (readableHash === null) void buildTaskAttemptHash(name, {}).then(setPacked);
-  }, [readableHash, name]);
+    if (readableHash === null) void buildLinkHash({}).then(setPacked);
+  }, [readableHash]);
   return readableHash ?? packed;
 }

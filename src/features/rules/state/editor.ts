@@ -111,11 +111,13 @@ export function openLinkedRule(written: string): void {
 /** Closes the editor. A lecture goes on from the moment at which it was left, and an exercise returns to its list. */
 export function closeEditor(): void {
   const state = appStore.getState();
-  if (getEditor()?.isExercise === true && !isPresentationMode(state))
+  const editor = getEditor();
+  if (editor?.interruptsLecture === true) takeWayBack('rule');
+  else if (editor?.isExercise === true && !isPresentationMode(state)) {
+    // The editor stays behind the list, since the exercise's cluster is empty without it.
+    endTrial();
     openRoute(isCourseActive(state) ? 'learn' : 'practise');
-
-  if (getEditor()?.interruptsLecture === true) takeWayBack('rule');
-  discardEditor();
+  } else discardEditor();
 }
 
 /** Closes the editor, and stays in the current run. */

@@ -1,6 +1,6 @@
 import type { ScriptRuntime } from '#page/store/ports.ts';
 import { formatScriptAsMarkdown } from '../describe/script-draft.ts';
-import { splitLines } from '../model/source-lines.ts';
+import { keepPublicLines, withoutNoteLines } from '../model/writing/private-lines.ts';
 import { getScriptTexts } from '../texts/index.ts';
 import {
   rearrangeLine,
@@ -38,6 +38,7 @@ export const scriptRuntime: ScriptRuntime = {
   returnToScript,
   listLineCommands,
   showsLogAnswer,
-  hasNoteLines: (text) => splitLines(text).narration.some(({ kind }) => kind === 'note'),
+  withoutNoteLines,
+  keepPublicLines,
   formatAsMarkdown: (text, language) => formatScriptAsMarkdown(getDraft(text), getScriptTexts(language)),
 };

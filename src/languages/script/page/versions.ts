@@ -1,5 +1,5 @@
 import { saveCurrentBranch } from '#page/store/branches/branching.ts';
-import { getSnapshotBranch } from '#page/store/current-run.ts';
+import { findReceivedBranch, getSnapshotBranch } from '#page/store/current-run.ts';
 import type { Branch, UndoSnapshot } from '#page/store/types.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -25,7 +25,10 @@ export function withScriptVersion(
   const setup = { scenario, source };
   const hasWhatIfs = ({ id }: Branch): boolean => branches.some(({ parent }) => parent === id);
 
-  if (!hasWhatIfs(current) && !isWorthComparing(snapshot.scenario, scenario)) {
+  // A reply says what it has changed in the text that was received.
+  const receivedId = findReceivedBranch(snapshot)?.id;
+
+  if (!hasWhatIfs(current) && current.id !== receivedId && !isWorthComparing(snapshot.scenario, scenario)) {
     const revised = { id: current.id, name: current.name, ...run, ...(current.setup && { setup }) };
     return { ...snapshot, scenario, cursor, branches: branches.map((other) => (other === current ? revised : other)) };
   }
@@ -35,7 +38,7 @@ export function withScriptVersion(
     ...branch,
   }));
   const isUnused = (branch: Branch): boolean =>
-    branch.name === getName(branch.id) && branch.id !== besideId && !hasWhatIfs(branch);
+    branch.name === getName(branch.id) && branch.id !== besideId && branch.id !== receivedId && !hasWhatIfs(branch);
   const outdated = earlier.filter(isUnused).slice(0, -MAX_UNUSED_VERSIONS);
   const kept = earlier.filter((branch) => branch.id === current.id || !outdated.includes(branch));
 

@@ -5,7 +5,7 @@ import { useLayout } from '../../layout/use-layout.ts';
 import { toggleFullScreen } from '../../scene/presentation-exit.ts';
 import { buildShareUrl } from '../../sharing/share.ts';
 import { useAppState } from '../../store/hooks.ts';
-import { useScenarioTitle, useTexts } from '../../store/texts.ts';
+import { usePageTitle, useTexts } from '../../store/texts.ts';
 import { openDialog } from '../../store/view/open-dialog.ts';
 import { getPageBaseUrl, isSandboxed } from '../../store/view/page-url.ts';
 import { NotRaftWarning } from '../not-raft.tsx';
@@ -19,7 +19,7 @@ export default function EmbedBar() {
   return (
     <header className="frame-bar">
       <div>
-        <h1>{useScenarioTitle()}</h1>
+        <h1>{usePageTitle()}</h1>
         <NotRaftWarning />
         {!hasFocus && <p className="frame-hint">{embed.clickForKeys}</p>}
       </div>

@@ -3,7 +3,7 @@ import type { ColumnChoices } from '#picture/logs/table-types.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
-import type { RunNote } from '../types.ts';
+import type { Place } from '../types.ts';
 import type { PaneChoice } from './pane-choice.ts';
 import type { ViewState } from './view.ts';
 import type { JumpSubject, QueryKind } from './view-types.ts';
@@ -98,8 +98,8 @@ export function editCommandDraft(commandDraft: string): void {
   appStore.setState({ commandDraft });
 }
 
-export function setNoteDraft(noteDraft: string | null): void {
-  appStore.setState({ noteDraft });
+export function editShareDraft(change: Partial<Pick<ViewState, 'noteDraft' | 'markDraft' | 'titleDraft'>>): void {
+  appStore.setState(change);
 }
 
 export function clearCommandDraft(): void {
@@ -134,7 +134,7 @@ export function jumpToStep(step: number, subject: JumpSubject | null = null): vo
   appStore.getState().seekStep(step);
 }
 
-/** Adds a link's notes to the run that it has opened, without an undo step. */
-export function showLinkedNotes(notes: readonly RunNote[]): void {
-  appStore.setState({ notes });
+/** Adds a link's notes or its title to the run that it has opened, without an undo step. */
+export function showLinkedRemarks(remarks: Partial<Pick<Place, 'notes' | 'sharedMoment'>>): void {
+  appStore.setState(remarks);
 }

@@ -146,6 +146,8 @@ export interface Viewport {
   readonly screen: ScreenSize;
   /** Whether a phone has the height for the server table below the cluster. */
   readonly isTall: boolean;
+  /** Whether it has the height for both of them below a link's note. */
+  readonly fitsNote?: boolean;
   /** Whether it has the height for both of them below a script. */
   readonly isVeryTall: boolean;
   /** Whether the ring and the table stay large beside a column of words. */

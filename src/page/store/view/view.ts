@@ -52,8 +52,11 @@ export interface PlaceView {
   readonly followedServers: readonly number[];
   /** The code shows the line that the latest jump was about, while the cursor is on its step. */
   readonly lastJump: { readonly step: number; readonly subject: JumpSubject | null } | null;
-  /** A note that the user has typed in *Share*, and has left without copying the link. */
+
+  /** What the user has entered in *Share*, until they copy the link: a note, the key of its mark, and a title. */
   readonly noteDraft: string | null;
+  readonly markDraft: string | null;
+  readonly titleDraft: string | null;
 }
 
 /** Everything that decides what the page shows of the run. Features augment this with fields that no place has. */

@@ -5,10 +5,10 @@ import { PrintedAnswer, PrintedQuestion } from '#features/export/quiz/printed-qu
 import { quizToCsv, quizToGift } from '#features/export/quiz/quiz-files.ts';
 import type { QuizItem } from '#features/export/quiz/quiz-item.ts';
 import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
-import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
+import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { applyLinkLanguage, openUrlHash } from '#page/sharing/share.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
@@ -202,7 +202,7 @@ it('leaves notes and comments out of a question and its link, and keeps the run'
 
   const text = app().scenario.script?.text ?? '';
   expect(text).toContain('say: Entry #1 # stays');
-  expect(getDraft(text).scenario).toEqual(withoutNotes(original));
+  expect(getDraft(text).scenario).toEqual(await discloseScenario(original, 'students'));
 });
 
 it('numbers the choices on paper and in CSV if servers have letters as names', async () => {

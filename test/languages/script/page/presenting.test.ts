@@ -1,6 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
 import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
-import { withoutNotes } from '#languages/script/model/writing/student-copy.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { isVerdictPartHidden, showsLogAnswer } from '#languages/script/page/log-answer-state.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
@@ -13,6 +12,7 @@ import { getLayout } from '#page/layout/use-layout.ts';
 import { isAtSceneEnd } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
 import { toggleScriptEditor } from '#page/script/open.ts';
+import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
@@ -135,16 +135,21 @@ it('exports the questions of a script that is being edited, with their answers',
   expect(items.map(({ question, right }) => [question, right])).toMatchSnapshot();
 });
 
-it('gives students the same run without the notes', () => {
+it('gives students the same run without the notes', async () => {
   const { scenario } = getDraft(LESSON);
-  const copy = withoutNotes({ ...scenario, beats: [{ at: 0, text: { en: 'Hi' }, notes: { en: 'Most of them' } }] });
+  const copy = await discloseScenario(
+    { ...scenario, beats: [{ at: 0, text: { en: 'Hi' }, notes: { en: 'Most of them' } }] },
+    'students',
+  );
   expect(JSON.stringify(copy)).not.toMatch(/Most|break/);
   expect(getDraft(copy.script?.text ?? '').scenario.script?.lines).toEqual(scenario.script?.lines);
 });
 
-it('gives students edited code without its comments, on the same lines', () => {
+it('gives students edited code without its comments, on the same lines', async () => {
   const code = `# Kim's "bug"\non start():\n  """Hint #1:\n  the timer"""\n  pass  # it's missing here\n`;
-  expect(withoutNotes({ raftlight: 1, servers: 3, code }).code).toBe('\non start():\n\n\n  pass\n');
+  expect((await discloseScenario({ raftlight: 1, servers: 3, code }, 'students')).code).toBe(
+    '\non start():\n\n\n  pass\n',
+  );
 });
 
 it.each([

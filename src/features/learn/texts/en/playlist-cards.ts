@@ -28,7 +28,6 @@ export const playlistCards = {
   copy: 'Copy link',
   copyList: (name: string) => `Copy link: ${name}`,
   copiedLong: 'Link copied. It is long, and some email programs truncate long links. A file is safer.',
-  includesNotes: 'It includes your notes. For a link without them, click Export.',
   save: 'Save as a file',
   editCopy: 'Edit a copy',
   editCopyOf: (name: string) => `Edit a copy: ${name}`,

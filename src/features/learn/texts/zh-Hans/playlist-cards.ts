@@ -25,7 +25,6 @@ export const playlistCards: typeof english = {
   copy: '复制链接',
   copyList: (name) => `复制链接：${name}`,
   copiedLong: '链接已复制。它比较长，有些邮件程序会截断长链接，用文件更稳妥。',
-  includesNotes: '链接包含您的备注。如需不含备注的链接，请点击“导出”。',
   save: '存为文件',
   editCopy: '编辑副本',
   editCopyOf: (name) => `编辑副本：${name}`,

@@ -2,13 +2,13 @@ import { createWeakCache } from '#base/memoize.ts';
 import type { Work } from '#base/work.ts';
 import { stateHash, stateHashIncrementally } from '#engine/cluster/encode.ts';
 import type { World } from '#engine/cluster/types.ts';
-import type { LinkNote } from '#scenario/links/link-screen.ts';
+import type { LinkNote, NoteMark } from '#scenario/links/link-screen.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { clampCursorToRun, extendTimeline } from '../store/playback/playhead.ts';
 import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
-import type { Branch, RunNote } from '../store/types.ts';
+import type { AppState, Branch, RunNote } from '../store/types.ts';
 
 /**
  * Attaches a note to its moment. A note names no branch, since a reply may add a what-if or lose one. Any run with
@@ -22,19 +22,25 @@ function hashWorld(world: World): string {
   return cacheHash(world, [], () => stateHash(world));
 }
 
-/** Pauses, so that the link opens at the note's moment. */
-export function createNoteAtCursor(text: string): RunNote {
-  appStore.getState().pause();
-  const state = appStore.getState();
-  return { text, cursor: state.cursor, fingerprint: hashWorld(getWorldAtCursor(state)), isOwn: true };
+export function createNoteAtCursor(state: AppState, text: string, mark?: NoteMark): RunNote {
+  const fingerprint = hashWorld(getWorldAtCursor(state));
+  return { text, cursor: state.cursor, fingerprint, ...(mark && { mark }), isOwn: true };
+}
+
+function isAtNote(state: AppState, { cursor, fingerprint }: LinkNote): boolean {
+  if (state.playing || compareCursors(cursor, state.cursor) !== 0) return false;
+  return fingerprint === hashWorld(getWorldAtCursor(state));
 }
 
 /** The user's latest note can be edited for as long as the run stays at its moment. */
-export function findEditableNote(): RunNote | null {
-  const state = appStore.getState();
+export function findEditableNote(state: AppState): RunNote | null {
   const note = state.notes.at(-1);
-  if (note?.isOwn !== true || state.playing || compareCursors(note.cursor, state.cursor) !== 0) return null;
-  return note.fingerprint === hashWorld(getWorldAtCursor(state)) ? note : null;
+  return note?.isOwn === true && isAtNote(state, note) ? note : null;
+}
+
+/** Returns what the latest note about the current moment points at. */
+export function findPointedMark(state: AppState): NoteMark | undefined {
+  return state.notes.findLast((note) => isAtNote(state, note))?.mark;
 }
 
 /** Returns for each note the id of the first of these branches that has its moment, or null. */

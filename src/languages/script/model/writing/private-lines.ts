@@ -1,35 +1,26 @@
 import { stripMarkdownFence } from '#scenario/parse.ts';
-import type { Scenario, StopJson } from '#scenario/types.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { splitLines } from '../source-lines.ts';
 
-export function hasNotes({ beats = [], script }: Scenario): boolean {
+/** The lines of a script that only its author should see. Removing one leaves an empty line, so that the others keep their numbers. */
+
+export function hasSpeakerNotes({ beats = [], script }: Scenario): boolean {
   const { narration } = splitLines(script?.text ?? '');
   return beats.some(({ notes }) => notes !== undefined) || narration.some(({ kind }) => kind === 'note');
 }
 
-/** Returns a copy without the speaker's notes and comments. A script keeps its line numbers, by which its run refers to it. */
-export function withoutNotes(scenario: Scenario): Scenario {
-  const { beats, script, code } = scenario;
-  const copy = { ...scenario };
-  if (beats !== undefined) copy.beats = beats.map(({ notes: _, ...stop }): StopJson => stop);
-  if (code !== undefined) copy.code = withoutCodeComments(code);
-  if (script === undefined) return copy;
+export function withoutNoteLines(text: string): string {
+  const noted = new Set(splitLines(text).narration.flatMap(({ kind, line }) => (kind === 'note' ? line : [])));
+  if (noted.size === 0) return text;
 
-  return { ...copy, script: { ...script, text: keepPublicLines(script.text, script.lines[0]?.line ?? Infinity) } };
-}
-
-const DOCSTRING = /^[ \t]*(?<quotes>"{3}|'{3}|"|')[\s\S]*?\k<quotes>/;
-/** A # in a string begins no comment. */
-const STRING = /"[^"\n]*"|'[^'\n]*'/;
-const COMMENT_OR_STRING = new RegExp(String.raw`(${DOCSTRING.source}|[ \t]*#.*)|${STRING.source}`, 'gm');
-
-/** A program keeps its line numbers too. */
-function withoutCodeComments(code: string): string {
-  return code.replace(COMMENT_OR_STRING, (found, comment?: string) => comment?.replace(/.+/g, '') ?? found);
+  return text
+    .split('\n')
+    .map((raw, index) => (noted.has(index + 1) ? '' : raw))
+    .join('\n');
 }
 
 /** Keeps what the class sees: the title, the lines that are played, and `say:`. */
-function keepPublicLines(text: string, firstStepLine: number): string {
+export function keepPublicLines(text: string, firstStepLine: number): string {
   const { lines, narration, firstComment } = splitLines(text);
   const played = new Set(lines.map(({ line }) => line));
   const verbatim = new Set(narration.filter(({ kind }) => kind === 'say').map(({ line }) => line));

@@ -1,0 +1,122 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { omit } from '#base/omit.ts';
+import { formatPlaylist, hasOwnScenes, type Playlist } from '#scenario/library/playlist.ts';
+import type { Scenario, StopJson } from '#scenario/types.ts';
+import { getActivePlaylist } from '../scene/playlist.ts';
+import { getBranchScenario } from '../store/branches/branching.ts';
+import { isShownToOthers } from '../store/current-run.ts';
+import { listFields, pickFields } from '../store/fields.ts';
+import { EMPTY_PLACE } from '../store/place.ts';
+import { scriptRuntimePort } from '../store/ports.ts';
+import { loadWithRetry } from '../store/resource-loading.ts';
+import type { AppState, Branch, Disclosed } from '../store/types.ts';
+import { getSharedDebug } from './link-debug.ts';
+
+/**
+ * The one gate for what leaves the page. Every link and piece of embed code is built from what `disclose` returns, or from
+ * its parts for a scenario and a playlist. A saved file is the user's own copy, and has the whole scenario.
+ */
+
+/** `notes` are those of senders, `queries` the breakpoints and watches, and `original` the run that a what-if has left. */
+type PrivatePart = 'speakerNotes' | 'comments' | 'notes' | 'title' | 'queries' | 'original';
+
+const PERMITTED = {
+  /** A link whose author has ticked the speaker notes. */
+  speaker: ['speakerNotes', 'comments', 'notes', 'title', 'queries', 'original'],
+  /** Any other link from *Share* or a playlist, and the address bar. */
+  recipient: ['comments', 'notes', 'title', 'queries', 'original'],
+  /** Every character makes a code harder to scan, so it has no title either. */
+  qrCode: ['queries'],
+  /** Embed code, a course's links, and what a class takes home. */
+  students: ['title'],
+} as const satisfies Record<string, readonly PrivatePart[]>;
+
+export type Audience = keyof typeof PERMITTED;
+
+function permits(audience: Audience, part: PrivatePart): boolean {
+  const parts: readonly PrivatePart[] = PERMITTED[audience];
+  return parts.includes(part);
+}
+
+const WITHOUT_OWN_FIELDS = pickFields(EMPTY_PLACE, listFields(['work', 'view'], 'owner'));
+
+export async function disclose(state: AppState, audience: Audience): Promise<Disclosed> {
+  const debug = permits(audience, 'queries') ? getSharedDebug(state) : undefined;
+  // A presentation or a frame does not show the notes, so its user could not know that they are sent.
+  const hasNotes = permits(audience, 'notes') && !isShownToOthers(state);
+
+  const disclosed: AppState = {
+    ...state,
+    ...WITHOUT_OWN_FIELDS,
+    scenario: await discloseScenario(state.scenario, audience),
+    branches: await Promise.all(state.branches.map((branch) => discloseBranch(branch, audience))),
+    view: await discloseView(state, audience),
+    notes: hasNotes ? state.notes : [],
+    sharedMoment: permits(audience, 'title') ? state.sharedMoment : null,
+  };
+  return { state: disclosed, debug, hasOriginal: permits(audience, 'original') };
+}
+
+/** Whether the place holds speaker notes other than the library's, which travel in no link. */
+export async function hasSpeakerNotes(state: AppState): Promise<boolean> {
+  const listPrivateParts = (each: AppState): unknown[] => {
+    const ownBranches = each.branches.filter(({ setup }) => (setup ?? each).source.kind !== 'scene');
+    const scenarios = ownBranches.map((branch) => getBranchScenario(each, branch));
+    return [each.view.list, scenarios.map(({ beats, script }) => [beats, script?.text])];
+  };
+  return !isDeepEqual(listPrivateParts((await disclose(state, 'recipient')).state), listPrivateParts(state));
+}
+
+async function discloseBranch({ stops, setup, ...branch }: Branch, audience: Audience): Promise<Branch> {
+  return {
+    ...branch,
+    ...(stops && { stops: discloseStops(stops, audience) }),
+    ...(setup && { setup: { ...setup, scenario: await discloseScenario(setup.scenario, audience) } }),
+  };
+}
+
+/** An active playlist holds its own scenes whole. */
+async function discloseView(state: AppState, audience: Audience): Promise<AppState['view']> {
+  if (!hasOwnScenes(state.view.list ?? '')) return state.view;
+  return { ...state.view, list: formatPlaylist(await disclosePlaylist(getActivePlaylist(state), audience)) };
+}
+
+export function disclosePlaylist(list: Playlist, audience: Audience): Promise<Playlist> {
+  return Promise.all(
+    list.map(async ({ own, ...scene }) =>
+      own === undefined
+        ? scene
+        : { ...scene, own: { ...own, scenario: await discloseScenario(own.scenario, audience) } },
+    ),
+  );
+}
+
+/** A script and a program keep their line numbers, by which the run refers to them. */
+export async function discloseScenario(scenario: Scenario, audience: Audience): Promise<Scenario> {
+  if (permits(audience, 'speakerNotes')) return scenario;
+
+  const { beats, script, code } = scenario;
+  const keepsComments = permits(audience, 'comments');
+  const copy = { ...scenario };
+  if (beats !== undefined) copy.beats = discloseStops(beats, audience);
+  if (code !== undefined && !keepsComments) copy.code = withoutCodeComments(code);
+  if (script === undefined) return copy;
+
+  const { withoutNoteLines, keepPublicLines } = await loadWithRetry('rest', scriptRuntimePort.load);
+  const firstStepLine = script.lines[0]?.line ?? Infinity;
+  const text = keepsComments ? withoutNoteLines(script.text) : keepPublicLines(script.text, firstStepLine);
+  return { ...copy, script: { ...script, text } };
+}
+
+function discloseStops(stops: readonly StopJson[], audience: Audience): readonly StopJson[] {
+  return permits(audience, 'speakerNotes') ? stops : stops.map((stop) => omit(stop, 'notes'));
+}
+
+const DOCSTRING = /^[ \t]*(?<quotes>"{3}|'{3}|"|')[\s\S]*?\k<quotes>/;
+/** A # in a string begins no comment. */
+const STRING = /"[^"\n]*"|'[^'\n]*'/;
+const COMMENT_OR_STRING = new RegExp(String.raw`(${DOCSTRING.source}|[ \t]*#.*)|${STRING.source}`, 'gm');
+
+function withoutCodeComments(code: string): string {
+  return code.replace(COMMENT_OR_STRING, (found, comment?: string) => comment?.replace(/.+/g, '') ?? found);
+}
