@@ -10,6 +10,7 @@ import { getLearnLabels } from './texts/labels.ts';
 
 const causeEntries = lazyModule(() => import('./causes/search-entries.ts'));
 const exerciseWriting = lazyModule(() => import('./write-exercise.ts'));
+const playlistEdits = lazyModule(() => import('./playlist-undo.ts'));
 const ListPosition = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
 /** The learn feature: the course, the scene library, and the Teach page with its playlists. */
@@ -23,6 +24,7 @@ export const learnFeature: Feature = {
   headline: getCourseHeadline,
   followUp: getCourseFollowUp,
   openLink: markArticlePartRead,
+  openWork: { playlists: (text) => void playlistEdits.load().then((edits) => edits.restoreSavedPlaylist(text)) },
   loadSearchEntries: async (language) => (await causeEntries.load()).listCauseEntries(language),
   commands: ({ kind }, { store, texts }) => {
     if (kind !== 'cluster') return [];

@@ -1,10 +1,13 @@
+import { LIBRARY } from 'virtual:library';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { persistedUserPlaylist, updateUserPlaylist } from '#page/scene/playlist.ts';
 import { mergeLists } from '#page/store/persisted-work.ts';
-import { savedScenes, savePiece, saveScript } from '#page/store/saved-work.ts';
+import { savedPlaylists, savedScenes, savePiece, saveScript } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
+import { openRoute } from '#page/store/view/route.ts';
 import type { Notice } from '#page/store/view/view-types.ts';
 import { formatSceneRef, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
+import { formatPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { getStops } from '#scenario/types.ts';
 import { getLearnTexts } from './texts/index.ts';
 
@@ -17,6 +20,7 @@ export function editWithUndo(edit: (list: Playlist) => Playlist, text: string): 
   updateUserPlaylist(edit);
   const after = persistedUserPlaylist.get();
   for (const scene of before) if (!after.some((other) => isDeepEqual(other, scene))) keepInYourWork(scene);
+  if (!isAtMostOneRemoval(before, after)) keepPlaylist(before);
 
   const undo = (): void => {
     // Scenes that have been added since stay.
@@ -30,6 +34,26 @@ export function editWithUndo(edit: (list: Playlist) => Playlist, text: string): 
   };
   undoNotices.add(notice);
   setNotice(notice);
+}
+
+/** Makes an earlier playlist of "Your work" the user's playlist again. The current one takes its place there. */
+export function restoreSavedPlaylist(text: string): void {
+  const { language, setNotice } = appStore.getState();
+  const list = parsePlaylistFile(text);
+  openRoute('teach');
+  if (list.ok) editWithUndo(() => list.value, getLearnTexts(language).playlistCards.restored);
+  else setNotice({ kind: 'problem', text: list.error });
+}
+
+function isAtMostOneRemoval(before: Playlist, after: Playlist): boolean {
+  return before.length === 0 || (listMissing(after, before).length === 0 && after.length >= before.length - 1);
+}
+
+function keepPlaylist(list: Playlist): void {
+  const titles = list.map(
+    ({ id, own }) => own?.scenario.title ?? LIBRARY.find((scene) => scene.id === id)?.title ?? id,
+  );
+  savePiece(savedPlaylists, { text: formatPlaylistFile(list), title: titles.join(' · ') }, '');
 }
 
 function listMissing(list: Playlist, other: Playlist): Playlist {

@@ -1,3 +1,5 @@
+import { closeRoute } from '../store/view/route.ts';
+import { editShareDraft } from '../store/view/view-actions.ts';
 import './work-dialog.css';
 import { useState, useSyncExternalStore } from 'react';
 import { Button } from '../controls/button.tsx';
@@ -15,16 +17,31 @@ import {
   MAX_EARLIER_VERSIONS,
   mergePieces,
   type SavedPiece,
+  savedNotes,
+  savedPlaylists,
   savedPrograms,
   savedRules,
   savedScenes,
   savedScripts,
 } from '../store/saved-work.ts';
 import { useTexts } from '../store/texts.ts';
-import { closeDialog } from '../store/view/open-dialog.ts';
+import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 
-const FILE_NAMES = { programs: 'raft.py', scripts: 'script.raft', scenes: 'scene.json', rules: 'rule.txt' };
-const PIECE_LISTS = { programs: savedPrograms, scenes: savedScenes, rules: savedRules };
+const FILE_NAMES = {
+  programs: 'raft.py',
+  scripts: 'script.raft',
+  scenes: 'scene.json',
+  rules: 'rule.txt',
+  playlists: 'playlist.raftlight.json',
+  notes: 'note.txt',
+};
+const PIECE_LISTS = {
+  programs: savedPrograms,
+  scenes: savedScenes,
+  rules: savedRules,
+  playlists: savedPlaylists,
+  notes: savedNotes,
+};
 
 type WorkKind = keyof typeof FILE_NAMES;
 type ListedPiece = Pick<SavedPiece, 'text' | 'title'> & Partial<SavedPiece>;
@@ -32,9 +49,17 @@ type ListedPiece = Pick<SavedPiece, 'text' | 'title'> & Partial<SavedPiece>;
 /** Deletes a piece, and returns the function that brings it back. */
 type Remove = (piece: ListedPiece) => () => void;
 
+/** The note becomes the draft of the open run. A draft that it replaces stays in the list. */
+function resumeNote(noteDraft: string): void {
+  closeRoute();
+  editShareDraft({ noteDraft });
+  openDialog({ kind: 'share', isReply: true });
+}
+
 function openPiece(kind: WorkKind, { id }: ListedPiece, text: string): void {
   closeDialog();
   if (kind === 'scripts') void openScriptEditor({ kind: 'text', text });
+  else if (kind === 'notes') resumeNote(text);
   else for (const { openWork } of getFeatures()) openWork?.[kind]?.(text, id);
 }
 
@@ -96,13 +121,15 @@ function useRows(pieces: readonly ListedPiece[], remove: Remove): Row[] {
   });
 }
 
-/** Lists the programs, scripts, scenes and rules that the user has written in this browser. */
+/** Lists what the user has written in this browser. */
 export default function WorkDialog() {
   const { menus, dialogs, missing } = useTexts();
   const programs = useSyncExternalStore(savedPrograms.subscribe, savedPrograms.get);
   const scripts = useSyncExternalStore(savedScripts.subscribe, savedScripts.get);
   const scenes = useSyncExternalStore(savedScenes.subscribe, savedScenes.get);
   const rules = useSyncExternalStore(savedRules.subscribe, savedRules.get);
+  const playlists = useSyncExternalStore(savedPlaylists.subscribe, savedPlaylists.get);
+  const notes = useSyncExternalStore(savedNotes.subscribe, savedNotes.get);
   const isUnsaved = useSyncExternalStore(subscribeToUnsavedWork, hasUnsavedWork);
   const [problems, setProblems] = useState<readonly string[]>([]);
 
@@ -113,6 +140,8 @@ export default function WorkDialog() {
       <PieceList kind="scripts" pieces={scripts.map(toListedScript)} />
       <PieceList kind="scenes" pieces={scenes} />
       <PieceList kind="rules" pieces={rules} />
+      <PieceList kind="playlists" pieces={playlists} />
+      <PieceList kind="notes" pieces={notes} />
       <div className="live-buttons work-file">
         <Button variant="secondary" onClick={downloadWorkFile}>
           {missing.saveWork}

@@ -12,7 +12,7 @@ import { closeDialog } from '../store/view/open-dialog.ts';
 import { editShareDraft } from '../store/view/view-actions.ts';
 import { NoteList } from './note-list.tsx';
 import { describeNoteMark, listNoteMarks, toMarkKey } from './note-marks.ts';
-import { findNoteMark, getNoteText, getTitleText, listOtherNotes } from './share-draft.ts';
+import { findNoteMark, getNoteText, getTitleText, listOtherNotes, writeNoteDraft } from './share-draft.ts';
 
 /** A link may not contain control characters, which pasted text can have. */
 function toPlainText(typed: string, maxLength: number): string {
@@ -28,7 +28,7 @@ function removeNote(note: RunNote): void {
 function writeNote(typed: string): void {
   const sent = findEditableNote(appStore.getState());
   if (typed === '' && sent !== null) removeNote(sent);
-  editShareDraft({ noteDraft: typed === '' ? null : toPlainText(typed, MAX_NOTE_LENGTH) });
+  writeNoteDraft(toPlainText(typed, MAX_NOTE_LENGTH));
 }
 
 /** The part of the share dialog that names the moment, lists the link's notes, and adds one about the current moment. */

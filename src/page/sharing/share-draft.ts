@@ -3,6 +3,7 @@ import { MAX_NOTES, MAX_TITLE_LENGTH, type NoteMark } from '#scenario/links/link
 import { getTexts } from '#texts/index.ts';
 import { isNarrated, narrator } from '../scene/narration.ts';
 import { createNoteAtCursor, findEditableNote } from '../scene/note-moments.ts';
+import { savedNotes, savePiece } from '../store/saved-work.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { getCurrentNamer, getScenarioTitle } from '../store/texts.ts';
 import type { AppState, RunNote } from '../store/types.ts';
@@ -14,6 +15,18 @@ import { listNoteMarks, toMarkKey } from './note-marks.ts';
 
 export function getNoteText(state: AppState): string {
   return state.noteDraft ?? findEditableNote(state)?.text ?? '';
+}
+
+function forgetSavedNote(text: string | null): void {
+  savedNotes.update((notes) => notes.filter((note) => note.text !== text));
+}
+
+/** "Your work" has the draft too, since a history entry can be dropped, and ends with its tab. */
+export function writeNoteDraft(text: string): void {
+  const { noteDraft: before } = appStore.getState();
+  if (text.trim() === '') forgetSavedNote(before);
+  else savePiece(savedNotes, { text, title: text }, before ?? '');
+  editShareDraft({ noteDraft: text === '' ? null : text });
 }
 
 /** Returns the mark that the note points at: the chosen one if this moment has it, or else what is selected. */
@@ -62,7 +75,9 @@ export function markDraftAsSent(): void {
   if (noteDraft === null && markDraft === null && titleDraft === null) return;
 
   const { notes, sharedMoment } = withSentDraft(state);
+  // At the limit, the link has no room for the note.
   const isKept = listOtherNotes(state).length >= MAX_NOTES;
   state.editRemarks({ notes, ...(titleDraft !== null && { sharedMoment }) });
+  if (!isKept) forgetSavedNote(noteDraft);
   editShareDraft({ noteDraft: isKept ? noteDraft : null, markDraft: null, titleDraft: null });
 }

@@ -60,6 +60,8 @@ interface CurrentEntry {
   shown: AppState | null;
   /** The entry's place when the user left it, if that has changes which the entry lacks. */
   left: AppState | null;
+  /** What the entry holds, as it was written or found. */
+  stored: unknown;
   opening: PendingNavigation | null;
   /** Whether the next update writes the moment, although the run is playing. */
   isAddressWanted: boolean;
@@ -77,7 +79,14 @@ function getBasePath(): string {
  * route. The history entry also stores the whole place, because a link carries only one branch.
  */
 export async function startUrlSync(startFresh: () => void, isStarted: boolean): Promise<void> {
-  const entry: CurrentEntry = { shown: null, left: null, opening: null, isAddressWanted: false, refusedWrites: 0 };
+  const entry: CurrentEntry = {
+    shown: null,
+    left: null,
+    stored: history.state,
+    opening: null,
+    isAddressWanted: false,
+    refusedWrites: 0,
+  };
   const update = createSerialScheduler(async () => {
     await sync(entry);
     if (needsRetry(entry)) update(REFUSED_WRITE_RETRY.delayMs);
@@ -123,8 +132,15 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   };
 
   const signal = getPageSignal();
+  // An entry cannot be written once Back has left it, so its last changes wait here, by what it holds.
+  const updatesByEntry = new Map<unknown, HistoryEntry>();
   const onPopState = (event: PopStateEvent): void => {
-    const state = readHistoryEntry(event.state);
+    if (hasUnwrittenChanges(entry, appStore.getState()) && entry.stored !== null)
+      updatesByEntry.set(entry.stored, createHistoryEntry());
+    const state = updatesByEntry.get(event.state) ?? readHistoryEntry(event.state);
+    updatesByEntry.delete(event.state);
+    entry.stored = event.state;
+
     const route = parseRouteHash(location.hash);
     // A dialog or menu acts on what was displayed when it opened.
     closeDialog();
@@ -240,6 +256,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
       createHistoryEntry(),
       getBasePath() + hash,
     );
+    entry.stored = history.state;
     entry.refusedWrites = isAccepted ? 0 : entry.refusedWrites + 1;
   };
 

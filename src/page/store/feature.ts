@@ -68,7 +68,7 @@ export interface Feature {
   readonly askBeforePresenting?: (present: () => void) => boolean;
   /** Opens a piece of "Your work" in its editor, if it is this feature's. `text` may be that of an earlier version. */
   readonly openWork?: {
-    readonly [Kind in 'programs' | 'scenes' | 'rules']?: (text: string, id: SavedPiece['id']) => void;
+    readonly [Kind in 'programs' | 'scenes' | 'rules' | 'playlists']?: (text: string, id: SavedPiece['id']) => void;
   };
   /** Returns from a test or a counterexample to the user's own run. */
   readonly leaveExample?: () => void;

@@ -85,6 +85,12 @@ export const savedScenes = persistedWork('scenes', PIECES);
 
 export const savedRules = persistedWork('typedRules', PIECES);
 
+/** Those that a copy has replaced, or that were cleared. The text of one is its file. */
+export const savedPlaylists = persistedWork('formerPlaylists', PIECES);
+
+/** A note stays here from its first letter until its link is copied. */
+export const savedNotes = persistedWork('unsentNotes', PIECES);
+
 export const savedScripts = persistedWork<readonly string[]>('scripts', {
   read: (stored) => (JSON.parse(stored ?? '[]') as unknown[]).filter((text) => typeof text === 'string'),
   write: JSON.stringify,

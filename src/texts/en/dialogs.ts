@@ -192,11 +192,13 @@ export const dialogs = {
   },
 
   work: {
-    about: 'The programs, scripts, scenes and rules that you write are kept here, in this browser only.',
+    about: 'What you write is kept here, in this browser only.',
     programs: 'Programs',
     scripts: 'Scripts',
     scenes: 'Scenes',
     rules: 'Rules',
+    playlists: 'Earlier playlists',
+    notes: 'Unsent notes',
     untitled: 'Untitled',
     earlier: (count: number) => `Earlier versions (${count})`,
     versionLimit: (count: number) => `Once a program has ${count} earlier versions, a new one replaces the oldest.`,

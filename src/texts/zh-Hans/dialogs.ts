@@ -182,11 +182,13 @@ export const dialogs: Texts['dialogs'] = {
   },
 
   work: {
-    about: '您编写的程序、脚本、场景和规则保存在这里，仅限当前浏览器。',
+    about: '您编写的内容保存在这里，仅限当前浏览器。',
     programs: '程序',
     scripts: '脚本',
     scenes: '场景',
     rules: '规则',
+    playlists: '以前的播放列表',
+    notes: '未发送的留言',
     untitled: '未命名',
     earlier: (count) => `较早的版本（${count}）`,
     versionLimit: (count) => `程序有 ${count} 个较早的版本后，新版本会替换最早的版本。`,

@@ -83,7 +83,10 @@ const WAYS_OUT: Record<string, WayOut> = {
     read: async () => (await finish(buildShareUrl('', {}, { audience: 'qrCode', sent: withSentDraft(app()) }))).url,
   },
   playlist: { carries: ['comment'], read: () => finish(buildPlaylistHash(toPlaylist(), 'recipient')) },
-  playlistWithTick: { carries: ['speakerNote', 'comment'], read: () => finish(buildPlaylistHash(toPlaylist(), 'speaker')) },
+  playlistWithTick: {
+    carries: ['speakerNote', 'comment'],
+    read: () => finish(buildPlaylistHash(toPlaylist(), 'speaker')),
+  },
   courseLink: { carries: [], read: () => finish(buildPlaylistHash(toPlaylist(), 'students')) },
   quizAndTakeHome: {
     carries: [],

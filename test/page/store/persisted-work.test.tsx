@@ -15,7 +15,15 @@ import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { formatWorkFile } from '#page/sharing/work-file.ts';
 import { NoticeArea } from '#page/shell/notice-area.tsx';
 import { hasUnsavedWork, WORK_KINDS } from '#page/store/persisted-work.ts';
-import { savedRules, savedScenes, savedScripts, savePiece, saveScript } from '#page/store/saved-work.ts';
+import {
+  savedNotes,
+  savedPlaylists,
+  savedRules,
+  savedScenes,
+  savedScripts,
+  savePiece,
+  saveScript,
+} from '#page/store/saved-work.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun } from '../page.tsx';
@@ -49,6 +57,11 @@ const KINDS: Record<string, readonly [make: () => unknown, isThere: () => boolea
   programs: [() => editProgram('mine', { text: 'x', title: '' }), () => findProgram('mine')?.text === 'x'],
   scenes: [() => savePiece(savedScenes, { text: '{}', title: '' }, ''), () => savedScenes.get().length === 1],
   typedRules: [() => savePiece(savedRules, { text: 'true', title: '' }, ''), () => savedRules.get().length === 1],
+  formerPlaylists: [
+    () => savePiece(savedPlaylists, { text: 'lease', title: '' }, ''),
+    () => savedPlaylists.get().length === 1,
+  ],
+  unsentNotes: [() => savePiece(savedNotes, { text: '{}', title: '' }, ''), () => savedNotes.get().length === 1],
   playlist: [() => updateUserPlaylist(() => [SCENE]), () => persistedUserPlaylist.get().length === 1],
   playlistEdits: [() => setUnsavedEdit(SCENE, 'edit'), () => findUnsavedEdit(SCENE) === 'edit'],
   answers: [() => saveAnswerResult('lease', null, 1, true), () => 'lease' in persistedAnswers.get()],

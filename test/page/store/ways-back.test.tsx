@@ -3,17 +3,21 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openOwnWork } from '#features/build-raft/state/session.ts';
 import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
+import { editWithUndo, restoreSavedPlaylist } from '#features/learn/playlist-undo.ts';
 import { changeRule, closeEditor, setSource } from '#features/rules/state/editor.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
-import { openSceneByRef } from '#page/scene/playlist.ts';
+import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
+import { markDraftAsSent, writeNoteDraft } from '#page/sharing/share-draft.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
+import { savedNotes, savedPlaylists } from '#page/store/saved-work.ts';
 import { MAX_UNDO_DEPTH } from '#page/store/store.ts';
 import { editShareDraft } from '#page/store/view/view-actions.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
+import { LECTURE_PLAYLIST } from '#scenario/library/playlist.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, seekStep, world } from '../page.tsx';
 import type { Input } from '../random-use/inputs.ts';
@@ -71,6 +75,41 @@ describe('in a tab', () => {
     });
     await play({ kind: 'reload' }, { kind: 'back' });
     expect(app().noteDraft).toBe('Why S2?');
+  });
+
+  it('keeps what was typed just before Back, for Forward', async () => {
+    await tab.load(RUN);
+    await play(TOOLS.scene, () => editShareDraft({ noteDraft: 'Why S' }));
+    editShareDraft({ noteDraft: 'Why S2?' });
+    await play({ kind: 'back' }, { kind: 'forward' });
+    expect(app().noteDraft).toBe('Why S2?');
+  });
+
+  it('keeps an unsent note in "Your work", also once its history entry is gone, until it is sent', async () => {
+    await tab.load(RUN);
+    await play(
+      TOOLS.scene,
+      () => writeNoteDraft('Why'),
+      () => writeNoteDraft('Why S2?'),
+    );
+    await play({ kind: 'back' }, { kind: 'reload' }, TOOLS.scene);
+    expect(savedNotes.get().map(({ text }) => text)).toEqual(['Why S2?']);
+
+    await play(() => writeNoteDraft('Why S2?'), markDraftAsSent);
+    expect([savedNotes.get(), app().notes.length]).toEqual([[], 1]);
+  });
+
+  it('keeps a playlist that a copy has replaced in "Your work", from where it comes back', async () => {
+    const own = [{ id: 'split-vote', variant: null }];
+    await tab.load('#/teach');
+    await play(
+      () => persistedUserPlaylist.update(() => own),
+      () => editWithUndo(() => LECTURE_PLAYLIST, ''),
+      { kind: 'reload' },
+    );
+
+    await play(() => restoreSavedPlaylist(savedPlaylists.get()[0]?.text ?? ''));
+    expect([persistedUserPlaylist.get(), savedPlaylists.get().length]).toEqual([own, 2]);
   });
 
   it('undoes Back, so that a new action does not take the later work with it', async () => {

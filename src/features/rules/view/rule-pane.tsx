@@ -96,6 +96,10 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
   const texts = useFeatureTexts(getRuleTexts);
   const { rules } = texts;
   const { name, isExercise, layout, trial } = editor;
+  // From an exercise, the code opens in another run, and Back finds the editor again.
+  const makeRoomForCode = (): void => {
+    if (!isExercise) discardEditor();
+  };
   const id = useId();
   const [help, setHelp] = useState<HelpTopic | null>(null);
   const wrong = useWrongInputs(editor);
@@ -137,7 +141,7 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
       {hasTable && <InputTable editor={editor} asked={asked} />}
       {!isLecture && !hasStory && (
         <div className="rule-buttons">
-          <FeatureSlot at="ownBug" className="button" rule={CUSTOM_RULES[name].decides} onOpen={discardEditor} />
+          <FeatureSlot at="ownBug" className="button" rule={CUSTOM_RULES[name].decides} onOpen={makeRoomForCode} />
         </div>
       )}
     </aside>

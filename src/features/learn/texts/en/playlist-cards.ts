@@ -34,6 +34,7 @@ export const playlistCards = {
   copied: 'Copied to your playlist.',
   replaced: 'The copy has replaced your playlist.',
   clear: 'Clear',
+  restored: 'This is your playlist again.',
   cleared: 'Your playlist is empty.',
   removed: (title: string) => `“${title}” was removed from your playlist.`,
   undo: 'Undo',

@@ -31,6 +31,7 @@ export const playlistCards: typeof english = {
   copied: '副本已成为您的播放列表。',
   replaced: '副本已替换您原来的播放列表。',
   clear: '清空',
+  restored: '已恢复为您的播放列表。',
   cleared: '您的播放列表已清空。',
   removed: (title) => `已从您的播放列表中移除“${title}”。`,
   undo: '撤销',
