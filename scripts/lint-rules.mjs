@@ -19,7 +19,7 @@ const allowedImporters = {
   d3: ['picture', 'page/input', 'page/hooks', 'features', 'plugins'],
   '@codemirror': ['features/debugger', 'features/editor'],
   zustand: ['page', 'languages/script/page', 'features', 'plugins'],
-  diff: ['languages/code'],
+  diff: ['languages/code', 'page/headline'],
   valibot: ['languages/code', 'scenario', 'timeline', 'plugins/class'],
   'jsonc-parser': ['scenario'],
   fflate: ['features/grading', 'plugins/diagnose'],

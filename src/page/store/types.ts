@@ -212,7 +212,7 @@ export interface RunNote extends LinkNote {
 }
 
 /** The moment that a link has opened, or that the user has given a title in *Share*. */
-export interface SharedMoment {
+interface SharedMoment {
   readonly title: string | null;
   readonly branchId: number;
   readonly cursor: RunCursor;
