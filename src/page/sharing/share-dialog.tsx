@@ -1,3 +1,4 @@
+import { focusInSight } from '../input/scrolling.ts';
 import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
 import type { AppState } from '../store/types.ts';
@@ -258,7 +259,7 @@ export function CopyField(props: {
       closeDialog();
       appStore.getState().setNotice({ kind: 'info', text: copied });
     } catch {
-      document.getElementById(id)?.focus();
+      focusInSight(document.getElementById(id));
       onProblem(notCopied);
     }
   };
