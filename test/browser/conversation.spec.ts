@@ -57,8 +57,12 @@ test('a question, an answer and a second question go between a laptop and a phon
   strip = await receive(page, secondQuestion, PHONE);
   expect(await getStateHash(page)).toBe(answered);
   await expect(page.locator('.headline-changes')).toContainText('crash S1');
-  await strip.getByRole('button', { name: notes.showEarlier(2) }).click();
-  await expect(strip.locator('blockquote')).toHaveText(['Who leads next?', 'Crash S1 and see.', 'Is k=7 <i>safe</i>?']);
+  await strip.getByRole('button', { name: en.dialogs.share.leadUp.show }).click();
+  await expect(strip.locator('blockquote:visible')).toHaveText([
+    'Who leads next?',
+    'Crash S1 and see.',
+    'Is k=7 <i>safe</i>?',
+  ]);
   expect(await findAxeViolations(page)).toEqual([]);
 
   await strip
