@@ -19,19 +19,21 @@ import {
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { describeQueryError } from '#texts/describe/query-problems.ts';
 import { BLANK_TEXT } from './editing.ts';
+import type { Answers } from './editor-state.ts';
 import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';
 import {
   type CheckedField,
+  findFormerAnswers,
   getChoiceField,
   getTapField,
   getWrongAnswerField,
+  keepFormerAnswers,
   setFieldText,
   useFieldText,
 } from './unfinished-inputs.ts';
 
 type Tap = NonNullable<StopJson['tap']>;
-type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
 type Reply = NonNullable<Tap['replies']>[number];
 
 const ANSWER_MODES = ['ticked', 'formulas', 'servers', 'index', 'open'] as const;
@@ -79,8 +81,6 @@ export function QuestionAnswerEditor(props: {
   const { choices, tap } = stop;
   const mode = getAnswerMode(stop);
   const change = (answers: Answers): void => props.onChange({ ...omit(stop, 'choices', 'answer', 'tap'), ...answers });
-  // Remember the input for each answer mode, so that it is restored when the author switches back.
-  const [draftsByMode, setDraftsByMode] = useState<{ readonly [M in AnswerMode]?: Answers }>({});
 
   return (
     <>
@@ -92,8 +92,8 @@ export function QuestionAnswerEditor(props: {
         value={mode}
         options={ANSWER_MODES.map((value) => ({ value, label: author.ways[value] }))}
         onChange={(value) => {
-          setDraftsByMode({ ...draftsByMode, [mode]: stop });
-          change(convertAnswers(stop, value as AnswerMode, draftsByMode[value as AnswerMode]));
+          keepFormerAnswers(stop, mode);
+          change(convertAnswers(stop, value as AnswerMode, findFormerAnswers(stop, value)));
         }}
       />
     </>

@@ -2,6 +2,9 @@ import { watchStore } from '#page/store/page-store.ts';
 import { closeScriptEditor } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
+import type { StopJson } from '#scenario/types.ts';
+
+export type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
 
 interface SceneEditorState {
   /** The index of the stop whose fields are shown. */
@@ -13,6 +16,8 @@ interface SceneEditorState {
   readonly inputs?: Readonly<
     Record<string, { readonly text: string; readonly value: string; readonly isValid: boolean }>
   >;
+  /** What a question had under each answer type that the author has switched away from. */
+  readonly formerAnswers?: Readonly<Record<string, Answers>>;
 }
 
 declare module '#page/store/view/view.ts' {

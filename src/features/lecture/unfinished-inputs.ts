@@ -2,7 +2,7 @@ import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { isClaimChoice, type StopJson } from '#scenario/types.ts';
-import { updateSceneEditor } from './editor-state.ts';
+import { type Answers, updateSceneEditor } from './editor-state.ts';
 
 /**
  * A formula or a wrong answer enters its stop only when it is valid. Until then, what the author has typed is in the
@@ -16,9 +16,13 @@ export interface CheckedField {
   readonly value: string;
 }
 
-function toField({ at, afterStep, when }: StopJson, name: string, value: string): CheckedField {
-  // A stop's index changes when others are added.
-  return { key: JSON.stringify([at, afterStep, when, name]), value };
+/** A stop's index changes when others are added, so its moment identifies it. */
+function toKey({ at, afterStep, when }: StopJson, name: string): string {
+  return JSON.stringify([at, afterStep, when, name]);
+}
+
+function toField(stop: StopJson, name: string, value: string): CheckedField {
+  return { key: toKey(stop, name), value };
 }
 
 export function getChoiceField(stop: StopJson, index: number): CheckedField {
@@ -58,4 +62,14 @@ export function useFieldText(field: CheckedField): string {
 export function setFieldText({ key, value }: CheckedField, text: string, accepted: string | null): void {
   const input = { text, value: accepted ?? value, isValid: accepted !== null };
   updateSceneEditor({ inputs: { ...appStore.getState().sceneEditor?.inputs, [key]: input } });
+}
+
+/** Keeps a question's answers for when the author switches back to this answer type. */
+export function keepFormerAnswers(stop: StopJson, mode: string): void {
+  const { formerAnswers } = appStore.getState().sceneEditor ?? {};
+  updateSceneEditor({ formerAnswers: { ...formerAnswers, [toKey(stop, mode)]: stop } });
+}
+
+export function findFormerAnswers(stop: StopJson, mode: string): Answers | undefined {
+  return appStore.getState().sceneEditor?.formerAnswers?.[toKey(stop, mode)];
 }

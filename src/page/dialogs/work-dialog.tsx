@@ -1,5 +1,3 @@
-import { closeRoute } from '../store/view/route.ts';
-import { editShareDraft } from '../store/view/view-actions.ts';
 import './work-dialog.css';
 import { useState, useSyncExternalStore } from 'react';
 import { Button } from '../controls/button.tsx';
@@ -7,6 +5,7 @@ import { ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { openScriptEditor } from '../script/open.ts';
 import { OpenFileButton } from '../sharing/open-file-button.tsx';
 import { downloadFile } from '../sharing/save-file.ts';
+import { openKeptLink } from '../sharing/url-sync.ts';
 import { downloadWorkFile } from '../sharing/work-file.ts';
 import { getFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -26,6 +25,8 @@ import {
 } from '../store/saved-work.ts';
 import { useTexts } from '../store/texts.ts';
 import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
+import { closeRoute } from '../store/view/route.ts';
+import { editShareDraft } from '../store/view/view-actions.ts';
 
 const FILE_NAMES = {
   programs: 'raft.py',
@@ -49,17 +50,18 @@ type ListedPiece = Pick<SavedPiece, 'text' | 'title'> & Partial<SavedPiece>;
 /** Deletes a piece, and returns the function that brings it back. */
 type Remove = (piece: ListedPiece) => () => void;
 
-/** The note becomes the draft of the open run. A draft that it replaces stays in the list. */
-function resumeNote(noteDraft: string): void {
+/** Reopens the note's moment, with the note as its draft. A draft that it replaces stays in the list. */
+async function resumeNote(noteDraft: string, link = location.hash): Promise<void> {
   closeRoute();
+  if (link !== location.hash && !(await openKeptLink(link))) return;
   editShareDraft({ noteDraft });
   openDialog({ kind: 'share', isReply: true });
 }
 
-function openPiece(kind: WorkKind, { id }: ListedPiece, text: string): void {
+function openPiece(kind: WorkKind, { id, link }: ListedPiece, text: string): void {
   closeDialog();
   if (kind === 'scripts') void openScriptEditor({ kind: 'text', text });
-  else if (kind === 'notes') resumeNote(text);
+  else if (kind === 'notes') void resumeNote(text, link);
   else for (const { openWork } of getFeatures()) openWork?.[kind]?.(text, id);
 }
 

@@ -1,4 +1,5 @@
-import { listServerHosts } from '#engine/cluster/hosts.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
@@ -68,14 +69,17 @@ export function listNoteMarks(state: AppState): readonly NoteMark[] {
   ];
 }
 
-/** `world` is the state at the note's moment. Without it, a message is named by its two ends alone. */
+/** `world` is the state at the note's moment. Without it, a message lacks its kind, and an entry its command. */
 export function describeNoteMark(mark: NoteMark, world: World | null, { texts, name }: TextContext): string {
   const labels = texts.dialogs.share.notes.marks;
   switch (mark.kind) {
     case 'server':
       return name(mark.id);
-    case 'entry':
-      return labels.entry(mark.index, mark.term);
+    case 'entry': {
+      const servers = world === null ? [] : listRaftStates(world);
+      const entry = servers.map(({ log }) => log.entryAt(mark.index)).find((other) => other?.term === mark.term);
+      return labels.entry(mark.index, mark.term, entry && formatCommandLabel(entry.command, name));
+    }
     case 'value':
       return labels.values[mark.column](name(mark.server));
     case 'message': {

@@ -25,7 +25,7 @@ function forgetSavedNote(text: string | null): void {
 export function writeNoteDraft(text: string): void {
   const { noteDraft: before } = appStore.getState();
   if (text.trim() === '') forgetSavedNote(before);
-  else savePiece(savedNotes, { text, title: text }, before ?? '');
+  else savePiece(savedNotes, { text, title: text, link: location.hash }, before ?? '');
   editShareDraft({ noteDraft: text === '' ? null : text });
 }
 

@@ -445,6 +445,13 @@ function writeHistoryEntry(isNew: boolean, state: HistoryEntry, address: string)
   return false;
 }
 
+/** Opens a link that the page has kept, as one undo step. The address follows. Returns false if something else opened first. */
+export async function openKeptLink(hash: string): Promise<boolean> {
+  const navigation = beginNavigation();
+  await loadWithRetry('link', () => openFresh(hash, () => undefined, navigation).finally(endLink));
+  return !navigation.isSuperseded();
+}
+
 async function openFresh(hash: string, startFresh: () => void, navigation: Navigation): Promise<void> {
   const address = location.hash;
   const { runId } = appStore.getState();

@@ -18,6 +18,8 @@ export interface SavedPiece {
   readonly savedAtMs: number;
   /** Identifies a program or a rule through all its edits. Programs of older releases get one when they are opened. */
   readonly id?: string;
+  /** For a note, the URL hash of the moment that it is about. */
+  readonly link?: string;
   /** A program's earlier versions, the latest first. */
   readonly earlier?: readonly SavedPiece[];
 }
@@ -128,9 +130,10 @@ export function saveScript(text: string, before: string): void {
 /** Saves a piece that has no ID. `before` is the text that was edited, or empty if this is a new piece. */
 export function savePiece(
   list: Persisted<readonly SavedPiece[]>,
-  { text, title }: Omit<SavedPiece, 'savedAtMs'>,
+  piece: Omit<SavedPiece, 'savedAtMs'>,
   before: string,
 ): void {
+  const { text } = piece;
   if (text.trim() === '') return;
 
   const savedAtMs = Date.now();
@@ -138,7 +141,7 @@ export function savePiece(
     // Arriving at another saved piece is no edit of the one before.
     const isKnown = saved.some((other) => other.text === text);
     const outdated = isKnown ? [text] : listSupersededTexts(text, before);
-    return [{ text, title, savedAtMs }, ...saved.filter((other) => !outdated.includes(other.text))];
+    return [{ ...piece, savedAtMs }, ...saved.filter((other) => !outdated.includes(other.text))];
   });
 }
 

@@ -264,7 +264,8 @@ export const dialogs = {
         kinds: { server: 'Servers', message: 'Messages', entry: 'Entries', value: 'Values in the table' },
         anyMessage: 'message',
         message: (kind: string, from: string, to: string) => `“${kind}” from ${from} to ${to}`,
-        entry: (index: number, term: number) => `entry ${index} (term ${term})`,
+        entry: (index: number, term: number, command?: string) =>
+          command === undefined ? `entry ${index} (term ${term})` : `entry ${index} (${command}, term ${term})`,
         values: {
           term: (server: string) => `${server}’s term`,
           votedFor: (server: string) => `${server}’s votedFor`,

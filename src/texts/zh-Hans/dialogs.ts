@@ -253,7 +253,8 @@ export const dialogs: Texts['dialogs'] = {
         kinds: { server: '服务器', message: '消息', entry: '条目', value: '表中的值' },
         anyMessage: '消息',
         message: (kind, from, to) => `${from} 发给 ${to} 的“${kind}”`,
-        entry: (index, term) => `条目 ${index}（任期 ${term}）`,
+        entry: (index, term, command) =>
+          command === undefined ? `条目 ${index}（任期 ${term}）` : `条目 ${index}（${command}，任期 ${term}）`,
         values: {
           term: (server) => `${server} 的任期`,
           votedFor: (server) => `${server} 的 votedFor`,

@@ -1,4 +1,4 @@
-import { act, render, renderHook, screen, within } from '@testing-library/react';
+import { act, cleanup, render, renderHook, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { addStopAtCursor, startOwnRun } from '#features/lecture/editing.ts';
@@ -201,7 +201,9 @@ it('asks for an answer in the picture, and replies to a wrong one', async () => 
     replies: [{ to: ['S2', 'S3'], says: { en: 'Look again.' } }],
   });
 
-  // Going back restores the text entered earlier.
+  // Going back restores the text entered earlier, also in an editor that was rebuilt from the place, as by a reload.
+  cleanup();
+  render(<SceneEditorPane />);
   const ways = screen.getByRole('combobox', { name: lectureTexts.author.answeredBy });
   await userEvent.selectOptions(ways, 'formulas');
   expect(app().scenario.beats?.[0]?.choices?.[1]).toMatchObject({ reply: { en: 'No.' } });

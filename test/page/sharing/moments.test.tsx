@@ -10,6 +10,7 @@ import { switchWorkspace } from '#page/commands/workspace.ts';
 import ReceivedChanges from '#page/headline/received-changes.tsx';
 import { getPictureFocus } from '#page/scene/narration.ts';
 import { locateNotes } from '#page/scene/note-moments.ts';
+import { findPointedStop } from '#page/scene/pointed-stop.ts';
 import NoteStrip from '#page/sharing/note-strip.tsx';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
@@ -99,7 +100,7 @@ it('keeps a typed title as text in the tab and in embed code, and in no link of 
 it.each([
   ['S2', { servers: [2] }],
   [marks.message('AppendEntries', 'S1', 'S2'), { messages: [{ from: 1, to: 2 }] }],
-  [marks.entry(1, 1), { entries: [{ index: 1, term: 1 }] }],
+  [marks.entry(1, 1, 'k=7'), { entries: [{ index: 1, term: 1 }] }],
   [marks.values.commitIndex('S2'), { servers: [2] }],
 ])('lets a note point at %s, for as long as the run is at its moment', async (name, focus) => {
   await tab.load(RUN.replace('505ms', '518ms'));
@@ -115,6 +116,10 @@ it.each([
   expect(screen.getByText(marks.pointsAt(name))).toBeInTheDocument();
   expect(getPictureFocus(app())).toMatchObject(focus);
   expect(document.querySelector('.pointed-value') !== null).toBe(name.includes('commitIndex'));
+
+  expect(findPointedStop(app())?.focus?.ranges?.map(({ server }) => server)).toEqual(
+    name.includes('k=7') ? ['S1', 'S2', 'S3'] : undefined,
+  );
 
   act(() => app().stepBack());
   expect(getPictureFocus(app())).toMatchObject({ servers: [], messages: [], entries: [] });

@@ -1,11 +1,13 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { stateHash } from '#engine/cluster/encode.ts';
 import { openOwnWork } from '#features/build-raft/state/session.ts';
 import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
 import { editWithUndo, restoreSavedPlaylist } from '#features/learn/playlist-undo.ts';
 import { changeRule, closeEditor, setSource } from '#features/rules/state/editor.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
+import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
 import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
@@ -97,6 +99,15 @@ describe('in a tab', () => {
 
     await play(() => writeNoteDraft('Why S2?'), markDraftAsSent);
     expect([savedNotes.get(), app().notes.length]).toEqual([[], 1]);
+  });
+
+  it('reopens an unsent note from "Your work" at its moment', async () => {
+    await tab.load(RUN);
+    const moment = stateHash(world());
+    await play(() => writeNoteDraft('Why S2?'), TOOLS.scene);
+    render(<WorkDialog />);
+    await play(() => fireEvent.click(screen.getByRole('button', { name: /^Why S2/ })));
+    expect([stateHash(world()), app().noteDraft, app().dialog?.kind]).toEqual([moment, 'Why S2?', 'share']);
   });
 
   it('keeps a playlist that a copy has replaced in "Your work", from where it comes back', async () => {
