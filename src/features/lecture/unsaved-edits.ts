@@ -79,6 +79,11 @@ function formatDraft(state: AppState): string {
   return hasSceneWork(state) ? JSON.stringify(toScenarioWithActions(state.scenario, currentTimeline(state))) : '';
 }
 
+/** Whether the user has come here by undo, Back or opening something, and not by an edit. */
+function hasTravelled({ undoStack, redoStack }: AppState, before: AppState): boolean {
+  return redoStack.length > 0 || (undoStack !== before.undoStack && undoStack.at(-1)?.isEdit === false);
+}
+
 function saveDraft(state: AppState, before: AppState): void {
   const { scenario } = state;
   const isChanged = scenario !== before.scenario || currentTimeline(state).spec !== currentTimeline(before).spec;
@@ -86,7 +91,9 @@ function saveDraft(state: AppState, before: AppState): void {
 
   const [first] = getStops(scenario);
   const title = [scenario.title, (first?.question ?? first?.text)?.en].filter(Boolean).join(': ');
-  savePiece(savedScenes, { text: formatDraft(state), title }, formatDraft(before));
+  // An older text must not take the place of a newer one.
+  const edited = hasTravelled(state, before) ? '' : formatDraft(before);
+  savePiece(savedScenes, { text: formatDraft(state), title }, edited);
 }
 
 watchStore(appStore, recordEdit);

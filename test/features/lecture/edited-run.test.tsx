@@ -22,7 +22,7 @@ import { openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { seekToStop, togglePresentationMode } from '#page/scene/presenting.ts';
 import { editActions } from '#page/store/branches/action-edit.ts';
 import { savedScenes } from '#page/store/saved-work.ts';
-import { appStore } from '#page/store/store.ts';
+import { appStore, capturePlace, openPlace } from '#page/store/store.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { getStops, type StopJson } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
@@ -188,4 +188,16 @@ it('keeps the title of a scene that has no stops yet', () => {
   changeScene({ title: 'Only a title' });
   applySettings((scenario) => ({ ...scenario, broken: ['voteTwice'] }), 'broken');
   expect([app().scenario.title, savedScenes.get()[0]?.title]).toEqual(['Only a title', 'Only a title']);
+});
+
+it('keeps a newer text in "Your work" when undo or Back leads to an older one', () => {
+  const older = capturePlace();
+  const listTitles = () => savedScenes.get().map(({ title }) => title);
+  changeScene({ title: 'Newer' });
+  openPlace(older);
+  expect(listTitles()).toEqual(expect.arrayContaining(['Mine: first', 'Newer: first']));
+
+  changeScene({ title: 'Newest' });
+  app().undo();
+  expect(listTitles()).toEqual(expect.arrayContaining(['Mine: first', 'Newer: first', 'Newest: first']));
 });
