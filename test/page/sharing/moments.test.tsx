@@ -20,6 +20,8 @@ import { serializeActions } from '#page/store/branches/scenario-actions.ts';
 import { findReceivedOriginal, hasStops } from '#page/store/current-run.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { editShareDraft } from '#page/store/view/view-actions.ts';
+import { listLeadUpRows } from '#story/lead-up.ts';
+import { winsElection } from '#story/story-step.ts';
 import { en } from '#texts/en/index.ts';
 import { findActionChanges } from '#timeline/editing/action-changes.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
@@ -123,6 +125,12 @@ it.each([
 
   act(() => app().stepBack());
   expect(getPictureFocus(app())).toMatchObject({ servers: [], messages: [], entries: [] });
+});
+
+it('tells who won an election, also if the note points at another server', async () => {
+  await tab.load('#/run?servers=5&do=crash-S1@400ms&at=1500ms');
+  const rows = listLeadUpRows(timeline(), app().cursor.step, { kind: 'host', address: 1 });
+  expect(rows.at(-1)?.steps.some(winsElection)).toBe(true);
 });
 
 it('lists the rows that led to the moment, and plays them up to it', async () => {
