@@ -165,10 +165,12 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   };
   addEventListener('pagehide', onPageHide, { signal });
 
-  const onBeforeReload = (): void => {
-    if (entry.opening === null) writeHistoryEntry(false, createHistoryEntry(), location.href);
+  const rewriteEntry = (): void => {
+    if (entry.opening !== null) return;
+    writeHistoryEntry(false, createHistoryEntry(), location.href);
+    entry.stored = history.state;
   };
-  addEventListener(BEFORE_RELOAD_EVENT, onBeforeReload, { signal });
+  addEventListener(BEFORE_RELOAD_EVENT, rewriteEntry, { signal });
 
   // Show the linked run as soon as it is there, since seeking to its moment can take long.
   const stopWaiting = appStore.subscribe(({ branches }, before) => {
@@ -193,6 +195,8 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   // Changes that the user made while this module or the link was loading are not in the URL yet.
   if (mayHaveActed || parseRouteHash(location.hash) !== appStore.getState().route) update(0);
   if (state?.tab !== undefined) await restoreTab(state.tab);
+  // The entry lacks what was typed just before the page unloaded.
+  if (saved !== null && entry.shown?.editId === appStore.getState().editId) rewriteEntry();
   // The address is still the link that has brought them.
   if (await hasSpeakerNotes(appStore.getState())) update(0);
 }

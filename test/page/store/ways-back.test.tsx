@@ -87,6 +87,14 @@ describe('in a tab', () => {
     expect(app().noteDraft).toBe('Why S2?');
   });
 
+  it('keeps what was typed just before a reload, for Back', async () => {
+    await tab.load(RUN);
+    await play(() => editShareDraft({ noteDraft: 'Why S' }));
+    editShareDraft({ noteDraft: 'Why S2?' });
+    await play({ kind: 'reload' }, TOOLS.scene, { kind: 'back' });
+    expect(app().noteDraft).toBe('Why S2?');
+  });
+
   it('keeps an unsent note in "Your work", also once its history entry is gone, until it is sent', async () => {
     await tab.load(RUN);
     await play(
