@@ -66,6 +66,7 @@ const served = {
         'commands',
         8,
         'page/commands/key-handlers.ts',
+        'page/input/scrolling.ts',
         'page/scene/row-stepping.ts',
         'page/shell/dialog-host.tsx',
       ),
