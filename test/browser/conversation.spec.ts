@@ -58,7 +58,7 @@ test('a question, an answer and a second question go between a laptop and a phon
   expect(await getStateHash(page)).toBe(answered);
   await expect(page.locator('.headline-changes')).toContainText('crash S1');
   await strip.getByRole('button', { name: en.dialogs.share.leadUp.show }).click();
-  await expect(strip.locator('blockquote:visible')).toHaveText([
+  await expect(strip.locator('.notes blockquote')).toHaveText([
     'Who leads next?',
     'Crash S1 and see.',
     'Is k=7 <i>safe</i>?',
