@@ -297,7 +297,9 @@ function needsNewEntry(shown: AppState | null, now: AppState): boolean {
   if (shown.editId === now.editId) return false;
 
   const isSameRun = currentTimeline(shown) === currentTimeline(now) && isDeepEqual(shown.scenario, now.scenario);
-  return !isSameRun || shown.scriptDraft !== now.scriptDraft;
+  // A tool's way back leaves behind what was written meanwhile, even if the run is the same.
+  const hasLeftTool = shown.wayBack !== null && shown.wayBack.reason !== now.wayBack?.reason;
+  return !isSameRun || hasLeftTool || shown.scriptDraft !== now.scriptDraft;
 }
 
 function hasUserActions(timeline: Timeline): boolean {

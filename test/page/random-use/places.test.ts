@@ -3,6 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { omit } from '#base/omit.ts';
 import { narrator } from '#page/scene/narration.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
+import { selectQueries } from '#page/store/place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { appStore } from '#page/store/store.ts';
 import { closeRoute } from '#page/store/view/route.ts';
@@ -66,6 +67,14 @@ function readOpenedPlace(): PlainPlace {
     scenario: without(scenario as PlainPlace, 'title'),
     panes: (panes as { isDebuggerOpen: boolean }).isDebuggerOpen,
   };
+}
+
+/** A watch that the user already has stays theirs, so the link does not bring it. */
+function withoutOwnWatches(place: PlainPlace): PlainPlace {
+  const own = selectQueries(app(), 'own').watches.map(({ source }) => source);
+  const queries = place['linkedQueries'] as { watches: string[] } | undefined;
+  if (queries === undefined) return place;
+  return { ...place, linkedQueries: { ...queries, watches: queries.watches.filter((watch) => !own.includes(watch)) } };
 }
 
 class Session {
@@ -179,7 +188,7 @@ class Session {
 
   private checkOpenedPlace(input: AnyInput): void {
     const linked = input.kind === 'open' ? this.openedInNewTab.get(input.address) : undefined;
-    if (linked !== undefined) expect(readOpenedPlace(), 'a link, against a new tab').toEqual(linked);
+    if (linked !== undefined) expect(readOpenedPlace(), 'a link, against a new tab').toEqual(withoutOwnWatches(linked));
 
     // In a presentation, a scene has a way back to the lecture.
     const opened = input.kind === 'tool' && !isShownToOthers(app()) ? this.openedInNewTab.get(input.name) : undefined;

@@ -95,6 +95,13 @@ describe('in a tab', () => {
     expect(app().noteDraft).toBe('Why S2?');
   });
 
+  it('keeps a name that was typed in a task’s rule editor, for Back', async () => {
+    await tab.load('#/task/two-leaders');
+    const rename = () => app().renameBranch(app().branchId, 'Mine', false);
+    await play(TOOLS.ruleEditor, rename, TOOLS.closeRuleEditor, { kind: 'reload' }, { kind: 'back' });
+    expect(app().branches.map(({ name }) => name)).toEqual(['Mine']);
+  });
+
   it('keeps an unsent note in "Your work", also once its history entry is gone, until it is sent', async () => {
     await tab.load(RUN);
     await play(
