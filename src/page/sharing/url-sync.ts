@@ -165,12 +165,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   };
   addEventListener('pagehide', onPageHide, { signal });
 
-  const rewriteEntry = (): void => {
-    if (entry.opening !== null) return;
-    writeHistoryEntry(false, createHistoryEntry(), location.href);
-    entry.stored = history.state;
-  };
-  addEventListener(BEFORE_RELOAD_EVENT, rewriteEntry, { signal });
+  addEventListener(BEFORE_RELOAD_EVENT, () => rewriteEntry(entry), { signal });
 
   // Show the linked run as soon as it is there, since seeking to its moment can take long.
   const stopWaiting = appStore.subscribe(({ branches }, before) => {
@@ -196,9 +191,16 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   if (mayHaveActed || parseRouteHash(location.hash) !== appStore.getState().route) update(0);
   if (state?.tab !== undefined) await restoreTab(state.tab);
   // The entry lacks what was typed just before the page unloaded.
-  if (saved !== null && entry.shown?.editId === appStore.getState().editId) rewriteEntry();
+  if (saved !== null && entry.shown?.editId === appStore.getState().editId) rewriteEntry(entry);
   // The address is still the link that has brought them.
   if (await hasSpeakerNotes(appStore.getState())) update(0);
+}
+
+/** Stores the current place in the history entry at once, and leaves the address as it is. */
+function rewriteEntry(entry: CurrentEntry): void {
+  if (entry.opening !== null) return;
+  writeHistoryEntry(false, createHistoryEntry(), location.href);
+  entry.stored = history.state;
 }
 
 /** The link of a route opens no run, so nothing else reads its language once the page has loaded. */
