@@ -16,7 +16,7 @@ interface SceneEditorState {
   readonly inputs?: Readonly<
     Record<string, { readonly text: string; readonly value: string; readonly isValid: boolean }>
   >;
-  /** What a question had under each answer type that the author has switched away from. */
+  /** A question's answers for each answer type used earlier, to restore them if the author switches back. */
   readonly formerAnswers?: Readonly<Record<string, Answers>>;
 }
 

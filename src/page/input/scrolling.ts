@@ -47,7 +47,7 @@ function readSides(element: Element, property: string): (side: string) => number
   return (side) => Number.parseFloat(style.getPropertyValue(`${property}-${side}`)) || 0;
 }
 
-/** As in `scrollIntoView`, the nearest position of an element that covers the whole view is the current one. */
+/** With `nearest`, an element that already covers the whole view needs no scrolling, as in `scrollIntoView`. */
 function getScrollDistance([start, end]: Span, [viewStart, viewEnd]: Span, alignment: Alignment): number {
   const toStart = start - viewStart;
   const toEnd = end - viewEnd;

@@ -90,7 +90,7 @@ export const savedRules = persistedWork('typedRules', PIECES);
 /** Those that a copy has replaced, or that were cleared. The text of one is its file. */
 export const savedPlaylists = persistedWork('formerPlaylists', PIECES);
 
-/** A note stays here from its first letter until its link is copied. */
+/** Drafts of notes. Each is saved on every keystroke, and removed when its link is copied. */
 export const savedNotes = persistedWork('unsentNotes', PIECES);
 
 export const savedScripts = persistedWork<readonly string[]>('scripts', {

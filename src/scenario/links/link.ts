@@ -231,7 +231,7 @@ export async function appendLinkNotes(
   return notes.length === 0 ? hash : appendPart(hash, 'notes', notes, compression);
 }
 
-/** Appends the `moment` parameter, unless it is empty. It must be the first part, for the same reason. */
+/** Appends the `moment` parameter, unless it is empty. It must come first, where released versions skip it. */
 export async function appendLinkMoment(
   hash: string,
   details: LinkMomentDetails,

@@ -27,8 +27,9 @@ export function carryStops(stops: readonly StopJson[], original: Timeline, edite
     if (asked === undefined && reveal === undefined) return stop;
 
     const isLost = asked?.at !== undefined || reveal?.at !== undefined;
+    const retimed = asked === undefined ? stop : { ...omit(stop, 'afterStep', 'when'), ...asked };
     const carried: StopJson = {
-      ...(asked === undefined ? stop : { ...omit(stop, 'afterStep', 'when'), ...asked }),
+      ...retimed,
       ...(reveal && { reveal }),
       ...(isLost && { momentLost: true }),
     };

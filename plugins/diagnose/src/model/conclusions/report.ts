@@ -25,7 +25,7 @@ export interface ClusterLogReport {
   readonly toUs: number | null;
   /** The leader when the logs end, or null if they do not show it. */
   readonly lastLeader: { readonly leader: ServerKey; readonly term: number | null } | 'nobody' | null;
-  /** A server that refuses a vote for its leader's sake as the logs end. That leader may have failed just before. */
+  /** A server that, at the end of the logs, refuses a vote because it still follows a leader, which may just have failed. */
   readonly lastFollowed: { readonly server: ServerKey; readonly leader: ServerKey } | null;
   /** When the final shutdown of the cluster began, or null if the logs do not end with one. */
   readonly shutdownFromUs: number | null;
