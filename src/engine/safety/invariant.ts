@@ -44,6 +44,8 @@ export interface Counterexample {
   readonly otherStep?: number;
   /** Set if the settings permit this behaviour, so that it is not a violation. */
   readonly allowedBy?: StaleReadExcuse;
+  /** Set if the log order refutes an answer, and the search for another order was cut short. */
+  readonly isSearchIncomplete?: true;
 }
 
 /** Receives a counterexample from an invariant check. Each `key` is reported only once per run. */

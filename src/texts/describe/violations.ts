@@ -17,7 +17,8 @@ export function describeViolationDetails(violation: Violation, name: HostNamer, 
 
 /** Describes what violates the invariant. */
 export function describeViolationFinding(violation: Violation, name: HostNamer, texts: Texts): string {
-  return fillTemplateUnchecked(texts.findings[getFindingKey(violation)], getValues(violation, name, texts));
+  const found = fillTemplateUnchecked(texts.findings[getFindingKey(violation)], getValues(violation, name, texts));
+  return violation.isSearchIncomplete ? found + texts.betweenSentences + texts.findings.searchIncomplete : found;
 }
 
 function getValues(violation: Violation, name: HostNamer, texts: Texts): TemplateValues {

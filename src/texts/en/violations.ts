@@ -91,6 +91,7 @@ export const findings = {
     '{first} answers {client}’s “{operation}” with “{answer}” [[at {answeredAtUs}||in line {line}]], which is inconsistent with the answer to {otherClient}’s “{otherOperation}” [[at {otherAnsweredAtUs}||in line {otherLine}]].',
   answerOfNoOrder:
     '{first} answers {client}’s “{operation}” with “{answer}” [[at {answeredAtUs}||in line {line}]], but no ordering of the commands produces this answer.',
+  searchIncomplete: 'This goes by the order of the log: the other orders were too many to try.',
   sameTime: '{otherClient} got its answer at event {otherAnsweredStep}, and {client} asked at event {askedStep}.',
   durableBeforeReply: '{first} replies to {second} before the state it reports is on disk.',
   acknowledgedAfterElection:

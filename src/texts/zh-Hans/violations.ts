@@ -75,6 +75,7 @@ export const findings = {
     '{first} 的会话在索引 {index} 处与已提交的条目不符。它的数据目前仍然正确，但它可能跳过某条命令，或把某条命令执行两次。',
   staleRead:
     '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以 {answer} 应答 {client} 的“{operation}”，而 {otherClient} 的“{otherOperation}”早在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]已得到确认。',
+  searchIncomplete: '这是按日志的顺序判断的：其他顺序太多，没有全部尝试。',
   sameTime: '{otherClient} 在事件 {otherAnsweredStep} 得到应答，而 {client} 在事件 {askedStep} 才发问。',
   readGoesBack:
     '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以 {answer} 应答 {client} 的“{operation}”，而 {otherClient} 早在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]已读到 {otherAnswer}。',

@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { at } from '#base/assert.ts';
 import { formatOperation } from '#engine/cluster/command-text.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
 import { buildClientHistory } from '#engine/safety/history.ts';
 import { checkLinearizable } from '#engine/safety/linearizability.ts';
 import type { ReadMode } from '#raft/command.ts';
+import { describeViolationFinding } from '#texts/describe/violations.ts';
+import { en } from '../../english.ts';
 import { set } from '../support.ts';
 import { CLIENT, type ClusterOptions, ledByS1, type TestCluster } from '../test-cluster.ts';
 import { deposedS1, ledWithX, manualWithX, readOutcomes } from './reads-support.ts';
@@ -41,6 +44,17 @@ describe('a read at a deposed leader', () => {
     expect(readOutcomes(stage)).not.toContainEqual(['ok', 3, read]);
     expect(verdictOn(stage)).toMatchObject({ verdict: 'linearizable' });
     expect(stage.broken).toEqual([]);
+  });
+
+  test('a violation says so if there were too many orders to try', () => {
+    const stage = deposedS1({ brokenRules: { answerBeforeRound: true }, clientTimeout: 9000 });
+    for (let bit = 4; bit < 20; bit++) stage.command(1, { kind: 'add', key: 'x', amount: 2 ** bit });
+    stage.read(1, 'readIndex').until(1700);
+
+    expect(stage.violations).toMatchObject([{ invariant: 'linearizability', isSearchIncomplete: true }]);
+    expect(describeViolationFinding(at(stage.violations, 0), formatAddress, en)).toContain(
+      en.findings.searchIncomplete,
+    );
   });
 
   test('readIndexRule: an answer before the round breaks the guarantee, at that answer and with both operations', () => {

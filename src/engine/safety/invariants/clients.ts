@@ -22,7 +22,7 @@ import {
   toHistoryCall,
   withUnknownOutcome,
 } from '../history.ts';
-import type { ClientAnswer, Counterexample, InvariantTable, StaleReadExcuse, ViolationReporter } from '../invariant.ts';
+import type { ClientAnswer, Counterexample, InvariantTable, ViolationReporter } from '../invariant.ts';
 import { checkLinearizable, isKeyOperation } from '../linearizability.ts';
 
 /** Invariants about what clients observe. */
@@ -59,7 +59,8 @@ function checkAnswer(answer: ClientAnswer, facts: MonitorFacts, report: Violatio
 
   const contradicting = logIndex === null && earlier !== null ? findNewerAnswer(earlier, finished, facts) : null;
   if (read !== 'local') tryOtherOrders(answer, operation.key, { place: logIndex, contradicting }, facts, report);
-  else if (contradicting !== null) reportAnswer(answer, contradicting, 'localRead', report);
+  else if (contradicting !== null)
+    report({ ...describeAnswer(answer, contradicting), allowedBy: 'localRead' }, getCallId(answer));
 }
 
 /** Returns the earliest answer that proves that a read bypassing the log returned a stale value. */
@@ -75,7 +76,7 @@ function findNewerAnswer(
 
 /**
  * Search budgets in visited states: per key over the whole run, and per search. Once a key's budget is spent, the log
- * order alone decides.
+ * order alone decides, and a report says so.
  */
 const MAX_STATES_PER_KEY = 20_000;
 const MAX_STATES_PER_SEARCH = 4_000;
@@ -94,8 +95,8 @@ function tryOtherOrders(
   facts: MonitorFacts,
   report: ViolationReporter,
 ): void {
-  const { client, finished } = answer;
-  const name = formatCallId({ client, request: finished.request });
+  const { finished } = answer;
+  const name = getCallId(answer);
   let { hasOtherOrder, effort, reported } = facts.disputes.at(key) ?? NO_DISPUTE;
   let { contradicting } = byLog;
   // The log order refutes the answer only once its index has been replayed. Until then, an entry that is not yet
@@ -106,11 +107,13 @@ function tryOtherOrders(
   // If another order explained such a read, a later answer that follows the log would take the blame for it.
   const isPermittedStaleRead = excuse !== null && contradicting !== null;
 
+  let isSearchComplete = false;
   if (effort < MAX_STATES_PER_KEY && !isPermittedStaleRead) {
     const history = historyForKey(key, answer.hosts, reported, facts);
     const { verdict, places } = checkLinearizable(history, MAX_STATES_PER_SEARCH);
     effort += places;
-    if (verdict !== 'gaveUp') isWrong = verdict === 'violated';
+    isSearchComplete = verdict !== 'gaveUp';
+    if (isSearchComplete) isWrong = verdict === 'violated';
     if (verdict === 'violated' && contradicting === null) {
       const search = findFirstConflictingCall(name, history);
       contradicting = search.found;
@@ -123,7 +126,14 @@ function tryOtherOrders(
   facts.disputes.set(key, { hasOtherOrder, effort, reported });
   if (!isWrong) return;
 
-  reportAnswer(answer, contradicting, excuse, report);
+  const counterexample = describeAnswer(answer, contradicting);
+  if (excuse !== null) report({ ...counterexample, allowedBy: excuse }, name);
+  else if (isSearchComplete) report(counterexample, name);
+  else report({ ...counterexample, isSearchIncomplete: true }, name);
+}
+
+function getCallId({ client, finished }: ClientAnswer): string {
+  return formatCallId({ client, request: finished.request });
 }
 
 /**
@@ -186,14 +196,9 @@ function findFirstConflictingCall(
   return { found, places };
 }
 
-function reportAnswer(
-  answer: ClientAnswer,
-  other: HistoryCall | null,
-  allowedBy: StaleReadExcuse | null,
-  report: ViolationReporter,
-): void {
+function describeAnswer(answer: ClientAnswer, other: HistoryCall | null): Counterexample {
   const { client, server, finished } = answer;
-  const { request, operation, result, startedAtUs, finishedAtUs, startedStep } = finished;
+  const { operation, result, startedAtUs, finishedAtUs, startedStep } = finished;
 
   const values: Mutable<Counterexample['values']> = { client, operation: formatOperation(operation) };
   if (result?.ok === false) values['failure'] = result.error;
@@ -216,6 +221,5 @@ function reportAnswer(
 
   const counterexample: Mutable<Counterexample> = { servers: [server], values };
   if (other !== null) counterexample.otherStep = other.returnedStep;
-  if (allowedBy !== null) counterexample.allowedBy = allowedBy;
-  report(counterexample, formatCallId({ client, request }));
+  return counterexample;
 }
