@@ -30,7 +30,7 @@ interface ToolRun {
   readonly fields?: Partial<Place>;
 }
 
-const NEW_CLUSTER: ToolRun = { scenario: defaultScenario, source: { kind: 'custom' } };
+export const NEW_CLUSTER: ToolRun = { scenario: defaultScenario, source: { kind: 'custom' } };
 
 /**
  * The one transition into a tool. A run that it brings opens in a fresh place, with what the tool inherits. A tool that

@@ -23,7 +23,7 @@ import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { parseLink } from '#scenario/links/link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '../../english.ts';
-import { app } from '../../page/page.tsx';
+import { app, applyActions, seekToMs } from '../../page/page.tsx';
 import { Tab } from '../../page/tab.ts';
 
 const { build } = messages;
@@ -64,6 +64,26 @@ it('blames nothing in an untouched step, until the user asks or types', async ()
   expect(countRedBands()).toBe(0);
   await perform(() => openOwnWork(1));
   expect(countRedBands()).toBe(2);
+});
+
+it('runs an edit in every what-if, and keeps their names and actions', async () => {
+  await perform(() => seekToMs(500));
+  await perform(() => app().seekStep(0));
+  await perform(() => applyActions({ do: 'crash', server: 3 }));
+  await perform(() => app().renameBranch(app().branchId, 'without S3', false));
+  const readBranches = () => app().branches.map(({ name, timeline }) => [name, timeline.spec.actions.length]);
+  const before = readBranches();
+  expect(before).toHaveLength(2);
+
+  const edited = `# begun\n${getSolution(0)}`;
+  await type(edited);
+  expect(readBranches()).toEqual(before);
+  expect(app().branches.map(({ timeline }) => timeline.spec.code?.text)).toEqual([edited, edited]);
+
+  // Back catches up with the program, which rewrites the history entry.
+  await act(() => tab.go(-1));
+  await perform(() => undefined);
+  expect(readBranches()).toEqual(before);
 });
 
 it('plays a success once, and leaves the focus in the editor', async () => {

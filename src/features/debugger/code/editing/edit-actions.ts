@@ -7,7 +7,7 @@ import { getListing } from '#languages/code/model/listing.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { openTool } from '#page/scene/tools.ts';
+import { NEW_CLUSTER, openTool } from '#page/scene/tools.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
 import { appStore, createInitialSnapshot, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
@@ -58,7 +58,7 @@ function reportGaps(removedId?: string): boolean {
 function openBasicRaft(removedId?: string): void {
   const state = appStore.getState();
   if (!isPresentationMode(state)) {
-    openTool('codeEditor', { scenario: defaultScenario, source: { kind: 'custom' } });
+    openTool('codeEditor', NEW_CLUSTER);
     openPane('code');
     return;
   }
@@ -160,9 +160,9 @@ export function openCodeEditor(lineId: string): void {
 
 /** Shows the code from anywhere. A run that cannot be edited gives way to basic Raft. */
 function showEditableCode(): void {
-  openTool('codeEditor');
-  if (allowsEditing(appStore.getState()) && listGaps(getSpec()).length === 0) openPane('code');
-  else openBasicRaft();
+  const isEditable = allowsEditing(appStore.getState()) && listGaps(getSpec()).length === 0;
+  openTool('codeEditor', isEditable ? undefined : NEW_CLUSTER);
+  openPane('code');
 }
 
 /** Opens the editor from anywhere, at a rule's line. */

@@ -1,7 +1,6 @@
-import { at } from '#base/assert.ts';
-import { omit } from '#base/omit.ts';
+import { assert } from '#base/assert.ts';
 import { withCurrentBranch, withoutBranch, withVariantBranch } from '#page/store/branches/branching.ts';
-import { getCodeExercise, getSnapshotBranch } from '#page/store/current-run.ts';
+import { getSnapshotBranch } from '#page/store/current-run.ts';
 import type { Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
 
@@ -27,23 +26,39 @@ export function withoutEdits(snapshot: UndoSnapshot, unedited: Branch): UndoSnap
   return { ...returned, branches: withoutBranch(returned.branches, snapshot.branchId), besideId: null };
 }
 
-interface EditedRun {
+/** A branch's run under other code. */
+export interface Rerun {
   readonly variant: Variant;
-  readonly name: string;
   readonly cursor: RunCursor;
+}
+
+/**
+ * In an exercise, an edit is no what-if, because going back to another branch would bring back older code. It replaces
+ * the run of each branch instead. `reruns` has them by branch ID.
+ */
+export function withReruns(snapshot: UndoSnapshot, reruns: ReadonlyMap<number, Rerun>): UndoSnapshot {
+  const branches = snapshot.branches.map((branch) => {
+    const rerun = reruns.get(branch.id);
+    if (rerun === undefined) return branch;
+
+    const { timeline, scenario } = rerun.variant;
+    const replaced = { ...branch, timeline, cursor: rerun.cursor, forkStep: 0 };
+    return branch.setup === undefined ? replaced : { ...replaced, setup: { ...branch.setup, scenario } };
+  });
+
+  const current = reruns.get(snapshot.branchId);
+  assert(current !== undefined, 'the current branch has been run again');
+  return { ...snapshot, scenario: current.variant.scenario, cursor: current.cursor, branches };
+}
+
+interface EditedRun extends Rerun {
+  readonly name: string;
   /** Whether it is another version of a script that is being written, so that the script's lines stay editable. */
   readonly isVersion: boolean;
 }
 
 export function withEditedRun(snapshot: UndoSnapshot, { variant, name, cursor, isVersion }: EditedRun): UndoSnapshot {
   const { scenario, timeline } = variant;
-
-  // In an exercise, an edit is no what-if: going back to another branch would bring back older code.
-  if (getCodeExercise(snapshot) !== undefined) {
-    const root = { ...omit(at(snapshot.branches, 0), 'setup'), timeline };
-    return { ...snapshot, scenario, cursor, branches: [root], branchId: root.id, besideId: null };
-  }
-
   const isFirstEdit = findUneditedBranch(snapshot) === null;
   const next = isFirstEdit ? withVariantBranch(snapshot, variant, name, cursor) : { ...snapshot, scenario, cursor };
 

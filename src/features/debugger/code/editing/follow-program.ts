@@ -82,11 +82,10 @@ function saveUndoneEdit(state: AppState, before: AppState): void {
 
 watchStore(appStore, (state, before) => {
   const isOtherRun = currentTimeline(state).spec !== currentTimeline(before).spec || state.source !== before.source;
-  const isOtherView =
-    state.isCodeEditorOpen !== before.isCodeEditorOpen || state.route !== before.route || state.view !== before.view;
+  const beginsToFollow = followsProgram(state) && !followsProgram(before);
 
   if (isOtherRun) saveUndoneEdit(state, before);
-  if (isOtherRun || isOtherView) followProgram();
+  if (isOtherRun || beginsToFollow) followProgram();
 });
 
 onPageStart(() => {

@@ -4,7 +4,7 @@ import type { Work } from '#base/work.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
-import { getBranchScenario } from '#page/store/branches/branching.ts';
+import { getBranchScenario, withCurrentBranch } from '#page/store/branches/branching.ts';
 import { getCodeExercise, getExampleRun, getRunRules } from '#page/store/current-run.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
@@ -28,7 +28,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { type EditEffect, findEditEffect } from '../../model/edit-effect.ts';
 import { equalsIgnoringBlankLines, getProgramText, getRaftText } from '../../model/text-edits.ts';
 import { findDraft, setLastEdit, setOpenProgram } from './edit-store.ts';
-import { findUneditedBranch, withEditedRun, withoutEdits } from './edited-branch.ts';
+import { findUneditedBranch, type Rerun, withEditedRun, withoutEdits, withReruns } from './edited-branch.ts';
 
 interface EditOptions {
   /** Typing is one undo step, and stays in its what-if even while the text is the original's. */
@@ -74,18 +74,41 @@ export async function runCode(text: string, options: EditOptions = {}): Promise<
 
   const { timeline } = variant.value;
   const effect = await withProgressBar(runWork(findShownEffect(state, timeline, original), { signal }));
+  const isExercise = getCodeExercise(state) !== undefined;
+  const otherReruns = isExercise ? await rerunOtherBranches(state, text) : [];
   if (effect === undefined || signal.aborted || appStore.getState().editId !== state.editId) return;
 
   const cursor = simulateTo(timeline, effect?.differs === true ? effect : state.cursor, current.endUs);
-  const name = getRunName(timeline, state);
-  const isVersion = getRunRules(state).action === 'line';
-  showRun((now) => withEditedRun(now, { variant: variant.value, name, cursor, isVersion }), options);
+  const rerun = { variant: variant.value, cursor };
+  if (isExercise) showRun((now) => withReruns(now, new Map([...otherReruns, [state.branchId, rerun]])), options);
+  else {
+    const name = getRunName(timeline, state);
+    const isVersion = getRunRules(state).action === 'line';
+    showRun((now) => withEditedRun(now, { ...rerun, name, isVersion }), options);
+  }
+
   // The headline of a presentation then tells the event whose lines are shown.
   if (effect?.differs === true && isPresentationMode(state)) appStore.getState().seekStep(cursor.step);
   if (effect !== null) setLastEdit({ ...effect, spec: timeline.spec, lineId });
 
   const lapses = await describeLapses(original, timeline, 0);
   if (lapses.length > 0 && currentTimeline(appStore.getState()) === timeline) notify(lapses);
+}
+
+/** Returns the other branches' runs under this code, by branch ID. One whose own settings the code lacks is left out. */
+async function rerunOtherBranches(state: AppState, code: string): Promise<[number, Rerun][]> {
+  const reruns: [number, Rerun][] = [];
+  for (const branch of state.branches) {
+    const switched = withCurrentBranch(state, branch.id);
+    if (switched === null) continue;
+
+    const variant = await createCodeVariant({ ...state, ...switched }, code);
+    if (!variant.ok) continue;
+
+    const cursor = simulateTo(variant.value.timeline, branch.cursor, branch.timeline.endUs);
+    reruns.push([branch.id, { variant: variant.value, cursor }]);
+  }
+  return reruns;
 }
 
 /** An exercise needs a program, even if that is the listing. */
