@@ -6,6 +6,8 @@ export default {
     'src/page/jsx/*-runtime.ts',
     // Built by scripts/vite/static-pages.ts.
     'src/features/article/{build/pages,live/main}.ts',
+    // Built by vite.config.ts and scripts/vite/covers.ts.
+    'src/page/preview/{run-preview,scene-cover,draw-covers}.ts',
     // Scripts that are started by other scripts: see scripts/more/commands.json.
     'scripts/{lib,more}/*.mjs',
     'scripts/more/*.ts',

@@ -5,7 +5,8 @@ import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
-import { createChunkGroup, isRemoved, LINK_ENTRIES, PAGE_API } from './scripts/vite/chunks.ts';
+import { createChunkGroup, createSharedGroup, isRemoved, LINK_ENTRIES, PAGE_API } from './scripts/vite/chunks.ts';
+import { sceneCoversPlugin } from './scripts/vite/covers.ts';
 import { eagerCompilationPlugin } from './scripts/vite/eager-compilation.ts';
 import { earlyScriptPlugin, firstFramePlugin } from './scripts/vite/first-frame.ts';
 import { linkPreviewPlugin } from './scripts/vite/hosting.ts';
@@ -25,10 +26,17 @@ const TRANSLATIONS = listLanguages().filter((language) => language !== 'en');
 /** The address at which the page is published, if it is known. */
 const ADDRESS = process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage;
 
+const toSourcePath = (file: string): string => fileURLToPath(new URL(`src/${file}`, import.meta.url));
+
+/** The page, and the two programs that show a link's picture while it loads. */
+const ENTRIES = {
+  index: 'index.html',
+  'run-preview': toSourcePath('page/preview/run-preview.ts'),
+  'scene-cover': toSourcePath('page/preview/scene-cover.ts'),
+};
+
 function chunkGroup(name: string, priority: number, ...entries: string[]) {
-  const paths = entries
-    .filter((entry) => !isRemoved(`src/${entry}`))
-    .map((entry) => fileURLToPath(new URL(`src/${entry}`, import.meta.url)));
+  const paths = entries.filter((entry) => !isRemoved(`src/${entry}`)).map(toSourcePath);
 
   const missing = paths.find((path) => !existsSync(path));
   if (missing !== undefined) throw new Error(`vite.config.ts names ${missing}, which does not exist`);
@@ -43,11 +51,14 @@ function chunkFolder(moduleId: string): string {
 }
 
 /**
- * The first script comes in two files, which compile in parallel. This one is the smaller, so its arrival tells
- * scripts/vite/preload.js that the network is about to be free. If it were much smaller, the next downloads would delay
- * the other file. It runs first, so it must import nothing from the other.
+ * The first script comes in two pairs of files, which compile in parallel: `engine` and `picture`, which a link's preview
+ * needs too, and then `core` and `index`. In each pair, the arrival of the smaller file tells scripts/vite/preload.js
+ * that the network is about to be free. If it were much smaller, the next downloads would delay the other file. A file
+ * must import nothing from those after it.
  */
-const CORE_MODULES = /[\\/](node_modules|src[\\/](base|raft|engine))[\\/]|preload-helper/;
+const ENGINE_MODULES =
+  /[\\/]src[\\/](base|raft|engine|scenario|timeline|analysis)[\\/]|node_modules|preload-helper|virtual:scenes/;
+const PAGE_AND_PREVIEW = [toSourcePath('page/main.tsx'), ENTRIES['run-preview']] as const;
 
 /**
  * The chunks in load order: the engine, the picture and the English texts, which a first visit needs; then what a link
@@ -59,8 +70,17 @@ const served = {
   codeSplitting: {
     includeDependenciesRecursively: false,
     groups: [
-      { name: 'core', priority: 11, tags: ['$initial' as const], test: CORE_MODULES },
-      { name: 'index', priority: 10, tags: ['$initial' as const] },
+      chunkGroup('preview-frame', 15, 'page/preview/frame.ts'),
+      createSharedGroup('engine', 14, PAGE_AND_PREVIEW, ENGINE_MODULES),
+      createSharedGroup('picture', 13, PAGE_AND_PREVIEW),
+      chunkGroup('run-preview', 12, 'page/preview/run-preview.ts'),
+      { name: 'core', priority: 11, tags: ['$initial' as const], test: /[\\/]node_modules[\\/]/ },
+      {
+        name: 'index',
+        priority: 10,
+        tags: ['$initial' as const],
+        test: (id: string) => !id.includes('/scene-cover.ts'),
+      },
       chunkGroup('links', 9, ...LINK_ENTRIES),
       chunkGroup(
         'commands',
@@ -129,13 +149,17 @@ export default defineConfig(({ mode }) => ({
       ? [singleFilePlugin()]
       : [
           contentSecurityPolicy(),
-          eagerCompilationPlugin(['core', 'index', 'links', 'commands']),
+          eagerCompilationPlugin(['engine', 'picture', 'run-preview', 'core', 'index', 'links', 'commands']),
           earlyScriptPlugin(),
-          preloadPlugin(),
+          preloadPlugin({ hasCovers: mode !== 'quick' }),
           notFoundPagePlugin(),
           scenarioSchemaPlugin(),
           offlinePlugin(),
-          mode !== 'quick' && [firstFramePlugin(() => [react(), scenes()]), staticPagesPlugin(ADDRESS)],
+          mode !== 'quick' && [
+            firstFramePlugin(() => [react(), scenes()]),
+            sceneCoversPlugin(),
+            staticPagesPlugin(ADDRESS),
+          ],
         ]),
   ],
   worker: { plugins: withoutScenes },
@@ -144,6 +168,7 @@ export default defineConfig(({ mode }) => ({
     chunkSizeWarningLimit: 1100, // the first chunk has React, the engine, the picture and the English texts
     manifest: true, // read by scripts/more/page-size.mjs
     rolldownOptions: {
+      ...(mode !== 'single' && { input: ENTRIES }),
       output: mode === 'single' ? { codeSplitting: false } : served,
       treeshake: { moduleSideEffects: [{ test: PAGE_API, sideEffects: false }] },
       checks: { bundlerTimings: false }, // rendering the first frame is expected to take a few seconds

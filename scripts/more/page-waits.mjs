@@ -2,7 +2,8 @@
 // asserts nothing. An argument selects one part:
 //
 // - start: a first visit with the CPU throttled four times.
-// - link: the same for shared links to a run, a scene, a script and a demonstration, until the moment is drawn.
+// - link: the same for shared links to a run, a scene, a script and a demonstration, until a picture shows, and until
+//   the page has drawn the moment with its controls.
 // - serve: the first and the second `npm start` in a fresh clone.
 // - tasks: the longest main-thread task of each interaction, in five runs of 160,000 events, or in the run of RUN=FILE.
 // - search: the time from the last key to the first hits, and between frames while scrolling, in a million events.
@@ -165,13 +166,15 @@ function waitForFirstWords() {
 async function followLink(version, { hash, selector }) {
   const page = await newThrottledPage(version);
   await page.addInitScript(`window.shown = (${waitUntilRendered})(${JSON.stringify(selector)})`);
+  await page.addInitScript(`window.pictured = (${waitUntilRendered})(${JSON.stringify(`#preview svg, ${selector}`)})`);
   await page.goto(version.url + hash, { waitUntil: 'commit' });
 
+  const picture = await page.evaluate(() => window.pictured);
   const shown = await page.evaluate(() => window.shown);
   const traffic = countTraffic(version);
   const words = await page.evaluate(waitForFirstWords);
   await page.close();
-  return { shown, words, ...traffic };
+  return { picture, shown, words, ...traffic };
 }
 
 async function link() {
@@ -184,9 +187,9 @@ async function link() {
   }
 
   for (const { shared, version, visits } of rows) {
-    const { shown, words, bytes, files } = medianOfVisits(visits);
+    const { picture, shown, words, bytes, files } = medianOfVisits(visits);
     const front = medianOfVisits(rows.find((row) => row.version === version).visits);
-    const waits = `words after ${words} ms, shown after ${shown} ms, ${shown - front.shown} ms beyond the front page`;
+    const waits = `words after ${words} ms, a picture after ${picture} ms, controls after ${shown} ms, ${shown - front.shown} ms beyond the front page`;
     printRow(`${shared.what}, from ${version.dist}`, `${waits}; ${Math.round(bytes / 1000)} kB in ${files} files`);
   }
 }

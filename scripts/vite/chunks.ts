@@ -18,6 +18,8 @@ export const LINK_ENTRIES: readonly string[] = [
 
 /** Following the index of these libraries would put every part that any view uses into the first chunk. */
 const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
+/** The one part of them that the figures use. */
+const FIGURE_LIBRARY = /\/node_modules\/d3-polygon\//;
 
 /** Whether a file belongs to a feature or a language that has been deleted, or to the list of those. */
 export function isRemoved(file: string): boolean {
@@ -53,5 +55,17 @@ export function createChunkGroup(name: string, priority: number, entries: readon
       if (all.size === 0) for (const entry of entries) collect(toModuleId(entry), graph);
       return all.has(id) ? name : null;
     },
+  };
+}
+
+/** Puts the modules that both entries import statically, and that match `test`, into one chunk. */
+export function createSharedGroup(name: string, priority: number, entries: readonly [string, string], test = /./) {
+  const groups = entries.map((entry) => createChunkGroup(name, priority, [entry]));
+  const isShared = (id: string, graph: Graph): boolean =>
+    FIGURE_LIBRARY.test(id) || groups.every((group) => group.name(id, graph) !== null);
+  return {
+    priority,
+    debugName: name,
+    name: (id: string, graph: Graph): string | null => (test.test(id) && isShared(id, graph) ? name : null),
   };
 }

@@ -1,5 +1,6 @@
-// Requests the files that this address needs, long before the app could ask for them. The build writes FIRST_SCRIPTS,
-// FILES, PARTS and SCENES above this line (preload.ts). A wrong guess only costs time: the app imports what it needs.
+// Starts the app, and requests the files that this address needs long before the app could ask for them. The build
+// writes the constants that are not declared here above this line (preload.ts). A wrong guess only costs time: the app
+// imports what it needs.
 //
 // The files come in stages, each when the previous one has arrived. Requested together, they would share the bandwidth
 // and arrive together, and the processor would be idle until then.
@@ -13,11 +14,19 @@ function download(file) {
   const { href } = new URL(file, ASSETS);
   if (file.endsWith('.css')) return fetch(href).then((response) => response.text());
 
-  if (!FIRST_SCRIPTS.includes(file))
-    document.head.append(
-      Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href }),
-    );
+  if (!SHARED_SCRIPTS.includes(file)) addToHead('link', { rel: 'modulepreload', href });
   return waitForResponse(href);
+}
+
+function addToHead(tag, properties) {
+  document.head.append(Object.assign(document.createElement(tag), { crossOrigin: '', ...properties }));
+}
+
+/** Downloads an entry and its imports, and runs it. Returns the arrival of each file. */
+function runEntry(files) {
+  const arrivals = files.map(download);
+  addToHead('script', { type: 'module', src: new URL(files[0], ASSETS) });
+  return arrivals;
 }
 
 /** A `load` event would come later, after the task that runs the script. */
@@ -58,7 +67,7 @@ function listEditorFiles(hash) {
 }
 
 async function planStages(hash) {
-  if (hash.length <= 2 && history.state === null) return [FIRST_SCRIPTS, [FONT], listFiles('links')];
+  if (hash.length <= 2 && history.state === null) return [APP_SCRIPTS, [FONT], listFiles('links')];
   if (hash.startsWith('#/experiment/bug-')) return [listFiles('links', 'demonstration'), [FONT, ...listFiles('cause')]];
 
   if (/[?&]script=/.test(hash)) return [listFiles('links', 'parser'), listEditorFiles(hash)];
@@ -72,15 +81,33 @@ async function planStages(hash) {
   return [[...links, ...scene, ...page], [FONT]];
 }
 
+/** Starts the preview of a link, if it can have one. Resolves when the app's files would not delay it much. */
+async function startPreview(hash, translation) {
+  // A frame and a restored history entry have other layouts, and a cached page needs no preview.
+  if (window !== top || history.state !== null || navigator.serviceWorker?.controller) return;
+
+  const [, scene] = /^#\/scene\/([\w-]+)(?:\?l=[\w-]+)?$/.exec(hash) ?? [];
+  if (HAS_COVERS && Object.hasOwn(SCENES, scene)) {
+    addToHead('link', { rel: 'preload', as: 'fetch', href: `covers/${scene}.${document.documentElement.lang}.json` });
+    await Promise.all(runEntry(listFiles('sceneCover')));
+  } else if (/^#\/run(\/v[12]\.|\?(?!(.*&)?script=))/.test(hash)) {
+    await Promise.all([...runEntry(listFiles('runPreview')), ...translation.map(download)]);
+    await Promise.race(SHARED_SCRIPTS.map(download));
+  }
+}
+
 async function preloadInStages() {
   // early.js has chosen the language. The app renders nothing until it has the translation.
   const { lang } = document.documentElement;
   const translation = Object.hasOwn(PARTS, lang) ? listFiles(lang) : [];
+  await startPreview(location.hash, translation);
+  const arrivals = runEntry(APP_SCRIPTS);
+
   const [first, ...later] = await planStages(location.hash);
   const stages = [[...translation, ...first], ...later, listFiles('commands')];
 
   // The other file keeps the network busy while the next requests travel to the host.
-  await Promise.race(FIRST_SCRIPTS.map(download));
+  await Promise.race(arrivals);
 
   const requested = new Set();
   for (const stage of stages) {

@@ -12,6 +12,8 @@ const TRANSLATIONS = listLanguages()
 
 /** The lazily loaded modules of each part that preload.js can ask for. */
 const PARTS: { readonly [part: string]: readonly string[] } = {
+  runPreview: ['src/page/preview/run-preview.ts'],
+  sceneCover: ['src/page/preview/scene-cover.ts'],
   links: ['src/page/shell/deferred.ts'],
   commands: ['src/page/commands/key-handlers.ts'],
   whatIf: ['src/page/headline/received-changes.tsx'],
@@ -27,7 +29,11 @@ const PARTS: { readonly [part: string]: readonly string[] } = {
   ...Object.fromEntries(TRANSLATIONS),
 };
 
-const FIRST_SCRIPT = /^assets\/(core|index)-.{8}\.js$/;
+/** The page requests these itself. */
+const SHARED_SCRIPT = /^assets\/(engine|picture)-.{8}\.js$/;
+/** preload.js requests these, after a link's preview. */
+const APP_SCRIPT = /^assets\/(core|index)-.{8}\.js$/;
+const APP_SCRIPT_TAG = /\s*<(?:script type="module"[^>]*><\/script>|link rel="modulepreload"[^>]*\/core-.{8}\.js">)/g;
 const SCENE_FILE = /^assets\/scenes\/(.+)-(.{8})\.js$/;
 
 /** Returns the chunk of a module, followed by its static imports and their styles. None if it has been removed. */
@@ -49,7 +55,11 @@ function listFiles(bundle: Rolldown.OutputBundle, module: string): readonly stri
   return [...names];
 }
 
-function buildScript(bundle: Rolldown.OutputBundle): string {
+interface PreloadOptions {
+  readonly hasCovers: boolean;
+}
+
+function buildScript(bundle: Rolldown.OutputBundle, { hasCovers }: PreloadOptions): string {
   const names = Object.keys(bundle);
   const initial = listFiles(bundle, 'src/page/main.tsx');
   const filesByPart = new Map<string, readonly string[]>();
@@ -62,7 +72,9 @@ function buildScript(bundle: Rolldown.OutputBundle): string {
   const indexesByPart = [...filesByPart].map(([part, own]) => [part, own.map((name) => files.indexOf(name))]);
   const sceneHashes = names.map((name) => SCENE_FILE.exec(name)?.slice(1)).filter((pair) => pair !== undefined);
   const constants = [
-    `const FIRST_SCRIPTS = ${JSON.stringify(initial.filter((name) => FIRST_SCRIPT.test(name)))};`,
+    `const SHARED_SCRIPTS = ${JSON.stringify(initial.filter((name) => SHARED_SCRIPT.test(name)))};`,
+    `const APP_SCRIPTS = ${JSON.stringify(initial.filter((name) => APP_SCRIPT.test(name)))};`,
+    `const HAS_COVERS = ${hasCovers};`,
     `const FILES = ${JSON.stringify(files)};`,
     `const PARTS = ${JSON.stringify(Object.fromEntries(indexesByPart))};`,
     `const SCENES = ${JSON.stringify(Object.fromEntries(sceneHashes))};`,
@@ -74,8 +86,8 @@ function buildScript(bundle: Rolldown.OutputBundle): string {
   return minifySync('preload.js', `(() => {\n${tables}\n${code}})();`).code;
 }
 
-/** Adds preload.js to the page, with the names of this build's files. */
-export function preloadPlugin(): Plugin {
+/** Puts preload.js, with the names of this build's files, in place of the page's script. */
+export function preloadPlugin(options: PreloadOptions): Plugin {
   return {
     name: 'preload',
     apply: 'build',
@@ -85,9 +97,9 @@ export function preloadPlugin(): Plugin {
         const page = bundle['index.html'];
         if (page?.type !== 'asset') throw new Error('Vite has not emitted index.html');
 
-        const script = this.emitFile({ type: 'asset', name: 'preload.js', source: buildScript(bundle) });
+        const script = this.emitFile({ type: 'asset', name: 'preload.js', source: buildScript(bundle, options) });
         const tag = `<script async fetchpriority="high" src="./${this.getFileName(script)}"></script>`;
-        page.source = String(page.source).replace('</head>', `${tag}</head>`);
+        page.source = String(page.source).replace(APP_SCRIPT_TAG, '').replace('</head>', `${tag}</head>`);
       },
     },
   };

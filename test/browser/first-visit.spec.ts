@@ -3,6 +3,7 @@ import html from '#texts/en/html.json' with { type: 'json' };
 import { en } from '#texts/en/index.ts';
 import { atLevel } from '../level.ts';
 import { expect, test } from './fixture.ts';
+import { holdBack } from './hold-back.ts';
 import { waitUntilIdle } from './idle.ts';
 import { getCursorPosition, getPageScenario, openFirstVisit, openPage } from './raftlight.ts';
 import { findClickPoint, messageTarget } from './targets.ts';
@@ -24,21 +25,6 @@ async function stopTheClock(page: Page): Promise<void> {
     const request = window.requestAnimationFrame.bind(window);
     window.requestAnimationFrame = (callback) => request(() => callback(0));
   });
-}
-
-/** Delays the matching files until the returned function is called. */
-async function holdBack(page: Page, files: string): Promise<() => void> {
-  const { promise, resolve } = createGate();
-  await page.route(files, (route) => promise.then(() => route.continue()));
-  return resolve;
-}
-
-function createGate(): { readonly promise: Promise<void>; readonly resolve: () => void } {
-  let resolve = (): void => undefined;
-  const promise = new Promise<void>((done) => {
-    resolve = done;
-  });
-  return { promise, resolve };
 }
 
 function barButton(page: Page, name: string | RegExp): Locator {
@@ -224,7 +210,7 @@ test.describe('before the app runs', () => {
       page.on('request', (request) => requested.push(request.url()));
       const letGo = await holdBack(page, '**/assets/index-*.js');
       await page.goto(`./${hash}`, { waitUntil: 'commit' });
-      await expect(page.locator('#opening span:visible')).toHaveText(html.opening[kind]);
+      await expect(page.getByText(html.opening[kind]).filter({ visible: true })).toHaveCount(1);
       for (const file of [...files, /\/commands-.{8}\.js/]) await expect.poll(() => requested.join(' ')).toMatch(file);
       expect(requested.join()).not.toMatch(/\/(menus|panels)-/);
 

@@ -1,6 +1,6 @@
-import type { Page } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
+import { holdBack } from './hold-back.ts';
 import { getCursorPosition, openScenePage } from './raftlight.ts';
 
 /**
@@ -9,16 +9,6 @@ import { getCursorPosition, openScenePage } from './raftlight.ts';
  */
 
 test.use({ viewport: { width: 1920, height: 1080 } });
-
-/** Delays the matching files until the returned function is called. */
-async function holdBack(page: Page, files: string): Promise<() => void> {
-  let letGo = (): void => undefined;
-  const isLetGo = new Promise<void>((resolve) => {
-    letGo = resolve;
-  });
-  await page.route(files, (route) => isLetGo.then(() => route.continue()));
-  return letGo;
-}
 
 /**
  * Runs in the page. Measures from the next key press or click to the frame after the selector matches or the text

@@ -19,10 +19,11 @@ const STORED = {
   'raftlight.tasks': '{"three-are-enough":4}',
 };
 
-const entryScript = (page: Page) => page.locator('script[type="module"]').getAttribute('src');
+// Every release has a file of its own that starts the app: the first script, or the one that loads it.
+const entryScript = (page: Page) => page.locator('script[src^="./assets/"]').first().getAttribute('src');
 
 async function currentEntryScript(url: string): Promise<string | undefined> {
-  return /type="module"[^>]* src="([^"]+)"/.exec(await (await fetch(new URL('./', url))).text())?.[1];
+  return /<script[^>]* src="(\.\/assets\/[^"]+)"/.exec(await (await fetch(new URL('./', url))).text())?.[1];
 }
 
 const COMMANDS = {

@@ -10,7 +10,8 @@ import { getRequestedView, getTablePlacement } from '../scene/focus.ts';
 import { narrator } from '../scene/narration.ts';
 import { getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
-import { getSceneSurvey, type SceneSurvey } from '../scene/survey.ts';
+import { getSceneSurvey } from '../scene/survey.ts';
+import type { SceneSurvey } from '../scene/survey-scene.ts';
 import { getBesideBranch } from '../store/branches/comparison.ts';
 import { hasRemarks, hasStops, isStandaloneRun } from '../store/current-run.ts';
 import { getFeatures, type LayoutNeeds } from '../store/feature.ts';
@@ -27,6 +28,7 @@ import type { Layout, SceneFacts } from './layout.ts';
 import { computeLayout, hasRoomForOneFrame, PANES_BY_LINK_NAME } from './layout.ts';
 import { getProtocolPanes } from './protocol-panes.ts';
 import type { StageNeeds } from './stage.ts';
+import { readViewport } from './viewport.ts';
 
 /** Connects the pure layout function to the store and the window. */
 
@@ -134,30 +136,8 @@ export function isWorkingOnCode(state: AppState): boolean {
   return getLayout(state).tabs?.active === 'code' && (state.isCodeEditorOpen || state.scenario.code !== undefined);
 }
 
-const matches = (query: string): boolean => matchMedia(query).matches;
-
-function measureScreen(): ScreenSize {
-  if (!matches('(min-height: 440px)') && matches('(min-width: 560px)')) return 'sideways';
-  if (!matches('(min-width: 700px)')) return 'phone';
-  if (matches('(min-width: 1600px)')) return 'wide';
-  return matches('(min-width: 1200px)') ? 'laptop' : 'tablet';
-}
-
-/** Stores the window's size class. It comes from media queries, so that it agrees with the style sheets at any zoom. */
+/** Stores the window's size class. */
 export function measureViewport(): void {
-  const isTall = matches('(min-height: 600px)');
-  const isVeryTall = matches('(min-height: 900px)');
-  // Beside a column of words, the ring needs the height to stand above the table, or the width to stand next to it.
-  const isSpacious = matches(
-    '(min-width: 1200px) and (min-height: 780px), (min-width: 1500px) and (min-height: 720px)',
-  );
-  const viewport = {
-    screen: measureScreen(),
-    isTall,
-    fitsNote: matches('(min-height: 720px)'),
-    isVeryTall,
-    isSpacious,
-    fitsThreePanes: matches('(min-width: 1400px)'),
-  };
+  const viewport = readViewport();
   if (!shallow(viewport, appStore.getState().viewport)) resizeViewport(viewport);
 }

@@ -20,7 +20,7 @@ import { getCurrentNamer } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { getHiddenValues } from './focus.ts';
 import { getDisplayedQuestion } from './quiz.ts';
-import type { SceneSurvey } from './survey.ts';
+import type { SceneSurvey } from './survey-scene.ts';
 
 /** Derives what the page's moment shows. Store selectors call these functions, so their results are cached. */
 

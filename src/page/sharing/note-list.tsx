@@ -1,8 +1,6 @@
-import type { NoteMark } from '#scenario/links/link-screen.ts';
-import { describeNoteMark } from './note-marks.ts';
-import './notes.css';
 import { type ReactNode, useCallback } from 'react';
 import { usToMs } from '#base/time.ts';
+import type { NoteMark } from '#scenario/links/link-screen.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { Button } from '../controls/button.tsx';
 import { useWork } from '../hooks/use-work.ts';
@@ -11,6 +9,7 @@ import { listLineage } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { useTextContext, useTexts } from '../store/texts.ts';
 import type { AppState, Branch, RunNote } from '../store/types.ts';
+import { describeNoteMark } from './note-marks.ts';
 
 interface NoteListProps {
   /** Must be memoized. */

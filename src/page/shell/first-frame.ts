@@ -3,6 +3,12 @@ import { onPageEnd, setPageTimeout } from '#scheduler/page-lifetime.ts';
 /** The longest time for which the static frame covers an app whose parts are still loading. */
 const MAX_WAIT_MS = 1000;
 
+const PREVIEW_FADE_MS = 150;
+
+function isPictureComplete(root: HTMLElement): boolean {
+  return root.querySelector('main .region') !== null && root.querySelector('main [data-coming]') === null;
+}
+
 /** Resolves once the app's picture is complete. */
 export function waitForCompletePicture(root: HTMLElement): Promise<void> {
   return new Promise((resolve) => {
@@ -12,7 +18,7 @@ export function waitForCompletePicture(root: HTMLElement): Promise<void> {
       resolve();
     };
     const observer = new MutationObserver(() => {
-      if (root.querySelector('main .region') !== null && root.querySelector('main [data-coming]') === null) finish();
+      if (isPictureComplete(root)) finish();
     });
     const cancelTimer = setPageTimeout(finish, MAX_WAIT_MS);
     const disconnect = onPageEnd(() => observer.disconnect());
@@ -23,6 +29,20 @@ export function waitForCompletePicture(root: HTMLElement): Promise<void> {
 /** Removes the static picture that the build has put into index.html (scripts/vite/first-frame.ts). */
 export function removeFirstFrame(): void {
   document.getElementById('first-frame')?.remove();
+}
+
+/** Removes a link's preview (src/page/preview) once the link is open and the app has drawn it. */
+export async function removePreview(root: HTMLElement, linkOpened: Promise<unknown>): Promise<void> {
+  const preview = document.getElementById('preview');
+  if (preview === null) return;
+
+  // The seek to the moment and the note follow the first picture, and the page's notices must not wait for them.
+  await Promise.race([linkOpened, new Promise<void>((resolve) => setPageTimeout(resolve, MAX_WAIT_MS))]);
+  if (!isPictureComplete(root)) await waitForCompletePicture(root);
+
+  const durationMs = matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : PREVIEW_FADE_MS;
+  await preview.animate({ opacity: 0 }, durationMs).finished;
+  preview.remove();
 }
 
 /** Keeps the notice of what is opening (scripts/vite/opening-notice.ts) until the app has something in its place. */

@@ -2,7 +2,7 @@ import { Component, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import { Easer, shouldEase } from '../hooks/motion.ts';
 import { remeasureElements } from '../hooks/use-size.ts';
-import type { SceneSurvey } from '../scene/survey.ts';
+import type { SceneSurvey } from '../scene/survey-scene.ts';
 
 /** The parts that glide, in groups from the outside in. Cells make up for what their table's move leaves over. */
 const GLIDING_PARTS = ['.log-frame, [data-host]', '[data-entry]'];

@@ -1,5 +1,8 @@
 import { hasRemarks } from '../store/current-run.ts';
 import './shell.css';
+// A link's preview needs these before any script has loaded them.
+import '../preview/preview.css';
+import '../sharing/notes.css';
 import type { MouseEvent } from 'react';
 import { Button } from '../controls/button.tsx';
 import { FirstSteps } from '../headline/first-steps.tsx';

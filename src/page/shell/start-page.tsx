@@ -29,6 +29,7 @@ import {
   isFirstVisitUrl,
   removeFirstFrame,
   removeOpeningNoticeWhenReady,
+  removePreview,
   waitForCompletePicture,
 } from './first-frame.ts';
 import { startFrameLoop } from './frame-loop.ts';
@@ -112,7 +113,9 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
   if (followsAddress) {
     // Nothing has listened to the history so far, so catch up on a navigation in the meantime.
     if (location.hash !== hash) followUrlRoute(parseRouteHash(location.hash));
-    await deferred.startUrlSync(startFirstVisit, isHome && location.hash === hash);
+    const linkOpened = deferred.startUrlSync(startFirstVisit, isHome && location.hash === hash);
+    if (container !== null) void whileBusy(waitUntilLinkIsShown().then(() => removePreview(container, linkOpened)));
+    await linkOpened;
   }
 
   if (isFrame || isEmbedded(appStore.getState())) {

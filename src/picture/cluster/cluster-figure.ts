@@ -26,19 +26,21 @@ const DEFAULT_SIZE = { width: 520, height: 476 };
 
 interface ClusterFigureOptions extends Pick<Highlights, 'addMarks' | 'layer' | 'majorities' | 'omitsConfigurations'> {
   /** If set, the ring is simplified as in a scene, and these clients are left out. */
-  readonly idleClients?: readonly Address[];
+  readonly idleClients?: readonly Address[] | undefined;
+  /** Whether the server table stands beside the ring, so that small discs can leave their values to it. */
+  readonly hasTable?: boolean;
 }
 
 /** Draws the cluster at a moment. The live view draws the same layers in the same order, but updates each alone. */
 export function buildClusterFigure(
   { timeline, step, atUs, pace, name, texts, hidden, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
-  { idleClients, ...overlays }: ClusterFigureOptions = {},
+  { idleClients, hasTable, ...overlays }: ClusterFigureOptions = {},
 ): Figure {
   const world = timeline.worldAt(step);
   const { spec } = timeline;
   const addresses = world.hosts.map(({ address }) => address);
-  const whole = layOutCluster(addresses, world.links, size);
+  const whole = layOutCluster(addresses, world.links, size, hasTable);
   const layout = idleClients === undefined ? whole : simplifyForScene(whole, idleClients);
   const context = { layout, spec, name, texts, hidden, omits };
 

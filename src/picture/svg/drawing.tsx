@@ -1,15 +1,8 @@
 import { type ComponentProps, createElement, memo, type ReactNode } from 'react';
 import { isDeepEqual } from '#base/deep-equal.ts';
-import {
-  type ColourToken,
-  type FigureMark,
-  type SvgAttributes,
-  type SvgNode,
-  type SvgPaintResolver,
-  toSvgAttributeName,
-  toSvgNodes,
-} from '../marks/mark.ts';
+import { type FigureMark, type SvgAttributes, type SvgNode, toSvgAttributeName, toSvgNodes } from '../marks/mark.ts';
 import type { MarkRole } from '../marks/meaning.ts';
+import { PAGE_PAINT } from './page-paint.ts';
 
 /**
  * An SVG without a title, because its children have their own labels and a title would show as a tooltip everywhere.
@@ -23,19 +16,6 @@ export function meaningProps(meaning: MarkRole | undefined): { readonly 'data-me
   if (meaning === undefined) return {};
   return { 'data-meaning': meaning === 'decoration' ? '' : JSON.stringify(meaning) };
 }
-
-function toCssColour(ink: ColourToken): string {
-  if (ink === 'paper') return 'var(--surface-page)';
-  if (ink === 'region') return 'var(--surface-region)';
-  const [, kind, term] = /^(term|on-term|edge|tint|pale|wash)-(\d+)$/.exec(ink) ?? [];
-  if (kind === undefined) return `var(--${ink})`;
-  const hue = Number(term) % 8;
-  if (kind !== 'tint' && kind !== 'pale' && kind !== 'wash') return `var(--${kind}-${hue})`;
-  // A theme may give a mix a ground of its own.
-  return `color-mix(in srgb, var(--term-${hue}) var(--${kind}), var(--${kind}-ground, var(--surface-page)))`;
-}
-
-const PAGE_PAINT: SvgPaintResolver = { colour: toCssColour, patternPrefix: 'mark-', codeFont: 'var(--font-mono)' };
 
 /**
  * Renders a figure's marks inside an SVG. Styles are set as attributes, so any stylesheet rule overrides them. Most

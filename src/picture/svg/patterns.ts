@@ -1,16 +1,7 @@
 import { useEffect } from 'react';
+import { SVG_PATTERN_DEFS } from './page-paint.ts';
 
 const ID = 'mark-patterns';
-
-/** The fill pattern definitions, also used in standalone drawings. */
-export const SVG_PATTERN_DEFS = `<defs>
-<pattern id="mark-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-<rect width="6" height="6" style="fill:var(--surface-page)"/><line x1="0" y1="0" x2="0" y2="6" style="stroke:var(--line-strong);stroke-width:1.4"/></pattern>
-<pattern id="mark-stripe" width="7" height="7" patternUnits="userSpaceOnUse">
-<rect width="3" height="7" style="fill:var(--pattern)"/></pattern>
-<pattern id="mark-dots" width="7" height="7" patternUnits="userSpaceOnUse"><circle cx="2" cy="2" r="1.5" style="fill:var(--pattern)"/></pattern>
-<pattern id="mark-grid" width="7" height="7" patternUnits="userSpaceOnUse"><path d="M0 0H7M0 0V7" style="stroke:var(--pattern);stroke-width:2.4"/></pattern>
-</defs>`;
 
 /**
  * Adds the fill patterns to the document once for all views, so that their ids stay valid whichever panels are hidden.

@@ -33,9 +33,13 @@ export function figureToSvg(figure: Figure, theme: FigureTheme): string {
   if (figure.description !== undefined) lines.push(`<desc>${escapeXml(figure.description)}</desc>`);
   if (used.length > 0) lines.push('<defs>', ...used.map((name) => patternText(name, theme)), '</defs>');
   lines.push(element('rect', { width, height, fill: resolveColour(theme, 'paper') }));
-  for (const mark of figure.marks) lines.push(toSvgNodes(mark, paint).map(nodeText).join(''));
+  for (const mark of figure.marks) lines.push(markToSvg(mark, paint));
   lines.push('</svg>');
   return `${lines.join('\n')}\n`;
+}
+
+export function markToSvg(mark: FigureMark, paint: SvgPaintResolver): string {
+  return toSvgNodes(mark, paint).map(nodeText).join('');
 }
 
 function collectPatterns(marks: readonly FigureMark[]): FillPattern[] {

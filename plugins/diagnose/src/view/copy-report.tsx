@@ -6,7 +6,7 @@ import { downloadFile } from '#page/api/sharing.ts';
 import { useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { SvgCanvas } from '#picture/svg/drawing.tsx';
-import { SVG_PATTERN_DEFS } from '#picture/svg/patterns.ts';
+import { SVG_PATTERN_DEFS } from '#picture/svg/page-paint.ts';
 import { inlineComputedStyles, svgElementToPng } from '#picture/svg/svg-file.ts';
 import { formatReportAsMarkdown, type LocalizedLogReport, localizeLogReport } from '../describe/report.ts';
 import { type DiagnoseTexts, getDiagnoseTexts } from '../texts/index.ts';

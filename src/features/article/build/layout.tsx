@@ -2,7 +2,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { Logo } from '#picture/svg/icons.tsx';
-import { SVG_PATTERN_DEFS } from '#picture/svg/patterns.ts';
+import { SVG_PATTERN_DEFS } from '#picture/svg/page-paint.ts';
 import type { Panel } from '../pictures/panel.ts';
 
 /** A page that is written at build time. scripts/vite/static-pages.ts adds the head. */

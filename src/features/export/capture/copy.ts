@@ -1,6 +1,6 @@
 import './copy.css';
 import type { FigureTheme } from '#picture/marks/mark.ts';
-import { SVG_PATTERN_DEFS } from '#picture/svg/patterns.ts';
+import { SVG_PATTERN_DEFS } from '#picture/svg/page-paint.ts';
 import { resolveColour } from '#picture/svg/svg.ts';
 
 /**

@@ -1,0 +1,50 @@
+import type { World } from '#engine/cluster/types.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
+import { layOutCluster } from '#picture/cluster/cluster-layout.ts';
+import type { FigureInput } from '#picture/figure-input.ts';
+import type { Size } from '#picture/layout/point.ts';
+import { listLogRows } from '#picture/logs/log-facts.ts';
+import { drawLogs, flattenLogsDrawing, omitColumns } from '#picture/logs/logs.ts';
+import type { FigureMark } from '#picture/marks/mark.ts';
+import { PAGE_PAINT } from '#picture/svg/page-paint.ts';
+import { markToSvg } from '#picture/svg/svg.ts';
+import type { Layout } from '../layout/layout.ts';
+import { getClusterZoom, getTableZoom } from '../layout/picture-zoom.ts';
+
+/** Draws the ring and the table as SVG text, at the scale at which the page shows them in a region of the given size. */
+
+export function drawPreviewRing(input: FigureInput, region: Size, idleClients?: readonly number[]): string {
+  const size = shrink(region, getClusterZoom(region));
+  const { marks } = buildClusterFigure(input, size, { idleClients, hasTable: true });
+  return toSvg(marks, size);
+}
+
+interface TableOptions extends Pick<Layout, 'screen' | 'stage'> {
+  readonly ringRegion: Size;
+  readonly omits?: Parameters<typeof omitColumns>[0];
+  /** The moment for which a scene's table reserves its columns. */
+  readonly fullestWorld?: World;
+}
+
+export function drawPreviewTable(input: FigureInput, region: Size, options: TableOptions): string {
+  const { screen, stage, ringRegion, omits, fullestWorld } = options;
+  const world = input.timeline.worldAt(input.step);
+  const zoom = getTableZoom(region, listLogRows(world).length, { stage, screen, isBesideRing: true });
+  const size = shrink(region, zoom);
+
+  // The table leaves out what the discs say.
+  const addresses = world.hosts.map(({ address }) => address);
+  const { ring } = layOutCluster(addresses, world.links, shrink(ringRegion, getClusterZoom(ringRegion)), true);
+  const columns = { role: false, term: ring.detail.discLines < 3, votedFor: false, ...omitColumns(omits) };
+  const drawing = drawLogs({ ...input, world, fullestWorld, columns }, size);
+  return toSvg(flattenLogsDrawing(drawing), { width: size.width, height: drawing.grid.height });
+}
+
+function shrink({ width, height }: Size, zoom: number): Size {
+  return { width: width / zoom, height: height / zoom };
+}
+
+function toSvg(marks: readonly FigureMark[], { width, height }: Size): string {
+  const content = marks.map((mark) => markToSvg(mark, PAGE_PAINT)).join('');
+  return `<svg viewBox="0 0 ${width} ${height}">${content}</svg>`;
+}

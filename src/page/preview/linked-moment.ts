@@ -1,0 +1,69 @@
+import { US_PER_MS } from '#base/time.ts';
+import { stateHash } from '#engine/cluster/encode.ts';
+import type { RunPosition } from '#picture/figure-input.ts';
+import type { HandwrittenLink } from '#scenario/links/handwritten-link.ts';
+import type { PageLink, RunLink } from '#scenario/links/link.ts';
+import { scenarioToSpec } from '#scenario/spec.ts';
+import { getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
+import { Timeline } from '#timeline/timeline.ts';
+
+/** The simulation blocks the page's start, so a later moment gets no preview. */
+const MAX_STEPS = 5000;
+
+export interface LinkedMoment extends RunPosition {
+  readonly scenario: Scenario;
+  readonly timeline: Timeline;
+}
+
+/** Simulates a link's moment. Null unless the page is sure to open it in free play, with nothing hidden. */
+export function findLinkedMoment(link: PageLink): LinkedMoment | null {
+  if (link.kind !== 'run' && link.kind !== 'written') return null;
+  if (!hasPlainScreen(link)) return null;
+  return link.kind === 'run' ? simulateRunLink(link) : simulateHandwrittenLink(link);
+}
+
+function hasPlainScreen({ view, screen = {} }: Extract<PageLink, RunLink | HandwrittenLink>): boolean {
+  const hasOnly = (value: object, ...names: string[]): boolean =>
+    Object.keys(value).every((name) => names.includes(name));
+  return hasOnly(view, 'language') && screen !== 'damaged' && hasOnly(screen, 'selection', 'columns');
+}
+
+/** Stops can hide values, and the rest have another layout or another picture. */
+function isFreePlay(scenario: Scenario): boolean {
+  const { script, code, secret, view } = scenario;
+  const isPlain = script === undefined && code === undefined && secret !== true && view === undefined;
+  return isPlain && getStops(scenario).length === 0 && !isSmallProtocol(scenario);
+}
+
+/** A what-if has the layout of the run that it has left. */
+function hasFreePlayOriginal({ original }: RunLink): boolean {
+  if (original === undefined) return true;
+  if (original === 'damaged' || 'scene' in original.run) return false;
+
+  const { members } = original.run;
+  return ['beats', 'script', 'secret'].every((name) => !(name in members));
+}
+
+function simulateRunLink(link: RunLink): LinkedMoment | null {
+  const { scenario, fingerprint } = link;
+  const { step, offsetUs } = link.position;
+  if (!isFreePlay(scenario) || !hasFreePlayOriginal(link) || step > MAX_STEPS) return null;
+
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  timeline.extendTo({ steps: step });
+  // The page warns of a state that is not the sender's, which a preview cannot.
+  if (timeline.steps < step || !stateHash(timeline.worldAt(step)).startsWith(fingerprint)) return null;
+  return { scenario, timeline, step, atUs: timeline.index.atUs(step) + offsetUs };
+}
+
+/** Without a time, such a link plays from the start. */
+function simulateHandwrittenLink({ opens, moment, request, slips }: HandwrittenLink): LinkedMoment | null {
+  if (opens === null || 'kind' in opens || !isFreePlay(opens) || request !== null || slips.length > 0) return null;
+  if (moment === null || !('atMs' in moment)) return null;
+
+  const atUs = Math.round(moment.atMs * US_PER_MS);
+  const timeline = Timeline.of(scenarioToSpec(opens));
+  timeline.extendTo({ atUs, maxSteps: MAX_STEPS });
+  if (timeline.nextAtUs <= atUs) return null;
+  return { scenario: opens, timeline, step: timeline.index.stepAt(atUs), atUs };
+}

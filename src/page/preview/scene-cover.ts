@@ -1,0 +1,42 @@
+// An entry of the build. It shows the opening moment of a scene, which the build has drawn (draw-covers.ts).
+import type { Size } from '#picture/layout/point.ts';
+import { type PreviewContent, showPreview } from './frame.ts';
+
+/** SVG text, drawn for a region of this size. It is scaled to the one that it gets. */
+export interface CoverDrawing extends Size {
+  readonly svg: string;
+}
+
+export interface SceneCover extends Pick<PreviewContent, 'title' | 'summary' | 'rows' | 'stage' | 'preferredSizes'> {
+  /** One for each common kind of screen. */
+  readonly rings: readonly CoverDrawing[];
+  /** Empty if the scene opens without the table. */
+  readonly tables: readonly CoverDrawing[];
+}
+
+function findBestFit(drawings: readonly CoverDrawing[], region: Size): string {
+  const getMisfit = ({ width, height }: Size): number =>
+    Math.abs(Math.log(width / region.width)) + Math.abs(Math.log(height / region.height));
+  return drawings.toSorted((a, b) => getMisfit(a) - getMisfit(b))[0]?.svg ?? '';
+}
+
+async function showCover(): Promise<void> {
+  const { hash } = location;
+  const id = /^#\/scene\/([\w-]+)/.exec(hash)?.[1];
+  const { lang: language } = document.documentElement;
+  const response = await fetch(`covers/${id}.${language}.json`);
+  const cover = (await response.json()) as SceneCover | null;
+  if (cover === null || location.hash !== hash) return;
+
+  const { rings, tables } = cover;
+  showPreview({
+    ...cover,
+    language,
+    remark: null,
+    drawRing: (region) => findBestFit(rings, region),
+    drawTable: tables.length === 0 ? null : (region) => findBestFit(tables, region),
+  });
+}
+
+// The notice stays.
+showCover().catch((error: unknown) => console.debug('No preview:', error));

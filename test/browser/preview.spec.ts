@@ -1,0 +1,124 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { at } from '#base/assert.ts';
+import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
+import { appendLinkMoment, appendLinkNotes, appendLinkScreen } from '#scenario/links/link.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
+import html from '#texts/en/html.json' with { type: 'json' };
+import { generateScenario } from '../features/why-not/model/outages.ts';
+import { firstSeed, sampleSize } from '../level.ts';
+import { expect, test } from './fixture.ts';
+import { holdBack } from './hold-back.ts';
+import { waitUntilIdle } from './idle.ts';
+import { createMomentLink, defaultScenarioWith } from './moments.ts';
+
+/** A link shows its picture before the app has loaded, and the app then takes its place. */
+
+const APP_SCRIPT = '**/assets/index-*.js';
+const PHONE = { width: 390, height: 844 };
+const LAPTOP = { width: 1366, height: 650 };
+const WIDE = { width: 1920, height: 1080 };
+const VIEWPORTS = [
+  PHONE,
+  { width: 360, height: 640 },
+  { width: 844, height: 390 },
+  { width: 820, height: 1100 },
+  LAPTOP,
+  WIDE,
+];
+
+/** Returns each server's disc by its name: its circle on the screen, and the words in it. */
+function readDiscs(page: Page, root: string) {
+  return page.locator(`${root} .region-cluster svg`).evaluate((svg) => {
+    const names = [...svg.querySelectorAll('text')].filter(({ textContent }) => /^S\d+$/.test(textContent));
+    return names.flatMap((name) => {
+      const disc = name.parentElement?.closest('g:has(circle)');
+      const circle = disc?.querySelector('circle')?.getBoundingClientRect();
+      if (!disc || circle === undefined) return [];
+
+      const words = [...disc.querySelectorAll('text')].map(({ textContent }) => textContent);
+      const radius = circle.width / 2;
+      return { name: name.textContent, words, radius, x: circle.x + radius, y: circle.y + radius };
+    });
+  });
+}
+
+/** Opens a link, and returns the discs of its preview and of the page. */
+async function watchTakeover(page: Page, hash: string) {
+  const release = await holdBack(page, APP_SCRIPT);
+  await page.goto(`./${hash}`, { waitUntil: 'commit' });
+  const previewed = await readDiscs(page, '#preview');
+  const text = await page.locator('#preview').textContent();
+
+  release();
+  await waitUntilIdle(page);
+  await expect(page.locator('#preview, #opening')).toHaveCount(0);
+  return { previewed, text, shown: await readDiscs(page, '#root') };
+}
+
+async function createRandomLink(seed: number, dice: RandomStream) {
+  const scenario = generateScenario(seed, 'plain', dice) as Scenario;
+  const view = dice.chance(20) ? { language: 'zh-Hans' } : {};
+  const { hash, step, stateHash } = await createMomentLink(scenario, dice.between(1, 2000), view);
+  const remark = dice.pick(['', 'Why does <b>S2</b> & nobody else time out?', 'Look at the terms. '.repeat(9)]);
+  if (remark === '') return { hash, remark };
+  if (remark.length < 100 && dice.chance(50))
+    return { hash: await appendLinkMoment(hash, { title: remark }, deflateCompression), remark };
+
+  const note = { text: remark, cursor: { step, atUs: 0 }, fingerprint: stateHash };
+  return { hash: await appendLinkNotes(hash, [note], deflateCompression), remark };
+}
+
+for (let seed = firstSeed(); seed < firstSeed() + sampleSize(6, 200, 12); seed++) {
+  test(`the preview of random link ${seed} has the page’s servers in the page’s places`, async ({ page }) => {
+    const { hash, remark } = await createRandomLink(seed, new RandomStream(seed, 91));
+    await page.setViewportSize(at(VIEWPORTS, seed % VIEWPORTS.length));
+    const { previewed, shown, text } = await watchTakeover(page, hash);
+
+    expect(text).toContain(remark);
+    expect(previewed.length).toBeGreaterThan(2);
+    expect(previewed.map(({ words }) => words)).toEqual(shown.map(({ words }) => words));
+    for (const [index, { name, x, y, radius }] of shown.entries())
+      expect(Math.hypot(x - at(previewed, index).x, y - at(previewed, index).y), name).toBeLessThan(radius);
+  });
+}
+
+const coveredScenes = readdirSync('dist/covers')
+  .filter((file) => file.endsWith('.en.json') && readFileSync(`dist/covers/${file}`, 'utf8') !== 'null')
+  .map((file) => file.replace('.en.json', ''));
+
+for (const [index, id] of coveredScenes.slice(0, sampleSize(2, coveredScenes.length, 6)).entries()) {
+  test(`the cover of ${id} shows the servers with which the scene opens`, async ({ page }) => {
+    await page.setViewportSize(at([PHONE, LAPTOP, WIDE], index % 3));
+    const { previewed, shown } = await watchTakeover(page, `#/scene/${id}`);
+    // A disc's size decides whether it has words.
+    for (const [nth, { words }] of shown.entries()) {
+      const previewedWords = at(previewed, nth).words;
+      if (previewedWords.length === words.length) expect(previewedWords).toEqual(words);
+    }
+    expect(previewed.map(({ name }) => name)).toEqual(shown.map(({ name }) => name));
+  });
+}
+
+test('the notice stays where the page could show something else', async ({ context }) => {
+  const link = async (change: Partial<Scenario>) => (await createMomentLink(defaultScenarioWith([], change), 400)).hash;
+  const debugging = { panes: { isOpen: true, tabs: ['story'], maximised: null } };
+  const hashes = [
+    await link({ broken: ['voteTwice'], secret: true }),
+    await link({ beats: [{ at: 400, text: { en: 'Who leads?' } }] }),
+    await appendLinkScreen(await link({}), debugging, deflateCompression),
+    (await link({})).replace(/.{4}\.\w{8}$/, ''),
+  ];
+
+  for (const hash of hashes) {
+    const page = await context.newPage();
+    await holdBack(page, APP_SCRIPT);
+    await page.goto(`./${hash}`, { waitUntil: 'commit' });
+    // The preview has run by the time that the stages of downloads have ended.
+    await page.waitForRequest(/\/links-.{8}\.js/);
+    await expect(page.locator('#opening span:visible')).toHaveText(html.opening.run);
+    await expect(page.locator('#preview')).toHaveCount(0);
+    await page.close();
+  }
+});
