@@ -13,6 +13,26 @@ export function weakMemoize<K extends object, V extends object>(compute: (key: K
   };
 }
 
+/** Like `weakMemoize`, but keeps only the results for the `capacity` arguments that were used last. */
+export function memoizeRecent<K extends object, V extends object>(
+  capacity: number,
+  compute: (key: K) => V,
+): (key: K) => V {
+  const results = new WeakMap<K, V>();
+  let recent: WeakRef<K>[] = [];
+
+  return (key) => {
+    const result = results.get(key) ?? compute(key);
+    if (recent[0]?.deref() === key) return result;
+
+    results.set(key, result);
+    recent = [new WeakRef(key), ...recent.filter((other) => other.deref() !== key)];
+    const evicted = recent.splice(capacity)[0]?.deref();
+    if (evicted !== undefined) results.delete(evicted);
+    return result;
+  };
+}
+
 /** Creates a cache with one value for each key, which is valid for as long as its dependencies are the same. */
 export function createWeakCache<K extends object, V>(): (
   key: K,

@@ -1,5 +1,5 @@
 import { at } from '#base/assert.ts';
-import { createWeakCache, weakMemoize } from '#base/memoize.ts';
+import { createWeakCache, memoizeRecent, weakMemoize } from '#base/memoize.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
 import type { Address } from '#engine/simulation/types.ts';
@@ -44,6 +44,8 @@ export interface StoryRow {
 /** No row spans a multiple of this, so a block can be grouped without the one before it. */
 export const BLOCK_STEPS = 1000;
 const MAX_CACHED_BLOCKS = 8;
+/** Every action makes a timeline, and undo keeps them all. A block takes up to 2 MB. */
+const MAX_CACHED_TIMELINES = 6;
 /** The row number that precedes every row. */
 const NO_ROW = -1;
 
@@ -223,7 +225,7 @@ function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
   );
 }
 
-const getBlockCache = weakMemoize((_: Timeline) => new Map<number, RowGrouper>());
+const getBlockCache = memoizeRecent(MAX_CACHED_TIMELINES, (_: Timeline) => new Map<number, RowGrouper>());
 
 /**
  * Later blocks do not repeat the differences that the first one has told. Asking all earlier blocks would make a window

@@ -18,7 +18,8 @@ export const StepMark = {
 } as const;
 export type StepMarkName = keyof typeof StepMark;
 
-const CHUNK_ROWS = 4096;
+/** A fork copies the last chunk, so each action that undo keeps costs one. */
+const CHUNK_ROWS = 1024;
 
 /** Stored as the send step of a step in which no message was delivered. */
 const NO_STEP = -1;

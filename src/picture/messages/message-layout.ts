@@ -1,3 +1,4 @@
+import { groupBy } from '#base/arrays.ts';
 import { clamp } from '#base/clamp.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.ts';
@@ -48,6 +49,10 @@ import { getPointOnPath } from './message-path.ts';
 const MAX_DETAILED_MESSAGES = 20;
 /** Nine candidates send 72 requests. Well beyond that, each lane has one stack that stands still. */
 const MAX_FLYING_MESSAGES = 96;
+/** In a crowd, a lane with less than this for each of its messages has such a stack too. In px. */
+const MIN_LANE_PER_MESSAGE = 32;
+/** Even a phone's short lanes show this many. */
+const MIN_LANE_CAPACITY = 3;
 const MAX_EQUAL_NAMES = 3;
 const ARROWHEAD_REACH = 10;
 /** On a shorter lane, a reply would pile onto the accented arrow of its request and that arrow's label. */
@@ -131,13 +136,29 @@ export function getGlyphBox({ at, look }: PlacedMessage): Box {
   return boxAround(at, getGlyphHalfSize(look));
 }
 
+/** Returns the messages that are too close to the others on their lane to be told apart. */
+function findJammedMessages(messages: readonly ClusterEnvelope[], layout: ClusterLayout): ReadonlySet<ClusterEnvelope> {
+  if (isFlood(messages)) return new Set(messages);
+  if (!isCrowd(messages)) return new Set();
+
+  // A held message stays where the user has stopped it.
+  const moving = messages.filter(({ held }) => !held);
+  const jammedLanes = groupBy(moving, ({ from, to }) => `${from} ${to}`).filter((lane) => {
+    const [{ from, to }] = lane;
+    const capacity = getMessageLane(layout, from, to).length / MIN_LANE_PER_MESSAGE;
+    return lane.length > Math.max(MIN_LANE_CAPACITY, capacity);
+  });
+  return new Set(jammedLanes.flat());
+}
+
 /** Returns the messages in flight, the most important one first. It belongs on top of the others. */
 export function layOutMessages(moment: MessageMoment, context: ClusterDrawContext): PlacedMessage[] {
   const messages = listDrawnMessages(moment.world, context);
+  const jammed = findJammedMessages(messages, context.layout);
 
   const stacks = new Map<string, { envelopes: [ClusterEnvelope, ...ClusterEnvelope[]]; fraction: number }>();
   for (const envelope of messages.filter((each) => !isOmitted(each, moment, context.layout))) {
-    const fraction = isFlood(messages) ? FLOOD_PROGRESS : getFractionOfLane(envelope, moment, context);
+    const fraction = jammed.has(envelope) ? FLOOD_PROGRESS : getFractionOfLane(envelope, moment, context);
     const key = `${envelope.from} ${envelope.to} ${fraction}`;
     const stack = stacks.get(key);
     if (stack === undefined) stacks.set(key, { envelopes: [envelope], fraction });
