@@ -5,7 +5,7 @@ import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
-import { createChunkGroup, createSharedGroup, isRemoved, LINK_ENTRIES, PAGE_API } from './scripts/vite/chunks.ts';
+import { createChunkGroup, createSharedGroup, isRemoved, LINK_ENTRIES, PAGE_API, STORY_ENTRIES } from './scripts/vite/chunks.ts';
 import { sceneCoversPlugin } from './scripts/vite/covers.ts';
 import { eagerCompilationPlugin } from './scripts/vite/eager-compilation.ts';
 import { earlyScriptPlugin, firstFramePlugin } from './scripts/vite/first-frame.ts';
@@ -70,18 +70,19 @@ const served = {
   codeSplitting: {
     includeDependenciesRecursively: false,
     groups: [
-      chunkGroup('preview-frame', 15, 'page/preview/frame.ts'),
-      createSharedGroup('engine', 14, PAGE_AND_PREVIEW, ENGINE_MODULES),
-      createSharedGroup('picture', 13, PAGE_AND_PREVIEW),
-      chunkGroup('run-preview', 12, 'page/preview/run-preview.ts'),
-      { name: 'core', priority: 11, tags: ['$initial' as const], test: /[\\/]node_modules[\\/]/ },
+      chunkGroup('preview-frame', 16, 'page/preview/frame.ts'),
+      createSharedGroup('engine', 15, PAGE_AND_PREVIEW, ENGINE_MODULES),
+      createSharedGroup('picture', 14, PAGE_AND_PREVIEW),
+      chunkGroup('run-preview', 13, 'page/preview/run-preview.ts'),
+      { name: 'core', priority: 12, tags: ['$initial' as const], test: /[\\/]node_modules[\\/]/ },
       {
         name: 'index',
-        priority: 10,
+        priority: 11,
         tags: ['$initial' as const],
         test: (id: string) => !id.includes('/scene-cover.ts'),
       },
-      chunkGroup('links', 9, ...LINK_ENTRIES),
+      chunkGroup('links', 10, ...LINK_ENTRIES),
+ chunkGroup('story', 9, ...STORY_ENTRIES),
       chunkGroup(
         'commands',
         8,
@@ -149,7 +150,7 @@ export default defineConfig(({ mode }) => ({
       ? [singleFilePlugin()]
       : [
           contentSecurityPolicy(),
-          eagerCompilationPlugin(['engine', 'picture', 'run-preview', 'core', 'index', 'links', 'commands']),
+          eagerCompilationPlugin(['engine', 'picture', 'run-preview', 'core', 'index', 'links', 'story', 'commands']),
           earlyScriptPlugin(),
           preloadPlugin({ hasCovers: mode !== 'quick' }),
           notFoundPagePlugin(),

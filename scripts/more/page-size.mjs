@@ -21,7 +21,7 @@ function measureChunks(...names) {
 /** In kB. A ceiling is a budget with room for a release's growth. Update `released` with each release. */
 const BUDGETS = [
   { what: 'before the controls work', size: measureChunks('index'), released: 351.9, ceiling: 359 },
-  { what: 'before a link opens', size: measureChunks('index', 'links'), released: 500.3, ceiling: 510 },
+  { what: 'before a link opens', size: measureChunks('index', 'links', 'story'), released: 500.3, ceiling: 510 },
   { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4234.2, ceiling: 4319 },
 ];
 

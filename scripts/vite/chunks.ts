@@ -10,10 +10,15 @@ export const PAGE_API = /\/src\/page\/api\//;
 /** With their static imports, these files of `src` are what a link waits for after the first script. */
 export const LINK_ENTRIES: readonly string[] = [
   'page/shell/deferred.ts',
-  'page/headline/scene-controls.ts',
-  'page/scene/narrator.ts',
   'page/store/run-analysis-functions.ts',
   'features/list.ts',
+];
+
+/** Every link waits for these too, except one to a run in free play. */
+export const STORY_ENTRIES: readonly string[] = [
+  'page/scene/narrator.ts',
+  'page/headline/scene-controls.ts',
+  'page/store/playback/pacer.ts',
 ];
 
 /** Following the index of these libraries would put every part that any view uses into the first chunk. */

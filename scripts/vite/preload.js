@@ -73,6 +73,8 @@ async function planStages(hash) {
   if (/[?&]script=/.test(hash)) return [listFiles('links', 'parser'), listEditorFiles(hash)];
 
   const links = /[?&]original=/.test(hash) ? listFiles('links', 'whatIf') : listFiles('links');
+  if (document.getElementById('preview') !== null && hash.startsWith('#/run'))
+    return [listFiles('freePlay'), links, [FONT]];
   if (await opensEditor(hash)) return [links, listEditorFiles(hash)];
 
   const [, route, name] = /^#\/(\w+)\/?([\w-]*)/.exec(hash) ?? [];
@@ -101,13 +103,12 @@ async function preloadInStages() {
   const { lang } = document.documentElement;
   const translation = Object.hasOwn(PARTS, lang) ? listFiles(lang) : [];
   await startPreview(location.hash, translation);
-  const arrivals = runEntry(APP_SCRIPTS);
+
+  // The other file keeps the network busy while the next requests travel to the host.
+  await Promise.race(runEntry(APP_SCRIPTS));
 
   const [first, ...later] = await planStages(location.hash);
   const stages = [[...translation, ...first], ...later, listFiles('commands')];
-
-  // The other file keeps the network busy while the next requests travel to the host.
-  await Promise.race(arrivals);
 
   const requested = new Set();
   for (const stage of stages) {

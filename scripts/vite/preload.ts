@@ -14,7 +14,8 @@ const TRANSLATIONS = listLanguages()
 const PARTS: { readonly [part: string]: readonly string[] } = {
   runPreview: ['src/page/preview/run-preview.ts'],
   sceneCover: ['src/page/preview/scene-cover.ts'],
-  links: ['src/page/shell/deferred.ts'],
+  freePlay: ['src/page/shell/deferred.ts'],
+  links: ['src/page/shell/deferred.ts', 'src/page/scene/narrator.ts'],
   commands: ['src/page/commands/key-handlers.ts'],
   whatIf: ['src/page/headline/received-changes.tsx'],
   parser: ['src/languages/script/page/open-script.ts'],

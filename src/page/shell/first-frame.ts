@@ -31,6 +31,11 @@ export function removeFirstFrame(): void {
   document.getElementById('first-frame')?.remove();
 }
 
+/** A run that has a preview is free play, whose controls work without the story. */
+export function hasRunPreview(): boolean {
+  return document.getElementById('preview') !== null && location.hash.startsWith('#/run');
+}
+
 /** Removes a link's preview (src/page/preview) once the link is open and the app has drawn it. */
 export async function removePreview(root: HTMLElement, linkOpened: Promise<unknown>): Promise<void> {
   const preview = document.getElementById('preview');

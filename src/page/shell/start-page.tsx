@@ -19,13 +19,14 @@ import { narrator } from '../scene/narration.ts';
 import { type Feature, registerFeatures } from '../store/feature.ts';
 import { enablePictureFirst } from '../store/pane-store.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
-import { runAnalysis } from '../store/run-analysis.ts';
+import { pacer, runAnalysis } from '../store/run-analysis.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import { followUrlRoute, refreshViews, showInLanguage, startOpeningLink } from '../store/view/page-actions.ts';
 import { parseRouteHash } from '../store/view/route.ts';
 import { startBusySignal } from './busy-signal.ts';
 import type * as Deferred from './deferred.ts';
 import {
+  hasRunPreview,
   isFirstVisitUrl,
   removeFirstFrame,
   removeOpeningNoticeWhenReady,
@@ -179,9 +180,10 @@ async function startDeferredModules(loadFeatures: PageOptions['loadFeatures']): 
     loadWithRetry('rest', () => import('./deferred.ts')),
     loadWithRetry('rest', loadFeatures),
     loadWithRetry('rest', runAnalysis.load),
-    loadWithRetry('rest', narrator.load),
-    loadWithRetry('rest', sceneControls.load),
+    hasRunPreview() ? undefined : loadStory(),
   ]);
+  // The story must not compete with the files above.
+  void loadStory();
 
   registerFeatures(features);
   if (isInFrame()) deferred.submitFormsByScript();
@@ -190,4 +192,12 @@ async function startDeferredModules(loadFeatures: PageOptions['loadFeatures']): 
   deferred.reportFailedLoads();
   deferred.syncStoredViewAcrossTabs();
   return deferred;
+}
+
+function loadStory(): Promise<unknown> {
+  return Promise.all([
+    loadWithRetry('rest', narrator.load),
+    loadWithRetry('rest', sceneControls.load),
+    loadWithRetry('rest', pacer.load),
+  ]);
 }

@@ -9,7 +9,7 @@ import type { Pace } from '#timeline/playback/speed-limits.ts';
 import { toCursor } from '#timeline/stop-finder.ts';
 import type { SimulationLimit, Timeline } from '#timeline/timeline.ts';
 import { getCurrentRun, hasStops } from '../current-run.ts';
-import { runAnalysis } from '../run-analysis.ts';
+import { pacer } from '../run-analysis.ts';
 import { getStopFinder } from '../scene/scene-stops.ts';
 import type { AppState, AppStore, FrameMotion, RunCursor } from '../types.ts';
 import { notifyFrameListeners } from './frame.ts';
@@ -354,7 +354,7 @@ export class Playhead {
     const speed = getFixedSpeed(this.api.getState());
     if (speed !== null) return toConstantPace(speed);
     const { step, atUs } = this.position();
-    return runAnalysis.peek()?.getPacer(this.timeline()).getPace(step, atUs) ?? toConstantPace(DEFAULT_SPEED);
+    return pacer.peek()?.getPacer(this.timeline()).getPace(step, atUs) ?? toConstantPace(DEFAULT_SPEED);
   }
 
   private getFrameGoalUs(ms: number): number {
