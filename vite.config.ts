@@ -5,7 +5,14 @@ import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
-import { createChunkGroup, createSharedGroup, isRemoved, LINK_ENTRIES, PAGE_API, STORY_ENTRIES } from './scripts/vite/chunks.ts';
+import {
+  createChunkGroup,
+  createSharedGroup,
+  isRemoved,
+  LINK_ENTRIES,
+  PAGE_API,
+  STORY_ENTRIES,
+} from './scripts/vite/chunks.ts';
 import { sceneCoversPlugin } from './scripts/vite/covers.ts';
 import { eagerCompilationPlugin } from './scripts/vite/eager-compilation.ts';
 import { earlyScriptPlugin, firstFramePlugin } from './scripts/vite/first-frame.ts';
@@ -82,7 +89,7 @@ const served = {
         test: (id: string) => !id.includes('/scene-cover.ts'),
       },
       chunkGroup('links', 10, ...LINK_ENTRIES),
- chunkGroup('story', 9, ...STORY_ENTRIES),
+      chunkGroup('story', 9, ...STORY_ENTRIES),
       chunkGroup(
         'commands',
         8,

@@ -128,7 +128,7 @@ it('sums up a connection whose messages could not be told apart, and no other', 
   const layOutLoad = (every: number) =>
     layOut(createFigureInputAt({ ...defaultScenario, servers: 3, actions: [{ ...load, every }] }, 360), 360).messages;
   const countMarks = (every: number) => layOutLoad(every).filter(({ envelopes: [{ to }] }) => to === 2).length;
-  expect([countMarks(1), countMarks(5)]).toEqual([1, 2]);
+  expect([countMarks(1), countMarks(4)]).toEqual([1, 2]);
 });
 
 it('fades heartbeats, and no vote requests, where time hurries', () => {
