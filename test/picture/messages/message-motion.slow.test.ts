@@ -127,8 +127,9 @@ it('sums up a connection whose messages could not be told apart, and no other', 
   const load = { at: 300, every: 1, until: 400, do: 'submit', client: 'C1', command: 'add x 1', server: 'S1' } as const;
   const layOutLoad = (every: number) =>
     layOut(createFigureInputAt({ ...defaultScenario, servers: 3, actions: [{ ...load, every }] }, 360), 360).messages;
-  const countMarks = (every: number) => layOutLoad(every).filter(({ envelopes: [{ to }] }) => to === 2).length;
-  expect([countMarks(1), countMarks(4)]).toEqual([1, 2]);
+  const countMarks = (every: number) =>
+    layOutLoad(every).filter(({ envelopes: [{ message }] }) => message.type === 'ClientRequest').length;
+  expect([countMarks(1), countMarks(4)]).toEqual([1, 3]);
 });
 
 it('fades heartbeats, and no vote requests, where time hurries', () => {
