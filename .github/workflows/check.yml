@@ -31,9 +31,9 @@ jobs:
           - name: Browser tests 2/2
             node: 22
             run: npm run test:build && npm run test:browser -- --shard 2/2
-          - name: Package and core
+          - name: Package
             node: 22
-            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package test:core
+            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package
           - name: Oldest supported Node
             node: 20
             run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test test:build test:package

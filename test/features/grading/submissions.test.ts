@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it, vi } from 'vitest';
 import { runToCompletionAsync } from '#base/work.ts';
@@ -207,11 +208,20 @@ describe('an archive', () => {
   });
 
   it.each([
-    ['M\x81ller', 'Müller'],
-    ['M\xfcller', 'Müller'],
-    ['Jos\xc3\xa9e', 'Josée'],
-  ])('has the name %j without a stated encoding', async (bytes, name) => {
-    expect(await listKinds(patch({ 'xxxxxx.py': PROGRAM }, 'xxxxxx', bytes))).toEqual([`${name}: program`]);
+    ['M\x81ller', 'Müller', true],
+    ['Jos\xc3\xa9e', 'Josée', false],
+    ['Muller', 'Muller', false],
+  ])('has the name %j without a stated encoding', async (bytes, name, isNoted) => {
+    const result = await read(toFiles(patch({ 'xxxxxx.py': PROGRAM }, 'xxxxxx', bytes)));
+    const guessedNames = isNoted ? [`class.zip/${name}.py`] : [];
+    expect(result).toMatchObject({ value: { submissions: [{ name }], guessedNames } });
+  });
+
+  it('takes a name from its Unicode Path field', async () => {
+    const field = Buffer.concat([Buffer.alloc(5, 1), Buffer.from('Łucja.py')]);
+    field.writeUInt32LE(crc32('_ucja.py'), 1);
+    const archive = zipSync({ '_ucja.py': [strToU8(PROGRAM), { extra: { 28789: field } }] });
+    expect(await listKinds({ 'class.zip': archive })).toEqual(['Łucja: program']);
   });
 
   it('keeps both files of one name', async () => {

@@ -34,7 +34,7 @@ const MAX_NAMED_FILES = 5;
 /** Says what was skipped or guessed. `canvasChoice` tells how to declare an export of Canvas. */
 export function listInputNotes(input: ClassSubmissions, canvasChoice: string, texts: GradingTexts): string[] {
   const { grading, betweenNames } = texts;
-  const { skipped, attachments, doubtfulLists, guessedEncodings } = input;
+  const { skipped, attachments, doubtfulLists, guessedNames, guessedEncodings } = input;
   const formatFiles = (files: readonly string[]): string =>
     (files.length > MAX_NAMED_FILES ? [...files.slice(0, MAX_NAMED_FILES), '…'] : files).join(betweenNames);
 
@@ -53,6 +53,7 @@ export function listInputNotes(input: ClassSubmissions, canvasChoice: string, te
   if (skippedFiles.length > 0) notes.push(grading.skippedFiles(skippedFiles.length, formatFiles(skippedFiles)));
   if (attachments.length > 0) notes.push(grading.skippedAttachments(formatFiles(attachments)));
 
+  if (guessedNames.length > 0) notes.push(grading.guessedNames(formatFiles(guessedNames)));
   for (const { file, encoding } of guessedEncodings) notes.push(grading.guessedEncoding(file, encoding));
   return notes;
 }

@@ -1,4 +1,4 @@
-import { listZipEntries } from './zip.ts';
+import { type Entry, Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js';
 
 /** The files that a lecturer has chosen. Their sizes are known before any is read. */
 
@@ -8,6 +8,8 @@ export interface InputFile {
   readonly size: number;
   /** Whether the user has chosen its folder or archive, rather than the file itself. */
   readonly isNested: boolean;
+  /** Whether its archive does not say how the name is encoded. */
+  readonly isNameGuessed?: boolean;
   /** Throws or rejects if the file cannot be read. */
   readonly read: () => Uint8Array | Promise<Uint8Array>;
 }
@@ -28,12 +30,29 @@ export function createEmptyFolder(path: string): InputFile {
   return { path: `${path}/`, size: 0, isNested: true, read: () => new Uint8Array() };
 }
 
-/** Lists the files and empty folders of a ZIP archive. Null for an office document. Throws if it is damaged. */
-export function listArchive(path: string, zip: Uint8Array): InputFile[] | null {
-  const entries = listZipEntries(zip);
-  if (entries.some(({ name }) => name === '[Content_Types].xml' || name === 'mimetype')) return null;
+export function isZip(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] === 3 || bytes[2] === 5);
+}
 
-  const members = entries.map(({ name, size, read }) => ({ path: `${path}/${name}`, size, isNested: true, read }));
+/** Nothing is written to a disk, so a name such as `../a.py` is harmless. */
+const ZIP_OPTIONS = { checkCrc32: true, useWebWorkers: false, filenameValidation: 'tolerant' } as const;
+
+function toInputFile(archivePath: string, entry: Entry): InputFile {
+  return {
+    path: `${archivePath}/${entry.filename.replaceAll('\\', '/')}`,
+    size: entry.uncompressedSize,
+    isNested: true,
+    isNameGuessed: !entry.filenameUTF8 && entry.rawFilename.some((byte) => byte >= 0x80),
+    read: () => (entry.directory ? new Uint8Array() : entry.getData(new Uint8ArrayWriter())),
+  };
+}
+
+/** Lists the files and empty folders of a ZIP archive, and unpacks none. Null for an office document. Rejects if it is damaged. */
+export async function listArchive(path: string, zip: Uint8Array): Promise<InputFile[] | null> {
+  const entries = await new ZipReader(new Uint8ArrayReader(zip), ZIP_OPTIONS).getEntries();
+  if (entries.some(({ filename }) => filename === '[Content_Types].xml' || filename === 'mimetype')) return null;
+
+  const members = entries.map((entry) => toInputFile(path, entry));
   const occupied = new Set<string>();
   for (const member of members.filter((each) => !isSystemFile(each)))
     for (const slash of member.path.matchAll(/\/(?=.)/g)) occupied.add(member.path.slice(0, slash.index + 1));

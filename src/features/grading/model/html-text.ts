@@ -1,27 +1,47 @@
-const BLOCK = '(?:p|div|pre|li|dt|dd|tr|table|h[1-6])';
-/** White space around a block belongs to the layout of the markup. Any other may be a program's indentation. */
-const LINE_BREAK = new RegExp(
-  String.raw`(?:</${BLOCK}>\s*|(?<!\s)\s+)?<${BLOCK}(?:\s[^<>]*)?>(?:\s*\n\s*)?|</${BLOCK}>\s*|<br\b[^<>]*>\n?`,
-  'gi',
-);
+import { Parser } from 'htmlparser2';
 
-const ENTITIES: Readonly<Record<string, string>> = { nbsp: ' ', lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
+const BLOCK = /^(?:p|div|pre|li|dt|dd|tr|table|ul|ol|h[1-6])$/;
+const INVISIBLE = /^(?:title|style|script)$/;
+
+/** Stands for the edge of a block. A text file has no such character, and the parser replaces `&#0;`. */
+const EDGE = '\0';
+/** White space around a block belongs to the layout of the markup. Any other may be a program's indentation. */
+const EDGES = /(?<!\s)\s*\0(?:\s*\0)*(?:[^\S\n]*\n\s*)?/g;
 
 /** Returns the lines that HTML shows. A row of a table is one line with tabs, and a link's address follows its text. */
 export function htmlToText(html: string): string {
-  return html
-    .replace(/\r\n?/g, '\n')
-    .replace(/<(title|style|script)\b[^<]*<\/\1>/gi, '')
-    .replace(/<a\s[^<>]*?href=["']([^"'<>]*)[^<>]*>([^<]*)/gi, '$2 $1 ')
-    .replace(/<tr\b.*?(?=<\/?tr\b|$)/gis, (row) => `<tr>${row.replace(LINE_BREAK, ' ').replace(/\s+/g, ' ')}`)
-    .replace(/<\/t[dh]>/gi, '\t')
-    .replace(LINE_BREAK, '\n')
-    .replace(/<(?:!|\/?[a-z][a-z\d]*(?=[\s/>]))[^<>]*>/gi, '')
-    .replace(/&(?:#(\d{1,6}|x[\da-f]{1,5})|([a-z]{2,4}));/gi, decodeEntity)
-    .replaceAll('\u00a0', ' ')
-    .replace(/^\n+/, '');
-}
+  let text = '';
+  let openRows = 0;
+  let lastTag = '';
+  let address = '';
 
-function decodeEntity(entity: string, number: string | undefined, name = ''): string {
-  return number === undefined ? (ENTITIES[name] ?? entity) : String.fromCodePoint(Number(`0${number}`));
+  const breakLine = (separator: string): void => {
+    text += openRows > 0 ? ' ' : separator;
+  };
+
+  const parser = new Parser({
+    onopentag(name, attributes) {
+      lastTag = name;
+      if (name === 'a') address = attributes['href'] ?? '';
+      if (name === 'br') breakLine('\n');
+      if (BLOCK.test(name)) breakLine(EDGE);
+      if (name === 'tr') openRows++;
+    },
+    ontext(data) {
+      if (INVISIBLE.test(lastTag)) return;
+      if (openRows > 0) text += data.replace(/\s+/g, ' ');
+      else text += lastTag === 'br' ? data.replace(/^\n/, '') : data;
+      lastTag = '';
+    },
+    onclosetag(name) {
+      if (INVISIBLE.test(name)) lastTag = '';
+      if (name === 'a' && address !== '') text += ` ${address} `;
+      if (name === 'td' || name === 'th') text += '\t';
+      if (name === 'tr') openRows--;
+      if (BLOCK.test(name)) breakLine(EDGE);
+    },
+  });
+  parser.end(html.replace(/\r\n?/g, '\n'));
+
+  return text.replace(EDGES, '\n').replaceAll('\u00a0', ' ').replace(/^\n+/, '');
 }

@@ -4,13 +4,12 @@ import { fail, ok, type Result } from '#base/result.ts';
 import type { AsyncWork } from '#base/work.ts';
 import { type DecodedFile, decodeFileText } from '#scenario/json/json-text.ts';
 import { type ClassList, parseClassList } from './class-list.ts';
-import { type InputFile, isSystemFile, listArchive } from './files.ts';
+import { type InputFile, isSystemFile, isZip, listArchive } from './files.ts';
 import { htmlToText } from './html-text.ts';
 import { GRADING_LIMITS } from './limits.ts';
 import { cleanLinks, maskLinks } from './links-in-text.ts';
 import { createAttachmentTest, nameByPath } from './plain-files.ts';
 import { type Owner, type Platform, parseReceipt, recognizeExport } from './platforms.ts';
-import { isZip } from './zip.ts';
 
 /**
  * The one reader of what a class has handed in: lists of links, single files, folders and ZIP archives. Every file and
@@ -62,6 +61,8 @@ export interface ClassSubmissions {
   readonly attachments: readonly string[];
   readonly submissions: readonly Submission[];
   readonly skipped: readonly SkippedInput[];
+  /** The files whose archive does not say how their names are encoded. */
+  readonly guessedNames: readonly string[];
   readonly guessedEncodings: readonly {
     readonly file: string;
     readonly encoding: NonNullable<DecodedFile['guessed']>;
@@ -156,6 +157,7 @@ export async function* readSubmissions(
     attachments: [...attachments].map(({ path }) => path),
     submissions,
     skipped,
+    guessedNames: files.filter(({ isNameGuessed }) => isNameGuessed).map(({ path }) => path),
     guessedEncodings,
   });
 }
@@ -200,7 +202,7 @@ async function* expandArchives(chosen: readonly InputFile[]): AsyncWork<Result<L
 
 async function openArchive(file: InputFile): Promise<Result<InputFile[], FileProblem>> {
   try {
-    const members = listArchive(file.path, await file.read());
+    const members = await listArchive(file.path, await file.read());
     if (members === null) return fail('officeDocument');
     // An empty archive is still somebody's submission.
     return members.every(isSystemFile) ? fail('unknownKind') : ok(members);

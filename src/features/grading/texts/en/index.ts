@@ -73,6 +73,8 @@ export const messages = {
       fillTemplate('{file}: skipped as a header or comment: {count:line|lines} {lines}', { file, count, lines }),
     skippedFiles: (count: number, files: string) =>
       fillTemplate('Skipped {count} hidden or system {count:file|files}: {files}', { count, files }),
+    guessedNames: (files: string) =>
+      `These names may be wrong, because their archive does not say how they are encoded: ${files}. To be sure, unpack it on the computer that made it, and grade the folder.`,
     guessedEncoding: (file: string, encoding: string) =>
       `${file} is not UTF-8, and was read as ${encoding}. If its letters look wrong, save it as UTF-8.`,
 

@@ -63,6 +63,8 @@ export const messages: typeof english = {
     skippedAttachments: (files) => `以下文件附在学生的作业旁，没有可评分的内容，已跳过：${files}`,
     skippedLines: (file, _count, lines) => `${file}：第 ${lines} 行被当作表头或注释跳过`,
     skippedFiles: (count, files) => `跳过了 ${count} 个隐藏文件或系统文件：${files}`,
+    guessedNames: (files) =>
+      `压缩包没有注明文件名的编码，所以这些名称可能有误：${files}。要确保无误，请在制作它的电脑上解压，再批改文件夹。`,
     guessedEncoding: (file, encoding) =>
       `${file} 不是 UTF-8 编码，已按 ${encoding} 读取。如果文字显示不对，请另存为 UTF-8。`,
 
