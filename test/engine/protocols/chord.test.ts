@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ChordNode } from '#engine/protocols/chord-ring.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { simulateRandomChordRing } from './random-rings.ts';
 import { SimulatedProtocol, simulateProtocol } from './support.ts';
 
 /** Nodes 0, 1, 4 and 6 on a ring of 8, with changes. */
@@ -133,4 +134,8 @@ describe('chord', () => {
     expect(run.values('keys', 4000)[0]).toEqual([]);
     expect(run.sent('KEYS')).toHaveLength(2);
   });
+});
+
+it('finds a key that has to move twice, because two nodes join at the same time', () => {
+  expect(simulateRandomChordRing(8594).wrong).toEqual([]);
 });
