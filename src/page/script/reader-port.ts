@@ -9,7 +9,6 @@ export type OpenScriptResult =
 /** Opens the script of a link or a file, which need not wait for the runtime. */
 interface ScriptReader {
   readonly openScript: (text: string, source: ScenarioOrigin, navigation: Navigation) => Promise<OpenScriptResult>;
-  readonly reportCorrectedScript: (text: string, hasVersion: boolean) => void;
 }
 
 export const scriptReaderPort = createPort<ScriptReader>('script reader');

@@ -373,17 +373,6 @@ export async function applyLinkLanguage(tag = ''): Promise<void> {
   if (requested !== null) appStore.getState().setLanguageFromLink(requested);
 }
 
-/** Scenes whose run was changed to fix a wrong rule, so that links without a fingerprint refer to a different run. */
-const CORRECTED_SCENES: readonly string[] = ['legal-logs/hole'];
-
-/**
- * Returns the fingerprint to assume for a link that has none: one that never matches if the scene was corrected, and
- * otherwise an empty one, which skips the check.
- */
-function getFallbackFingerprint({ scene, variant }: SceneLink): string {
-  return CORRECTED_SCENES.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
-}
-
 async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<OpenLinkResult> {
   if (link.kind === 'home') return link;
   await applyLinkLanguage(link.view.language);
@@ -400,11 +389,7 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
     if (!navigation.open(scene.value, { kind: 'scene', id: link.scene, variant })) return SUPERSEDED;
     if (link.position === null) return { kind: 'fine' };
     appStore.getState().openAt(link.position.step, link.position.offsetUs);
-    return yield* verifyFingerprint(
-      link.position.step,
-      link.fingerprint ?? getFallbackFingerprint(link),
-      getMismatchCause(link),
-    );
+    return yield* verifyFingerprint(link.position.step, link.fingerprint ?? '', getMismatchCause(link));
   }
   return yield* openRunLink(link, navigation);
 }
@@ -455,7 +440,7 @@ async function* loadValidOriginal({
 }
 
 async function* openHandwrittenLink(
-  { opens, script, version, moment, request, view, slips: parsed }: HandwrittenLink,
+  { opens, script, moment, request, view, slips: parsed }: HandwrittenLink,
   navigation: Navigation,
 ): AsyncWork<OpenLinkResult> {
   const slips = [...parsed];
@@ -467,10 +452,9 @@ async function* openHandwrittenLink(
     if (refusal) return refusal;
 
     // The caller retries a link whose files fail to load.
-    const { openScript, reportCorrectedScript } = await scriptReaderPort.load();
+    const { openScript } = await scriptReaderPort.load();
     const result = await openScript(script, { kind: 'link' }, navigation);
     if (result.kind !== 'fine') return result;
-    reportCorrectedScript(script, version !== undefined);
   } else if (opens === null) {
     return opened;
   } else if ('kind' in opens) {

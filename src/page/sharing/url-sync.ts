@@ -1,13 +1,9 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { findUnusedLinkInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
-import { FIRST_ENGINE_VERSION, parseLinkIncrementally } from '#scenario/links/link.ts';
-import { deflateCompression } from '#scheduler/compression.ts';
 import { getPageSignal, onPageEnd, setPageTimeout, unlessPageEnds } from '#scheduler/page-lifetime.ts';
-import { runWork } from '#scheduler/run-work.ts';
 import { describeLinkMistakes, summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
-import { isCorrectedRun } from '#timeline/older-links/corrected-run.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
@@ -492,21 +488,6 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
 
   const text = notices.filter(Boolean).join(' ');
   if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });
-  else if (isOpen) void reportCorrectedRun(hash, navigation);
-}
-
-/** Says so if an earlier version ran the open link differently. The scenes of the library are not affected. */
-async function reportCorrectedRun(hash: string, navigation: Navigation): Promise<void> {
-  const state = appStore.getState();
-  if (state.source.kind === 'scene') return;
-
-  const isCorrected = await runWork(isCorrectedRun(currentTimeline(state).spec, state.cursor.step));
-  if (!isCorrected) return;
-
-  const link = await runWork(parseLinkIncrementally(hash, deflateCompression));
-  const isKnownToBeNew = link.ok && link.value.kind === 'run' && link.value.engine > FIRST_ENGINE_VERSION;
-  if (!isKnownToBeNew && !navigation.isSuperseded())
-    state.setNotice({ kind: 'info', text: getTexts(state.language).links.runCorrected });
 }
 
 /** Whether the link has something that this version does not know: a route, a scene, a parameter or a scenario member. */

@@ -59,7 +59,7 @@ import {
 /** Increased, with a recorded decision, only when the engine runs a published scenario differently. */
 const ENGINE_VERSION = 4;
 /** Written by all releases up to 0.9.0, and assumed for a list link, which names no engine. */
-export const FIRST_ENGINE_VERSION = 1;
+const FIRST_ENGINE_VERSION = 1;
 const LINK_VERSION = 1;
 /**
  * The version of links with separately packed step choices. A page that does not understand them must reject the whole

@@ -1,7 +1,5 @@
 /** Messages about a link or file that was opened. */
 export const links = {
-  runCorrected:
-    'If this link is from version 0.8.0 or earlier, it may run differently now. In those versions, a read or a membership change could wait forever.',
   /** The run does not match the link's fingerprint, by cause. */
   differs: {
     correction: (step: number) =>

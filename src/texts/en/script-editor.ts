@@ -21,10 +21,6 @@ export const scriptEditor = {
     secondVote: 'What if a server votes twice?',
   },
   laterLineFails: 'After this change, the script stops at line {line}: “{text}”.',
-  electionCorrected:
-    'If this link is from version 0.8.0 or earlier, its elections may run differently now. Those versions left out some voters.',
-  oneWayCorrected:
-    'If this link is from version 0.6.0, it may run differently now. That version wrongly dropped some requests at a one-way cut.',
   outdated: 'The picture shows the saved run. From line {line} on, the script plays differently today.',
   version: 'version {number}',
   markdown: 'The script with its verdicts',

@@ -2,7 +2,6 @@ import type { Texts } from '../texts.ts';
 
 /** What there is to say about a link or a file that was opened. */
 export const links: Texts['links'] = {
-  runCorrected: '如果此链接来自 0.8.0 或更早的版本，运行结果可能不同：在那些版本中，读请求或成员变更可能会一直等待。',
   differs: {
     correction: (step) =>
       `这个链接生成之后，模拟已经过修正，所以事件 ${step} 处的状态与链接作者看到的不同。您看到的是修正后的运行。`,

@@ -20,8 +20,6 @@ export const scriptEditor = {
     secondVote: '如果一台服务器投两次票呢？',
   },
   laterLineFails: '这样修改后，脚本会停在第 {line} 行：“{text}”。',
-  electionCorrected: '如果此链接来自 0.8.0 或更早的版本，其中的选举可能不同：那些版本漏掉了一些投票者。',
-  oneWayCorrected: '如果此链接来自 0.6.0 版，运行结果可能不同：在那个版本中，有些请求不会通过单向切断的连接。',
   outdated: '图中是保存下来的运行。从第 {line} 行起，脚本如今的运行结果不同。',
   version: '版本 {number}',
   markdown: '脚本及每行的结果',

@@ -10,8 +10,6 @@ it('detects whether the moment of a scene matches the one that was shared', asyn
   const hash = await buildLinkHash();
   expect(hash).toMatch(/^#\/scene\/first-election\?s=12&h=[0-9a-f]{8}$/);
   expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
-  // An old link to a scene whose rule has since been corrected.
-  expect(await openUrlHash('#/scene/legal-logs/hole?s=3')).toEqual({ kind: 'differs', step: 3, cause: 'correction' });
   expect(await openUrlHash(hash.replace(/h=.*/, 'h=00000000'))).toEqual({
     kind: 'differs',
     step: 12,

@@ -4,7 +4,6 @@ import { chooseScriptLine, showScriptDraft } from '#page/store/script/script.ts'
 import { appStore, isEmbedded } from '#page/store/store.ts';
 import type { ScenarioOrigin } from '#page/store/types.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { getTexts } from '#texts/index.ts';
 import { normalizeScriptText } from '../model/source-lines.ts';
 import { getDraft, prepareDraft } from './script-drafts.ts';
 
@@ -33,17 +32,4 @@ export async function openScript(
   chooseScriptLine(mistake ?? last?.line ?? text.split('\n').length);
   appStore.getState().openAt(last?.lastStep ?? 0, 0);
   return { kind: 'fine' };
-}
-
-/** For a link that has no run to compare with. Version 0.6.0 wrote no version into its links. */
-export function reportCorrectedScript(written: string, hasVersion: boolean): void {
-  const { language, setNotice } = appStore.getState();
-  const { scriptEditor } = getTexts(language);
-  const { script, scenario } = getDraft(normalizeScriptText(written));
-
-  const remarks = script?.lines.flatMap((line) => line.remarks) ?? [];
-  const crossesOneWayCut = remarks.some(({ key }) => key === 'replyIsCut' || key === 'cannotReply');
-  if (crossesOneWayCut && !hasVersion) setNotice({ kind: 'info', text: scriptEditor.oneWayCorrected });
-  else if (scenario.broken?.includes('useCommittedConfiguration') === true)
-    setNotice({ kind: 'info', text: scriptEditor.electionCorrected });
 }

@@ -6,7 +6,6 @@ import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
-import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { openRun } from '../../../page/page.tsx';
 
@@ -50,18 +49,4 @@ it('links to a script with narration by a version that makes older pages update'
   expect(hash).toMatch(/^#\/run\/v3\./);
   expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
   expect(await openUrlHash('#/run?script=S1+wins&v=6')).toMatchObject({ problem: { kind: 'newer' } });
-});
-
-it('says that a link without a version may have run differently across a one-way cut', async () => {
-  const script = 'S3 cannot reach S1\nS1 wins';
-  await openUrlHash(formatScriptLink(script, null, {}));
-  expect(getState().notice).toBeNull();
-
-  await openUrlHash(`#/run?script=${encodeURIComponent(script)}`);
-  expect(getState().notice?.text).toBe(en.scriptEditor.oneWayCorrected);
-});
-
-it('says that elections by the committed configuration may have run differently', async () => {
-  await openUrlHash(formatScriptLink('break: useCommittedConfiguration\nS1 wins\nS1 removes S3', null, {}));
-  expect(getState().notice?.text).toBe(en.scriptEditor.electionCorrected);
 });
