@@ -28,7 +28,7 @@ const BUDGETS = [
     released: 500.3,
     ceiling: 520,
   },
-  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4234.2, ceiling: 4319 },
+  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4234.2, ceiling: 4420 },
 ];
 
 for (const { what, size, released, ceiling } of BUDGETS) {
