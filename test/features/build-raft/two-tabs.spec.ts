@@ -104,10 +104,9 @@ const sequences = fc.sample(
 );
 
 for (const [index, { actions, tabs }] of sequences.entries()) {
-  test(`random use ${index + 1} of the lab in two tabs leaves each text where it was written`, async ({
-    page,
-    context,
-  }) => {
+  test(`random use ${index + 1} of the lab in two tabs leaves each text where it was written`, {
+    tag: '@release',
+  }, async ({ page, context }) => {
     test.slow();
     const second = await context.newPage();
     for (const tab of [page, second]) {

@@ -135,7 +135,7 @@ test('many lines that arrive as typed input leave the rest of the text as it is'
   await expect.poll(readStored).toContain(JSON.stringify(UNSAFE + added));
 });
 
-test('random use in two tabs loses nothing that was typed', async ({ page, context }) => {
+test('random use in two tabs loses nothing that was typed', { tag: '@release' }, async ({ page, context }) => {
   const other = await context.newPage();
   const runs = [
     '#/run?servers=3&at=200ms',
