@@ -27,7 +27,7 @@ export type EntryJson = ListItem<DefinedProperty<ServerStateJson, 'log'>>;
 export type MessageJson = ListItem<DefinedProperty<Scenario, 'messages'>>;
 
 export type ScheduledActionJson = ListItem<DefinedProperty<Scenario, 'actions'>>;
-type ActionJson = DistributiveOmit<ScheduledActionJson, keyof TriggerJson | 'every' | 'until' | 'off'>;
+type ActionJson = DistributiveOmit<ScheduledActionJson, keyof TriggerJson | 'every' | 'until' | 'off' | 'partOf'>;
 export type ActionJsonOfKind<D extends ActionJson['do']> = Extract<ActionJson, { readonly do: D }>;
 
 export type StopJson = ListItem<DefinedProperty<Scenario, 'beats'>>;

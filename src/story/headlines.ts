@@ -5,6 +5,7 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import { followersOf } from '#raft/server.ts';
 import { findDrivenEnd } from '#timeline/driven-steps.ts';
 import { listScriptLines } from '#timeline/source-map.ts';
+import { findSteeringCommand } from '#timeline/steering.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getImportance, Importance } from './facts/importance.ts';
@@ -88,8 +89,10 @@ function listFollowers(step: StoryStep, leader: Address | null): Record<'all' | 
 
 type CopyFact = Extract<StoryFact, { kind: 'stores' }>;
 
-/** Returns the last step of the script's line or the driven sequence that a step belongs to, if any. */
-function findInstructionEnd({ step, scriptLine }: StoryStep, timeline: Timeline): number | undefined {
+/** Returns the last step of the script's line, the steering command or the driven sequence that a step belongs to, if any. */
+function findInstructionEnd({ step, scriptLine, action }: StoryStep, timeline: Timeline): number | undefined {
+  const steered = findSteeringCommand(timeline.spec, action)?.actions;
+  if (steered !== undefined) return step + steered.length - 1 - steered.findIndex((placed) => placed.action === action);
   if (scriptLine === null) return findDrivenEnd(timeline, step);
   return listScriptLines(timeline.spec).find(({ line }) => line === scriptLine)?.lastStep;
 }

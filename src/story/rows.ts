@@ -3,7 +3,7 @@ import { createWeakCache, memoizeRecent, weakMemoize } from '#base/memoize.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import { isScaffoldingStep } from '#timeline/source-map.ts';
+import { isScaffoldingStep } from '#timeline/scaffolding.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import {
@@ -94,7 +94,7 @@ class RowGrouper {
 
   private add(step: StoryStep): void {
     this.steps.set(step.step, step);
-    if (isScaffoldingStep(this.timeline.spec, step.step)) return;
+    if (isScaffoldingStep(this.timeline, step.step)) return;
 
     const origin = this.placed.get(this.getOriginStep(step));
     const earliest = Math.max(origin?.row ?? NO_ROW, this.latestRowOfHost.get(step.host) ?? NO_ROW);

@@ -23,9 +23,9 @@ const SCHEDULING_ACTIONS: ReadonlySet<ClusterAction['do']> = new Set<ClusterActi
   ...(['hold', 'release', 'delay', 'deliver'] as const),
 ]);
 
-export function isUserAction({ action, scriptLine }: StoryStep): boolean {
-  // A script fires timers only to get the messages that a line needs.
-  if (scriptLine !== null && action?.do === 'fireTimer') return false;
+export function isUserAction({ action, scriptLine, isSteered }: StoryStep): boolean {
+  // The driver fires timers only to get the messages that it needs.
+  if ((scriptLine !== null || isSteered) && action?.do === 'fireTimer') return false;
   return action !== null && !SCHEDULING_ACTIONS.has(action.do);
 }
 

@@ -9,7 +9,9 @@ import { isSameMessage } from '#engine/simulation/choice.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
 import type { MessageRef } from '#engine/simulation/types.ts';
 import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
-import { findScriptLine, isScaffoldingStep, isWithinScript } from '#timeline/source-map.ts';
+import { isScaffoldingStep } from '#timeline/scaffolding.ts';
+import { findScriptLine, isWithinScript } from '#timeline/source-map.ts';
+import { findSteeringCommand } from '#timeline/steering.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { deviationNotesPort } from './deviations.ts';
@@ -59,6 +61,7 @@ export class StepReader {
       step,
       atUs,
       scriptLine: findScriptLine(timeline.spec, step),
+      isSteered: findSteeringCommand(timeline.spec, action) !== undefined,
       host,
       before,
       after,
@@ -87,7 +90,7 @@ export class StepReader {
     const difference = twin?.findDifferenceAfter(run) ?? null;
     if (timeline.spec.code.isOwn) return { differs: false, difference };
     // What a script does between its lines has no row to tell it in.
-    if (difference === null || isScaffoldingStep(timeline.spec, run.step)) return { differs: false, difference };
+    if (difference === null || isScaffoldingStep(timeline, run.step)) return { differs: false, difference };
 
     const topic = getDifferenceTopic(difference, getRaftState(run.record.after)?.currentTerm ?? 0);
     const differs = !toldDifferences.has(topic) || selectByStep(timeline.violations, run.step).length > 0;
@@ -112,8 +115,8 @@ export class StepReader {
       return null;
     }
 
-    // A script has no time. Its only late messages are those that a line has delayed.
-    const tookLong = this.recordArrival(run, envelope);
+    // The driver takes no account of time. A script's only late messages are those that a line has delayed.
+    const tookLong = this.recordArrival(run, envelope) && findSteeringCommand(this.timeline.spec, action) === undefined;
     const isLate = isWithinScript(this.timeline.spec, run.step) ? this.wasHeld(envelope) : tookLong;
     const isRepeat = this.received.has(id);
     this.received.add(id);

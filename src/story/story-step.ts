@@ -20,6 +20,8 @@ export interface StoryStep {
   readonly atUs: number;
   /** The line of the run's script that the step belongs to, if any. */
   readonly scriptLine: number | null;
+  /** Whether the step is part of a steering command. */
+  readonly isSteered: boolean;
   /** The host that took the step. Null for a step of the network. */
   readonly host: Address | null;
   readonly before: ClusterHost | null;

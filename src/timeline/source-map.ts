@@ -9,6 +9,7 @@ import { ELECTION_TIMER, isDecideOrder, isEditOrder } from '#engine/cluster/type
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import type { MessageRef } from '#engine/simulation/types.ts';
 import { formatMessageName } from '#engine/simulation/world.ts';
+import { findSteeringCommand } from './steering.ts';
 
 /** Maps the steps of a run to the lines of its script. It needs only `timeline.spec`, and neither parser nor driver. */
 
@@ -47,14 +48,19 @@ export function findScriptLine(spec: ClusterSpec, step: number): number | null {
 
 const SCAFFOLDING: readonly ClusterAction['do'][] = ['drop', 'shorten', 'release', 'freezeTimer', 'unfreezeTimer'];
 
+/** Whether the driver takes such an action only to keep something from happening. */
+export function isScaffoldingAction(action: ClusterAction): boolean {
+  return SCAFFOLDING.includes(action.do);
+}
+
 /** Whether a step only serves to keep anything from happening that the script does not say. */
-export function isScaffoldingStep(spec: ClusterSpec, step: number): boolean {
+export function isScriptScaffolding(spec: ClusterSpec, step: number): boolean {
   const action = spec.actions[step - 1]?.action;
   if (action === undefined || findScriptLine(spec, step) === null) return false;
   // The line of an `anyway` says what the server does. The order that makes it do so is no event of its own.
   if (action.do === 'tell') return isDecideOrder(action.order);
   if (action.do === 'hold') return isLostInSameLine(spec, step, action.message);
-  return SCAFFOLDING.includes(action.do) && spec.script?.losses.includes(step) === false;
+  return isScaffoldingAction(action) && spec.script?.losses.includes(step) === false;
 }
 
 /** A line that loses a snapshot holds it first, and drops it at its end. */
@@ -78,18 +84,11 @@ export function hasOverruledRaft(spec: ClusterSpec, step: number): boolean {
 /** The actions by which a script delivers the messages, and fires the timers, that its lines need. */
 const DELIVERIES: readonly ClusterAction['do'][] = ['takeMessage', 'takeTimer', 'takeWrite', 'fireTimer', 'deliver'];
 
-/** Whether the action of a step is the script's own device, which its author has not written. */
-export function isScriptDevice(spec: ClusterSpec, step: number): boolean {
-  const action = spec.actions[step - 1]?.action;
-  if (action === undefined || findScriptLine(spec, step) === null) return false;
-  return DELIVERIES.includes(action.do) || isScaffoldingStep(spec, step);
-}
-
-/** Returns the nearest step in a direction that is not scaffolding. That is `step` itself if it is none. */
-export function skipScaffolding(spec: ClusterSpec, step: number, direction: 1 | -1): number {
-  let found = step;
-  while (isScaffoldingStep(spec, found)) found += direction;
-  return found;
+/** Whether the action of a step is the driver's own device, which the user has not asked for. */
+export function isDriverDevice(spec: ClusterSpec, step: number, action: ClusterAction): boolean {
+  if (findSteeringCommand(spec, action) !== undefined) return true;
+  if (findScriptLine(spec, step) === null) return false;
+  return DELIVERIES.includes(action.do) || isScriptScaffolding(spec, step);
 }
 
 /** Returns the last step that follows the script. Zero without a script. */
@@ -101,19 +100,6 @@ export function findLastScriptedStep(spec: ClusterSpec): number {
 export function getScriptLineText({ script }: ClusterSpec, line: number): string {
   const written = script?.text.split('\n', line)[line - 1] ?? '';
   return written.replace(/\s(?:#|\/\/)\s.*/, '').trim();
-}
-
-const getScaffoldingMessages = weakMemoize((spec: ClusterSpec): ReadonlySet<string> => {
-  const names = new Set<string>();
-  for (const [index, { action }] of spec.actions.entries())
-    if (action.do === 'drop' && isScaffoldingStep(spec, index + 1))
-      names.add(formatMessageName(action.message, String));
-  return names;
-});
-
-/** Whether a script drops this message because no line needs it. */
-export function isScaffoldingMessage(spec: ClusterSpec, message: MessageRef): boolean {
-  return spec.script !== undefined && getScaffoldingMessages(spec).has(formatMessageName(message, String));
 }
 
 const getDeliveredMessages = weakMemoize((spec: ClusterSpec): ReadonlySet<string> => {

@@ -34,6 +34,7 @@ import {
 } from './changes.ts';
 import { CommitHistory } from './commitments.ts';
 import { ElectionHistory } from './history/election-history.ts';
+import { listSteeringReleases } from './steering.ts';
 import { StepIndex, StepMark, type StepMarkName } from './step-index.ts';
 
 /** A checkpoint is taken after every step whose number is a multiple of this. */
@@ -412,9 +413,11 @@ export class Timeline {
     return this.branchWithActionList(step, [...this.actionsUntil(step), ...disabled, ...actions]);
   }
 
-  /** Like `branch`, but repeating actions end at `step` too. */
+  /** Like `branch`, but for actions that choose each step. Repeating actions end, and so does a steering command. */
   branchWithOnly(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
-    return this.branchWithActionList(step, [...this.expandedActionsUntil(step), ...actions]);
+    const place = { afterStep: step + actions.length };
+    const releases = listSteeringReleases(this.spec, this.worldAt(step)).map((release) => ({ ...release, place }));
+    return this.branchWithActionList(step, [...this.expandedActionsUntil(step), ...actions, ...releases]);
   }
 
   /** Like `branch`, but takes the whole action list, which must include every action applied up to `step`. */

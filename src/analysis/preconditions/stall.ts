@@ -18,6 +18,7 @@ import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import { isReplicationTarget, type Server } from '#raft/server.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
+import { isDriven } from '#timeline/scaffolding.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { decideMayStartElection, wouldVoteFor } from '../logs/winners.ts';
@@ -218,9 +219,9 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   const central = contenders.filter((server) => hasQuorumWith(server, listReachable(server)));
   const winners = central.filter((server) => hasQuorumWith(server, willing(server))).map(({ id }) => id);
   if (winners.length > 0) {
-    // Within a script, the timers wait for a line.
+    // Within a script or a steering command, the timers wait for the driver.
     const areStopped =
-      !isWithinScript(spec, world.step) &&
+      !isDriven(spec, world) &&
       winners.every((id) => view.electionDueUs(id) === null && view.server(id)?.role !== 'leader');
     return findBlockingLeader(view, able) ?? (areStopped ? { key: 'timersStopped', servers: winners } : null);
   }

@@ -277,6 +277,8 @@ export interface ScheduledAction<Order> {
   readonly action: SimAction<Order>;
   /** Set if the action is disabled. */
   readonly off?: true;
+  /** Names the steering command that the action is part of. It does not affect the run. */
+  readonly partOf?: string;
 }
 
 /** How long a write takes. Some writes can take much longer than most. */

@@ -13,7 +13,7 @@ import {
 import { getRunRules } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { appStore } from '#page/store/store.ts';
-import type { SteeringGoal } from './model/plan-steering.ts';
+import type { SteeringGoal } from '#timeline/steering-goal.ts';
 import { getSteeringLabels } from './texts/labels.ts';
 
 const steering = lazyModule(() => import('./steer.ts'));
@@ -45,21 +45,16 @@ function listSteeringCommands(host: ClusterHost, context: CommandContext): UiCom
     return createCommand(id, label, () => steer(goal), { reasonIfNot });
   };
 
-  const elect = create('makeLeader', labels.makeLeader, { kind: 'elect', server, others: [], term: null });
+  const elect = create('makeLeader', labels.makeLeader, { kind: 'elect', server });
   if (raft.role !== 'leader') return [elect];
 
-  const copy = { kind: 'replicate', server, entries: [], fate: null } as const;
+  const copy = { kind: 'replicate', server } as const;
   const copyToOthers = listServerHosts(world)
     .filter((other) => other !== host)
     .map((other) =>
-      create(
-        `copyLog.${other.address}`,
-        labels.copyTo(name(other.address)),
-        { ...copy, others: [other.address] },
-        other,
-      ),
+      create(`copyLog.${other.address}`, labels.copyTo(name(other.address)), { ...copy, to: other.address }, other),
     );
-  const copyToAll = copyToOthers.length > 1 ? [create('copyLog', labels.copyToAll, { ...copy, others: [] })] : [];
+  const copyToAll = copyToOthers.length > 1 ? [create('copyLog', labels.copyToAll, copy)] : [];
   const copies = withOptions({ group: 'copyLog' }, [...copyToOthers, ...copyToAll]);
 
   // A leader that has missed a newer term can win another.

@@ -34,7 +34,7 @@ import { getNamerAt } from '#texts/host-namer.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
 import { isOverruledDecision } from '#timeline/editing/edit.ts';
-import { findLastScriptedStep, isScaffoldingStep } from '#timeline/source-map.ts';
+import { findLastScriptedStep, isScriptScaffolding } from '#timeline/source-map.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { type CodeFailure, formatCodeFailure, listCodeFailures } from './code-failures.ts';
@@ -285,7 +285,7 @@ function formatReport(
     lines.push(`NOT RAFT: custom rule ${rule}: ${formatOnOneLine(source)}`);
   }
   const spec = scenarioToSpec(scenario);
-  const shown = interventions.filter(({ event }) => !isScaffoldingStep(spec, event.step));
+  const shown = interventions.filter(({ event }) => !isScriptScaffolding(spec, event.step));
   for (const intervention of shown) lines.push(`NOT RAFT: ${formatIntervention(intervention, name)}`);
   // A request that is accepted in spite of its old term leaves no event that names the decision.
   if (shown.length === 0 && interventions.length > 0) lines.push('NOT RAFT: a line with "anyway" overrules Raft');

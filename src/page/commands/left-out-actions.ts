@@ -1,5 +1,6 @@
 import { getTexts } from '#texts/index.ts';
 import { canReplayAfter } from '#timeline/editing/edit.ts';
+import { startsUserAction } from '#timeline/steering.ts';
 import { editActions } from '../store/branches/action-edit.ts';
 import { getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
 import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
@@ -19,7 +20,8 @@ export function reportLeftOutActions(before: AppState): void {
 
   const kept = new Set(timeline.spec.actions.map(({ action }) => action));
   const leftOut = earlier.spec.actions.filter(({ action, off }) => off !== true && !kept.has(action));
-  if (leftOut.length === 0) return;
+  const count = leftOut.filter(({ action }) => startsUserAction(earlier.spec, action)).length;
+  if (count === 0) return;
 
   const keep = (): void => {
     const known = new Set(earlier.spec.actions);
@@ -35,8 +37,8 @@ export function reportLeftOutActions(before: AppState): void {
   const labels = getTexts(state.language).dialogs.leftOutActions;
   state.setNotice({
     kind: 'info',
-    text: labels.notice(leftOut.length),
+    text: labels.notice(count),
     holds: () => appStore.getState().editId === state.editId,
-    ...(canReplayAfter(earlier, forkStep) && { action: { label: labels.keep(leftOut.length), run: keep } }),
+    ...(canReplayAfter(earlier, forkStep) && { action: { label: labels.keep(count), run: keep } }),
   });
 }

@@ -13,6 +13,7 @@ import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { HostNamer, TextContext } from '#texts/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
+import { startsUserAction } from '#timeline/steering.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
 import { getLayout } from '../layout/use-layout.ts';
@@ -40,7 +41,7 @@ import {
   getStopFinder,
   sceneHasQuestions,
 } from '../store/scene/scene-stops.ts';
-import { currentTimeline, isPresentationMode } from '../store/store.ts';
+import { currentTimeline, findVisibleStep, isPresentationMode } from '../store/store.ts';
 import type { PageTextContext } from '../store/texts.ts';
 import type { AppState, AppStore } from '../store/types.ts';
 import { describeSituation, type Offer } from './situation.ts';
@@ -306,17 +307,20 @@ function describeFreePlay(state: AppStore, context: PageTextContext, moment: Tim
   // The actions of a script are not the user's, who wrote lines, and neither are those of a scene.
   const { kind, base } = getCurrentRun(state);
   const isWhatIfOfScene = kind === 'whatIf' && base === 'scene';
+  const countUserActions = (actions: typeof timeline.spec.actions): number =>
+    actions.filter(({ action }) => startsUserAction(timeline.spec, action)).length;
   const ahead =
     state.playing || state.scenario.script !== undefined || isWhatIfOfScene
       ? 0
-      : timeline.spec.actions.length - timeline.actionsUntil(step).length;
+      : countUserActions(timeline.spec.actions) - countUserActions(timeline.actionsUntil(step));
   const recorded = ahead > 0 ? texts.narration.ahead(ahead) : '';
   const join = (...parts: string[]): string => parts.filter(Boolean).join(texts.betweenSentences);
   // The debugger is about the event at the cursor, also if a link has opened it there.
   const isDebugged = !state.playing && getLayout(state).isDebugging;
   if (step === 0 || isEventRequested(state) || isDebugged) {
     const below = join(isRemarkable && step > 0 ? sentence : '', recorded);
-    return { kind: 'event', above, main: describeStep(moment, texts, name), below };
+    const shown = { timeline, step: timeline === currentTimeline(state) ? findVisibleStep(state, step, -1) : step };
+    return { kind: 'event', above, main: describeStep(shown, texts, name), below };
   }
   const fact = describeFact(state, context, moment);
   // The first visit has its invitations, and a scene's what-if its suggested repairs.

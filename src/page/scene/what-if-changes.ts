@@ -7,6 +7,7 @@ import type { TextContext } from '#texts/types.ts';
 import { listDrivenSequences } from '#timeline/driven-steps.ts';
 import { anchorToTime } from '#timeline/editing/edit.ts';
 import { listScriptReleases } from '#timeline/source-map.ts';
+import { findSteeringCommand, startsUserAction } from '#timeline/steering.ts';
 import type { AppliedAction, Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getSnapshotBranch, isShownToOthers, listLineage } from '../store/current-run.ts';
@@ -74,22 +75,24 @@ const MAX_NAMED_CHANGES = 3;
 
 function describeOwnActions(state: AppState, own: readonly AppliedAction[], { texts, name }: TextContext): string[] {
   const { timeline } = getSnapshotBranch(state);
-  const past = summarizeDrivenSequences(own)
+  const { spec } = timeline;
+  const past = summarizeDrivenSequences(own.filter(({ action }) => startsUserAction(spec, action)))
     .filter(({ step }) => step <= state.cursor.step)
     .map(({ action, step }) => ({
       action,
+      partOf: findSteeringCommand(spec, action)?.name,
       atUs: timeline.index.atUs(step),
       findMessage: () => ('message' in action ? findMessageOfStep(timeline, step) : undefined),
     }));
 
   // A repeated command is named once.
-  const changes = nameChanges(past, { texts, name, serverCount: timeline.spec.servers }).map(({ text }) => text);
+  const changes = nameChanges(past, { texts, name, serverCount: spec.servers }).map(({ text }) => text);
   const named = [...new Set(changes.slice(-MAX_NAMED_CHANGES))];
   const unnamed = new Set(changes.filter((change) => !named.includes(change)));
   return unnamed.size === 0 ? named : [...named, texts.scenePlayback.moreChanges(unnamed.size)];
 }
 
-/** Replaces each election or replication that the driver has played by the timeout that starts it. */
+/** Replaces what the driver has played without a name, such as an entry's ending, by the timeouts in it. */
 function summarizeDrivenSequences(own: readonly AppliedAction[]): AppliedAction[] {
   const driven = new Set(listDrivenSequences(own).flat());
   return own.flatMap((applied): AppliedAction[] => {

@@ -11,11 +11,13 @@ import { getTexts } from '#texts/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import type { Texts } from '#texts/texts.ts';
 import { isStepAmong } from '#timeline/playback/following.ts';
-import { findLastScriptedStep, skipScaffolding } from '#timeline/source-map.ts';
+import { skipScaffolding } from '#timeline/scaffolding.ts';
+import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { type SceneStop, toCursor } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { toDistinctName, withDistinctNames } from './branches/branch-names.ts';
 import {
+  type ActionOptions,
   applyActionsAtCursor,
   withCurrentBranch,
   withNewBranch,
@@ -159,9 +161,9 @@ export function showsEveryEvent({ everyEvent, view }: AppState): boolean {
   return everyEvent ?? view.panels?.includes('events') === true;
 }
 
-/** Returns the nearest step in a direction that the user gets to see. That skips a script's scaffolding. */
+/** Returns the nearest step in a direction that the user gets to see. That skips scaffolding. */
 export function findVisibleStep(state: AppState, step: number, direction: 1 | -1): number {
-  return showsEveryEvent(state) ? step : skipScaffolding(currentTimeline(state).spec, step, direction);
+  return showsEveryEvent(state) ? step : skipScaffolding(currentTimeline(state), step, direction);
 }
 
 /** Following applies only while its control is in sight. */
@@ -555,7 +557,10 @@ function reportCodeRefusal(actions: readonly ClusterAction[]): boolean {
   return refusal !== null;
 }
 
-function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<AppActions['repeat']>[1]): void {
+function applyAtCursor(
+  actions: readonly ClusterAction[],
+  { repeat, partOf }: Pick<ActionOptions, 'repeat' | 'partOf'> = {},
+): void {
   if (actions.length === 0 || reportCodeRefusal(actions)) return;
   const now = takeSnapshot();
   const state = appStore.getState();
@@ -563,6 +568,7 @@ function applyAtCursor(actions: readonly ClusterAction[], repeat?: Parameters<Ap
 
   const options = {
     repeat,
+    partOf,
     isInsertion: repeat === undefined && now.cursor === state.insertionPoint,
     mayJoin: (action === 'join' && !isRunUnderDiscussion(state)) || action === 'move',
   };
@@ -608,7 +614,8 @@ function editActions() {
     amendRun: (revise) => amend(revise(takeSnapshot()), PAUSE_AND_DESELECT),
     editRemarks: (change) => editLabels({ ...takeSnapshot(), ...change }, false),
     applyActions: (...actions) => applyAtCursor(actions),
-    repeat: (action, times) => applyAtCursor([action], times),
+    repeat: (action, times) => applyAtCursor([action], { repeat: times }),
+    applySteering: (partOf, actions) => applyAtCursor(actions, { partOf }),
     openBranch: (timeline, forkStep, name, stops) => {
       if (reportCodeRefusal(timeline.spec.actions.map(({ action }) => action))) return;
       showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, stops));

@@ -295,6 +295,8 @@ export interface AppActions {
    * `performActions` instead, which knows about scripts and tasks.
    */
   readonly applyActions: (...actions: readonly ClusterAction[]) => void;
+  /** Like `applyActions`, for the actions of the steering command with this name. */
+  readonly applySteering: (name: string, actions: readonly ClusterAction[]) => void;
   /** Repeats an action at a fixed interval for the given duration, starting at the cursor. */
   readonly repeat: (action: ClusterAction, times: { readonly everyUs: number; readonly forUs: number }) => void;
   /**

@@ -1,14 +1,15 @@
 import { useMemo } from 'react';
 import type { ClusterPlacedAction } from '#engine/cluster/types.ts';
 import { getActionTimeUs, listActionsInRunOrder } from '#timeline/editing/edit.ts';
-import { isWithinScript } from '#timeline/source-map.ts';
+import { isScaffoldingAction, isWithinScript } from '#timeline/source-map.ts';
+import { findSteeringCommand } from '#timeline/steering.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
 
-/** What the user did at one moment: one action, or one change of a connection in both directions. */
+/** What the user did at one moment: one action, one change of a connection in both directions, or a steering command. */
 export interface Pin {
   /** The index of its first action in the run's list. Moving a pin keeps it. */
   readonly id: number;
@@ -26,6 +27,15 @@ function listPins(timeline: Timeline): Pin[] {
     if (atUs === null || placed.off === true) continue;
     // The actions of a script are edited through its text.
     if ('afterStep' in placed.place && isWithinScript(timeline.spec, placed.place.afterStep + 1)) continue;
+
+    const command = findSteeringCommand(timeline.spec, placed.action);
+    if (command !== undefined) {
+      // A command that was cut short may have done nothing but freeze the timers.
+      const hasEffect =
+        command.actions[0] === placed && !command.actions.every(({ action }) => isScaffoldingAction(action));
+      if (hasEffect) pins.push({ id: ids.get(placed) ?? 0, atUs, actions: command.actions });
+      continue;
+    }
 
     const last = pins.at(-1);
     if (last?.atUs === atUs && 'from' in placed.action && last.actions[0].action.do === placed.action.do)

@@ -4,7 +4,12 @@ import { usToMs } from '#base/time.ts';
 import { layOutPins, type PinExtent } from '#picture/layout/pins.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '#picture/layout/text-metrics.ts';
 import { Icon } from '#picture/svg/icons.tsx';
-import { describeLapsedAction, describeUserAction, getShortActionLabel } from '#texts/describe/actions.ts';
+import {
+  describeLapsedAction,
+  describePlacedAction,
+  describeSteering,
+  getShortActionLabel,
+} from '#texts/describe/actions.ts';
 import { isEditable } from '#timeline/editing/move.ts';
 import { Button } from '../controls/button.tsx';
 import { openWhatIfs } from '../layout/panes.ts';
@@ -45,9 +50,13 @@ export function Pins({ pins, span, width }: Props) {
   const [fannedId, setFannedId] = useState<number | null>(null);
   const groups = useMemo(() => {
     const labelled = pins.map((pin): LabelledPin => {
-      const [{ action, place }] = pin.actions;
+      const [{ action, place, partOf }] = pin.actions;
       const atUs = pin.id === dragged?.id ? dragged.atUs : pin.atUs;
-      const short = truncateWithEllipsis(getShortActionLabel(action, name, texts), MAX_LABEL_LETTERS);
+      const whole =
+        partOf === undefined
+          ? getShortActionLabel(action, name, texts)
+          : describeSteering(partOf, name, texts, 'label');
+      const short = truncateWithEllipsis(whole, MAX_LABEL_LETTERS);
       const label = 'repeat' in place ? `${short} ↻` : short;
       return { ...pin, atUs, label, x: (atUs / span) * width, width: measureLabel(label) };
     });
@@ -62,8 +71,9 @@ export function Pins({ pins, span, width }: Props) {
     const [placed] = pin.actions;
     const lapse = lapsed.find(({ action }) => action === placed.action);
     const description =
-      lapse === undefined ? describeUserAction(placed.action, name, texts) : describeLapsedAction(lapse, name, texts);
+      lapse === undefined ? describePlacedAction(placed, name, texts) : describeLapsedAction(lapse, name, texts);
     const time = `${usToMs(pin.atUs)} ms`;
+    const isSteering = placed.partOf !== undefined;
     const style = { left, width: pin.width, '--stem': `${pin.x - left}px`, '--row': row } as CSSProperties;
     const element = (
       <Fragment key={pin.id}>
@@ -72,14 +82,14 @@ export function Pins({ pins, span, width }: Props) {
           style={style}
           role="slider"
           tabIndex={0}
-          title={`${description}, ${time}\n${texts.pins.help}`}
+          title={`${description}, ${time}\n${isSteering ? texts.pins.steering.help : texts.pins.help}`}
           aria-label={description}
-          aria-describedby={helpId}
+          aria-describedby={isSteering ? undefined : helpId}
           aria-valuemin={0}
           aria-valuemax={usToMs(span)}
           aria-valuenow={usToMs(pin.atUs)}
           aria-valuetext={time}
-          aria-readonly={!isEditable(placed)}
+          aria-readonly={isSteering || !isEditable(placed)}
           onFocus={() => setFocusedId(pin.id)}
           {...(isEditable(placed)
             ? getHandlers(pin)
@@ -118,7 +128,7 @@ export function Pins({ pins, span, width }: Props) {
         style={{ left, width: labelWidth, '--stem': `${first.x - left}px` } as CSSProperties}
         title={members
           .slice(0, MAX_FANNED_PINS)
-          .map(({ actions }) => describeUserAction(actions[0].action, name, texts))
+          .map(({ actions }) => describePlacedAction(actions[0], name, texts))
           .join('\n')}
         aria-expanded={isFanned}
         onFocus={() => setFocusedId(null)}

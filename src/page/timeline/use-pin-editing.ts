@@ -2,7 +2,7 @@ import { type HTMLAttributes, type KeyboardEvent, type PointerEvent, useEffect, 
 import { clamp } from '#base/clamp.ts';
 import { US_PER_MS, usToMs } from '#base/time.ts';
 import { isClientOrder } from '#engine/cluster/types.ts';
-import { describeUserAction } from '#texts/describe/actions.ts';
+import { describePlacedAction } from '#texts/describe/actions.ts';
 import { moveActionTo } from '#timeline/editing/edit.ts';
 import { ActionEdit, editActions } from '../store/branches/action-edit.ts';
 import { appStore, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
@@ -41,15 +41,21 @@ interface PinEditing {
 }
 
 /** Seeks to the moment right after a pin's actions. The pin of an earlier command opens its history, which leads there. */
-export function goToPin({ atUs, actions: [{ action }] }: Pin, element: Element): void {
+export function goToPin({ atUs, actions }: Pin, element: Element): void {
   const state = appStore.getState();
-  const isCommand = action.do === 'tell' && isClientOrder(action.order);
-  const sentStep = isCommand
-    ? currentTimeline(state).appliedActions.find((applied) => applied.action === action)?.step
-    : undefined;
+  const [{ action, partOf }] = actions;
+  const firstStep = currentTimeline(state).appliedActions.find((applied) => applied.action === action)?.step;
+  // A steering command takes time, and a step for each of its actions.
+  if (partOf !== undefined && firstStep !== undefined) return state.openAt(firstStep + actions.length - 1, 0);
 
+  const sentStep = action.do === 'tell' && isClientOrder(action.order) ? firstStep : undefined;
   if (sentStep !== undefined && sentStep < state.cursor.step) openCommandHistory({ sentStep }, element);
   else state.seekTime(atUs);
+}
+
+/** A steering command's actions name the messages of their own moment, so they would fail at any other. */
+function isMovable({ actions }: Pin): boolean {
+  return actions[0].partOf === undefined;
 }
 
 /** Moves and removes pins by pointer and keyboard. `span` is the duration that `width` px stand for. */
@@ -60,7 +66,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
   const [dragged, setDragged] = useState<DraggedPin | null>(null);
   useEffect(() => () => cancelAnimationFrame(move.current?.frame ?? 0), []);
 
-  const describe = (pin: Pin): string => describeUserAction(pin.actions[0].action, name, texts);
+  const describe = (pin: Pin): string => describePlacedAction(pin.actions[0], name, texts);
   const snapToTimeline = (atUs: number): number => clamp(Math.round(atUs / US_PER_MS) * US_PER_MS, 0, span);
   const replay = (current: Move): void => {
     cancelAnimationFrame(current.frame ?? 0);
@@ -91,7 +97,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
 
   const onPointerMove = ({ clientX }: PointerEvent): void => {
     const current = move.current;
-    if (current?.fromX === undefined) return;
+    if (current?.fromX === undefined || !isMovable(current.pin)) return;
     if (dragged === null && Math.abs(clientX - current.fromX) < DRAG_THRESHOLD) return;
     const { pin, edit } = current;
     current.wantedUs = snapToTimeline(pin.atUs + ((clientX - current.fromX) / width) * span);
@@ -103,6 +109,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
   };
 
   const nudge = (pin: Pin, byUs: number): void => {
+    if (!isMovable(pin)) return;
     const current = move.current?.edit.isCurrent === true ? move.current : begin(pin);
     current.wantedUs = snapToTimeline(current.wantedUs + byUs);
     replay(current);

@@ -6,7 +6,7 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
-import { isWithinScript } from '#timeline/source-map.ts';
+import { isDriven } from '#timeline/scaffolding.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { type Box, distance, type Point } from '../layout/point.ts';
 import {
@@ -152,10 +152,10 @@ function layOutAnnotations(
 
   for (const { raft } of servers.filter(({ up }) => up)) addTransferBadge(annotations, raft, context);
 
-  // Timers are not labelled in a script, at the answer to a question, or at a stop that is about messages.
+  // Timers are not labelled in a script or a steering command, at the answer to a question, or at a stop that is about messages.
   const isAboutMessages = layer !== undefined && (layer.accented.length > 0 || layer.namesOnlySubject);
   const hasOtherSubject = layer !== undefined && (layer.isAnswer || (layer.isStop && isAboutMessages));
-  const labelsTimers = !isWithinScript(spec, world.step) && !hasOtherSubject;
+  const labelsTimers = !isDriven(spec, world) && !hasOtherSubject;
   addHostWords(annotations, world, context, { labelsTimers, frozenSubject: layer?.frozenSubject });
 
   const overlayLines = [...addOverlay(highlights.addMarks), ...(earlySubjectLines ?? addOverlay(layer?.addMarks))];

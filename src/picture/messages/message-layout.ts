@@ -5,7 +5,8 @@ import type { ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { type DrawnMoment, getDrawnProgress } from '#timeline/playback/message-progress.ts';
-import { isLeftoverVoteRequest, isScaffoldingMessage } from '#timeline/source-map.ts';
+import { isDriven, isScaffoldingMessage } from '#timeline/scaffolding.ts';
+import { isLeftoverVoteRequest } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import {
   type ClusterLayout,
@@ -118,7 +119,9 @@ export function listDrawnMessages(
     const { from, to, message } = envelope;
     // A message has the colour of its sender's term.
     if (hidden.term.includes(from)) return false;
-    if (isScaffoldingMessage(spec, envelope) || isLeftoverVoteRequest(spec, world, envelope)) return false;
+    // A heartbeat is in plain sight until the steering command begins that will drop it.
+    if (isScaffoldingMessage(spec, envelope) && isDriven(spec, world)) return false;
+    if (isLeftoverVoteRequest(spec, world, envelope)) return false;
     return layout.places.has(from) && layout.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote'));
   };
   return cacheMessages(world, [layout, spec, omitsVotes, hidden], () => messagesInFlight(world).filter(isDrawn));

@@ -1,7 +1,7 @@
 import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { createWeakCache } from '#base/memoize.ts';
-import { findLastScriptedStep, findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
+import { findLastScriptedStep, findScriptLine, isScriptScaffolding } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
 /** Maps virtual time to the axis of a diagram, and back. Both are in microseconds. */
@@ -39,7 +39,7 @@ function createScriptScale({ spec, index }: Timeline, lastStep: number): TimeSca
     }
 
     const line = findScriptLine(spec, step);
-    if (line !== null && line !== lineStarts.at(-1)?.line && !isScaffoldingStep(spec, step))
+    if (line !== null && line !== lineStarts.at(-1)?.line && !isScriptScaffolding(spec, step))
       lineStarts.push({ line, atUs });
   }
 

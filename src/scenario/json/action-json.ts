@@ -116,7 +116,17 @@ function changeFieldsToJson(action: ClusterAction): object {
 /** Converts one entry of a scenario's actions. An action on `both` directions of a link becomes two engine actions. */
 export function scheduledActionsFromJson(json: ScheduledActionJson): readonly ClusterPlacedAction[] {
   const place = withRepeat(triggerFromJson(json), json);
-  return actionsFromJson(json).map((action) => ({ place, action, ...(json.off === true && { off: true as const }) }));
+  return actionsFromJson(json).map((action) => ({ place, action, ...pickMarks(json) }));
+}
+
+type ActionMarks = Pick<ClusterPlacedAction, 'off' | 'partOf'>;
+
+/** Returns the members that every action may have, and that are the same in a scenario and in the engine. */
+function pickMarks({ off, partOf }: ActionMarks): ActionMarks {
+  const marks: Mutable<ActionMarks> = {};
+  if (off === true) marks.off = off;
+  if (partOf !== undefined) marks.partOf = partOf;
+  return marks;
 }
 
 function withRepeat(place: ActionTrigger, { every, until }: ScheduledActionJson): ActionTrigger {
@@ -203,8 +213,11 @@ function triggerToJson(place: ActionTrigger): TriggerJson {
 }
 
 export function scheduledActionToJson(placed: ClusterPlacedAction): ScheduledActionJson {
-  const off = placed.off === true ? { off: true as const } : {};
-  return { ...triggerToJson(placed.place), ...actionToJson(placed.action), ...off } as ScheduledActionJson;
+  return {
+    ...triggerToJson(placed.place),
+    ...actionToJson(placed.action),
+    ...pickMarks(placed),
+  } as ScheduledActionJson;
 }
 
 /** The inverse of `actionsFromJson`, one action at a time. */

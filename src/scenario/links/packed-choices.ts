@@ -83,7 +83,7 @@ function findChoiceSequences(list: readonly ScheduledActionJson[]): ChoiceSequen
 /** Returns the step after which a choice is scheduled, or null for any other action. */
 function choiceAfterStep(action: ScheduledActionJson | undefined): number | null {
   const isChosen = action?.do === 'takeMessage' || action?.do === 'takeTimer' || action?.do === 'takeWrite';
-  return isChosen && action.off !== true ? (action.afterStep ?? null) : null;
+  return isChosen && action.off !== true && action.partOf === undefined ? (action.afterStep ?? null) : null;
 }
 
 /** Splits a scenario into its packed choices and the rest. Returns null if there is nothing to pack. */

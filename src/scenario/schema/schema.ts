@@ -419,8 +419,19 @@ const repeatFields = { every: optionalSchema(millisecondsSchema(0.001)), until: 
  */
 const action = taggedUnionSchema(
   'do',
-  /** `off` disables an action while keeping it in the list. */
-  { ...triggerFields, ...repeatFields, off: optionalSchema(v.literal(true, 'expected true, or no "off" at all')) },
+  {
+    ...triggerFields,
+    ...repeatFields,
+    /** Disables the action while keeping it in the list. */
+    off: optionalSchema(v.literal(true, 'expected true, or no "off" at all')),
+    /** Names the steering command that the action is part of. It does not affect the run. */
+    partOf: optionalSchema(
+      patternSchema(
+        /^(elect S[1-9]|replicate S[1-9]( to S[1-9])?)$/,
+        '"elect S1", "replicate S1" or "replicate S1 to S2"',
+      ),
+    ),
+  },
   {
     crash: { server: serverOrLeaderSchema },
     restart: { server: serverRefSchema },

@@ -1,7 +1,7 @@
 import { findRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, Fact } from '#engine/cluster/types.ts';
 import { isVoter } from '#raft/configuration.ts';
-import { isScaffoldingMessage } from '#timeline/source-map.ts';
+import { isScaffoldingMessage } from '#timeline/scaffolding.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { Subject } from './subject.ts';

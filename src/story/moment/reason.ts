@@ -5,7 +5,7 @@ import type { Order } from '#raft/command.ts';
 import type { Role, Server } from '#raft/server.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
-import { isScaffoldingStep } from '#timeline/source-map.ts';
+import { isScaffoldingStep } from '#timeline/scaffolding.ts';
 import { StepMark } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { StoryFact } from '../facts/types.ts';
@@ -66,7 +66,7 @@ export function findReason(input: ReasonInput): Reason | null {
   const { entries, ranges, compare, event } = getEmphasis(topic);
   const isAboutEntries = event === undefined && (entries ?? ranges ?? compare) !== undefined;
   if (subject === null) return isAboutEntries ? null : findReasonAtTime(input);
-  if (isScaffoldingStep(timeline.spec, subject.step)) return null;
+  if (isScaffoldingStep(timeline, subject.step)) return null;
 
   const sessions = readSessionUse(timeline, subject);
   if (sessions !== null || isAboutEntries) return sessions;

@@ -2,11 +2,13 @@ import type { ClusterAction, WireMessage } from '#engine/cluster/types.ts';
 import { type Address, LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import { fillTemplate } from '../template.ts';
 import type { TextContext } from '../types.ts';
-import { describeUserAction } from './actions.ts';
+import { describeSteering, describeUserAction } from './actions.ts';
 import { formatHostList } from './events/event-context.ts';
 
 interface ActionAtTime {
   readonly action: ClusterAction;
+  /** The steering command that this action stands for. */
+  readonly partOf?: string | undefined;
   /** Null if the time is not known. Such an action shares a name with no other. */
   readonly atUs: number | null;
   readonly findMessage: () => WireMessage | undefined;
@@ -34,11 +36,15 @@ export function nameChanges<Item extends ActionAtTime>(items: readonly Item[], c
 
     const group =
       namePowerFailure(actions, context) ?? nameServerFaults(actions, context) ?? nameLinkChanges(actions, context);
-    const text = group?.text ?? describeUserAction(first.action, context.name, context.texts, first.findMessage());
-    changes.push({ text, first });
+    changes.push({ text: group?.text ?? nameSingleChange(first, context), first });
     rest = rest.slice(group?.count ?? 1);
   }
   return changes;
+}
+
+function nameSingleChange({ action, partOf, findMessage }: ActionAtTime, { name, texts }: Context): string {
+  if (partOf !== undefined) return describeSteering(partOf, name, texts, 'sentence');
+  return describeUserAction(action, name, texts, findMessage());
 }
 
 /** A name for the first `count` of some simultaneous actions. */

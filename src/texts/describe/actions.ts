@@ -1,9 +1,16 @@
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
-import { type ClusterAction, isClientOrder, isEditOrder, type WireMessage } from '#engine/cluster/types.ts';
+import {
+  type ClusterAction,
+  type ClusterPlacedAction,
+  isClientOrder,
+  isEditOrder,
+  type WireMessage,
+} from '#engine/cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '#engine/simulation/types.ts';
 import type { Order } from '#raft/command.ts';
 import type { LapsedAction } from '#timeline/editing/lapsed-actions.ts';
+import { parseSteeringGoal } from '#timeline/steering-goal.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../template.ts';
 import type { Texts } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
@@ -44,6 +51,24 @@ export function describeUserAction(action: ClusterAction, nameOf: HostNamer, tex
 
   const values = { ...toTemplateValues(action, name), ...phrases };
   return fillTemplateUnchecked(texts.actions[action.do].sentence, values);
+}
+
+/** Names a steering command in the imperative, or with a pin's label of a word or two. */
+export function describeSteering(
+  command: string,
+  name: HostNamer,
+  { pins }: Texts,
+  form: 'sentence' | 'label',
+): string {
+  const { kind, server, to } = parseSteeringGoal(command);
+  if (kind === 'elect') return pins.steering.elect[form](name(server));
+  return pins.steering.replicate[form](name(server), to === undefined ? null : name(to));
+}
+
+/** Like `describeUserAction`, but an action of a steering command stands for that command. */
+export function describePlacedAction({ action, partOf }: ClusterPlacedAction, name: HostNamer, texts: Texts): string {
+  if (partOf !== undefined) return describeSteering(partOf, name, texts, 'sentence');
+  return describeUserAction(action, name, texts);
 }
 
 /** The leader joins the side that has the placeholder, even if another side lists it by name. */
@@ -93,6 +118,8 @@ export function describeLapsedAction(
   name: HostNamer,
   texts: Texts,
 ): string {
+  if ('failed' in instead) return texts.pins.steering.fails(describeSteering(instead.failed, name, texts, 'sentence'));
+
   const original = describeUserAction(action, name, texts, message ?? undefined);
   if ('lacks' in instead) return texts.branches.variant.lacks[instead.lacks](original);
   return 'ignored' in instead

@@ -10,6 +10,18 @@ export const pins = {
     removeServer: 'remove',
     change: 'change',
   },
+  steering: {
+    elect: {
+      sentence: (server: string) => `make ${server} the leader`,
+      label: (server: string) => `elect ${server}`,
+    },
+    replicate: {
+      sentence: (server: string, to: string | null) => `copy ${server}’s log to ${to ?? 'all that it can reach'}`,
+      label: (server: string, to: string | null) => `copy ${server}→${to ?? 'all'}`,
+    },
+    fails: (command: string) => `“${command}” fails in this what-if.`,
+    help: 'Click the pin or press Enter to see the result. Delete removes it.',
+  },
   at: (action: string, ms: string) => `${action} at ${ms} ms`,
   remove: (action: string) => `Remove “${action}”`,
   several: (count: number) => `${count} actions`,

@@ -4,6 +4,15 @@ import type { Texts } from '../texts.ts';
 export const pins: Texts['pins'] = {
   region: '时间轴上的操作',
   orders: { TakeSnapshot: '快照', TransferLeadership: '移交', addServer: '添加', removeServer: '移除', change: '变更' },
+  steering: {
+    elect: { sentence: (server) => `让 ${server} 成为领导者`, label: (server) => `选 ${server}` },
+    replicate: {
+      sentence: (server, to) => `把 ${server} 的日志复制给${to === null ? '所有能连通的服务器' : ` ${to}`}`,
+      label: (server, to) => `复制 ${server}→${to ?? '全部'}`,
+    },
+    fails: (command) => `在这个假设中，“${command}”没有成功。`,
+    help: '点击图钉或按 Enter 查看结果。按 Delete 删除。',
+  },
   at: (action, ms) => `${action}，在 ${ms} ms 时`,
   remove: (action) => `去掉“${action}”`,
   several: (count) => `${count} 个操作`,

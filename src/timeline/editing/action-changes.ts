@@ -2,6 +2,7 @@ import { groupToMap } from '#base/arrays.ts';
 import { canonicalJson, type Json } from '#base/canonical.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, ClusterPlacedAction, WireMessage } from '#engine/cluster/types.ts';
+import { startsUserAction } from '../steering.ts';
 import type { Timeline } from '../timeline.ts';
 import { getActionTimeUs, listActionsInRunOrder } from './edit.ts';
 
@@ -10,6 +11,8 @@ import { getActionTimeUs, listActionsInRunOrder } from './edit.ts';
 export interface TimedAction {
   readonly action: ClusterAction;
   readonly place: ClusterPlacedAction['place'];
+  /** The steering command that this action stands for. */
+  readonly partOf: string | undefined;
   /** Null if it waits for an event that has not come. */
   readonly atUs: number | null;
   /** Looks up the message that it acts on. */
@@ -28,6 +31,7 @@ const STEPS_PER_SLICE = 200;
 const ANCHOR_OFFSET_US = 1;
 
 const toKey = (value: object): string => canonicalJson(value as Json);
+const getActionKey = ({ action, partOf }: TimedAction): string => partOf ?? toKey(action);
 
 /** Plays a copy, because extending the run itself would show its future in the panes. */
 function* listTimedActions(timeline: Timeline): Work<readonly TimedAction[]> {
@@ -38,12 +42,14 @@ function* listTimedActions(timeline: Timeline): Work<readonly TimedAction[]> {
   while (run.extendTo({ steps: lastStep + actions.length, maxSteps: STEPS_PER_SLICE }) > 0) yield;
 
   return listActionsInRunOrder(run).flatMap((planned) => {
-    const { action, place, off } = planned.placed;
+    const { action, place, off, partOf } = planned.placed;
+    if (off === true || !startsUserAction(run.spec, action)) return [];
+
     const findMessage = (): WireMessage | undefined => {
       const events = planned.step !== null && 'message' in action ? run.eventsOf(planned.step) : [];
       return events.map(({ fact }) => fact).find((fact) => 'envelope' in fact)?.envelope.message;
     };
-    return off === true ? [] : { action, place, atUs: getActionTimeUs(run, planned), findMessage };
+    return { action, place, partOf, atUs: getActionTimeUs(run, planned), findMessage };
   });
 }
 
@@ -61,11 +67,11 @@ function isAtSameMoment(a: TimedAction, b: TimedAction): boolean {
 /** An action that was moved is both added and removed. */
 export function* findActionChanges(original: Timeline, whatIf: Timeline): Work<ActionChanges> {
   const before = yield* listTimedActions(original);
-  const unmatched: Map<string, TimedAction[]> = groupToMap(before, ({ action }) => toKey(action));
+  const unmatched: Map<string, TimedAction[]> = groupToMap(before, getActionKey);
 
   const added: TimedAction[] = [];
   for (const timed of yield* listTimedActions(whatIf)) {
-    const twins = unmatched.get(toKey(timed.action)) ?? [];
+    const twins = unmatched.get(getActionKey(timed)) ?? [];
     const index = twins.findIndex((twin) => isAtSameMoment(twin, timed));
     if (index < 0) added.push(timed);
     else twins.splice(index, 1);

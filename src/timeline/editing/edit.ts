@@ -9,6 +9,7 @@ import {
   type TraceEvent,
 } from '#engine/cluster/types.ts';
 import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
+import { isWithinSteering } from '../steering.ts';
 import type { AppliedAction, Timeline } from '../timeline.ts';
 
 /** An action of a run and the step in which it was applied, or null if it has not been. */
@@ -89,7 +90,10 @@ export function insertActions(timeline: Timeline, sharedStep: number, inserted: 
 }
 
 /** Returns whether the run can be replayed from a step with its later actions. Chosen events would not fit a change. */
-export function canReplayAfter({ spec, appliedActions }: Timeline, step: number): boolean {
+export function canReplayAfter(timeline: Timeline, step: number): boolean {
+  const { spec, appliedActions } = timeline;
+  if (isWithinSteering(spec, timeline.worldAt(step))) return false;
+
   const isChoice = ({ do: what }: ClusterAction): boolean => ['takeMessage', 'takeTimer', 'takeWrite'].includes(what);
   return spec.recorded === undefined && !appliedActions.some((other) => other.step > step && isChoice(other.action));
 }

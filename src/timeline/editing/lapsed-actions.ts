@@ -1,6 +1,8 @@
 import { groupToMap } from '#base/arrays.ts';
 import type { Work } from '#base/work.ts';
-import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage } from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage, World } from '#engine/cluster/types.ts';
+import { findSteeringCommand, type SteeringCommand } from '../steering.ts';
+import { listServersAtGoal, parseSteeringGoal } from '../steering-goal.ts';
 import type { Timeline } from '../timeline.ts';
 import { getFirstStepByAction } from './edit.ts';
 
@@ -14,7 +16,9 @@ export interface LapsedAction {
     | { readonly ignored: string }
     | { readonly message: WireMessage }
     /** The run lacks the event that the action waits for, or the cluster is not the one that it names. */
-    | { readonly lacks: 'event' | 'hosts' };
+    | { readonly lacks: 'event' | 'hosts' }
+    /** The steering command with this name, which the action starts, does not reach its goal. */
+    | { readonly failed: string };
 }
 
 /** Lists the lapsed actions among those that both runs have reached. The runs share their actions by identity. */
@@ -26,6 +30,14 @@ export function* findLapsedActions(original: Timeline, edited: Timeline, sharedS
   for (const [action, step] of [...editedSteps].sort(([, a], [, b]) => a - b)) {
     const originalStep = originalSteps.get(action);
     if (step <= sharedStep || originalStep === undefined) continue;
+
+    const command = findSteeringCommand(edited.spec, action);
+    if (command !== undefined) {
+      if (command.actions[0].action === action && missesGoal(command, original, edited))
+        lapsed.push({ action, message: null, instead: { failed: command.name } });
+      continue;
+    }
+
     const before = getOutcome(original, originalStep, action);
     const after = getOutcome(edited, step, action);
     const { message } = before;
@@ -45,6 +57,29 @@ export function* findLapsedActions(original: Timeline, edited: Timeline, sharedS
   }
 
   return lapsed;
+}
+
+/** Whether a steering command achieves less than it did in the original. The way in which it gets there does not count. */
+function missesGoal({ name, actions: [{ action }] }: SteeringCommand, original: Timeline, edited: Timeline): boolean {
+  const goal = parseSteeringGoal(name);
+  const before = listServersAtGoal(goal, playToEndOfCommand(original, action));
+  const world = playToEndOfCommand(edited, action);
+  const after = listServersAtGoal(goal, world);
+  if (after.length === 0) return before.length > 0;
+
+  const exists = (server: number): boolean => world.hosts.some(({ address }) => address === server);
+  return before.filter(exists).some((server) => !after.includes(server));
+}
+
+/** Plays a copy, because the run itself may end in the middle of the command that has this action. */
+function playToEndOfCommand(timeline: Timeline, action: ClusterAction): World {
+  const actions = findSteeringCommand(timeline.spec, action)?.actions ?? [];
+  const step = getFirstStepByAction(timeline).get(action) ?? 0;
+  const laterCount = actions.length - 1 - actions.findIndex((placed) => placed.action === action);
+
+  const copy = timeline.branchWithActionList(step, timeline.spec.actions);
+  copy.extendTo({ steps: step + laterCount });
+  return copy.worldAt(copy.steps);
 }
 
 /** Describes an action that a variant had to leave out. */

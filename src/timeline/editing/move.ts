@@ -2,6 +2,7 @@ import type { ClusterAction, ClusterEnvelope, ClusterPlacedAction } from '#engin
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import { findSteeringCommand } from '../steering.ts';
 import type { Timeline } from '../timeline.ts';
 import { type ActionReplacements, canReplayAfter, moveActionTo } from './edit.ts';
 
@@ -30,7 +31,7 @@ export function listActionsBehind(timeline: Timeline, step: number): ClusterPlac
   const sendStep = index.sendStep(step);
   const isRequest = sendStep !== null && isClient(index.server(sendStep) ?? 0);
   const own = appliedActions.find((applied) => applied.step === step || (isRequest && applied.step === sendStep));
-  if (own === undefined) return [];
+  if (own === undefined || findSteeringCommand(spec, own.action) !== undefined) return [];
   const belongs = (other: typeof own): boolean =>
     other === own ||
     ('from' in own.action && other.action.do === own.action.do && index.atUs(other.step) === index.atUs(own.step));

@@ -72,7 +72,10 @@ export function createVariant(
   return ok({
     scenario: actions.length === 0 ? parsed : { ...parsed, actions: actions.map(scheduledActionToJson) },
     timeline: variant,
-    leftOut: wanted.filter((_placed, index) => !fits.has(at(adapted, index))).map(({ action }) => action),
+    // A steering command may well do without a server. If it does not, it lapses as a whole.
+    leftOut: wanted
+      .filter((placed, index) => !fits.has(at(adapted, index)) && placed.partOf === undefined)
+      .map(({ action }) => action),
     settingsLeftOut,
   });
 }

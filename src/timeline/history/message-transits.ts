@@ -1,7 +1,7 @@
 import type { ClusterEnvelope, ClusterRun, ClusterStep } from '#engine/cluster/types.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import { isScaffoldingMessage } from '../source-map.ts';
+import { isScaffoldingMessage } from '../scaffolding.ts';
 import type { Timeline } from '../timeline.ts';
 
 /** The transit of one message within a range of steps. */

@@ -12,7 +12,7 @@ import { getCurrentNamer } from '#page/store/texts.ts';
 import { showEveryEvent } from '#page/store/view/view-actions.ts';
 import { getScriptScale } from '#picture/space-time/time-scale.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
-import { findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
+import { findScriptLine, isScriptScaffolding } from '#timeline/source-map.ts';
 import { en } from '../../english.ts';
 import { app, seekStep, timeline } from '../../page/page.tsx';
 import { ANY, startingWith } from '../../text-patterns.ts';
@@ -48,7 +48,7 @@ it('does not say that servers wait for their timers', () => {
 });
 
 it('steps over scaffolding, unless every event is on', () => {
-  const isScaffolding = (step: number) => isScaffoldingStep(timeline().spec, step);
+  const isScaffolding = (step: number) => isScriptScaffolding(timeline().spec, step);
   expect(listStepsBack().filter(isScaffolding)).toEqual([]);
   act(() => showEveryEvent(true));
   expect(listStepsBack()).toHaveLength(lastStep());

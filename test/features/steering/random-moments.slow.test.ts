@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
-import { planSteering, type SteeringGoal } from '#features/steering/model/plan-steering.ts';
+import { planSteering } from '#features/steering/model/plan-steering.ts';
 import { describeRemark } from '#languages/script/describe/script.ts';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
+import type { SteeringGoal } from '#timeline/steering-goal.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 
@@ -39,12 +40,12 @@ it('elects the chosen server and copies its log, or says why not, at random mome
     const running = hosts.filter((host) => host.up && !host.paused && getRaftState(host) !== null);
     const server = running[seed % running.length]?.address ?? 1;
 
-    const elected = steer(timeline, step, { kind: 'elect', server, others: [], term: null });
+    const elected = steer(timeline, step, { kind: 'elect', server });
     if (elected === null) continue;
     outcomes.elected++;
     expect(listRaftStates(elected.worldAt(elected.steps))[server - 1]?.role, `seed ${seed}`).toBe('leader');
 
-    const copied = steer(elected, elected.steps, { kind: 'replicate', server, others: [], entries: [], fate: null });
+    const copied = steer(elected, elected.steps, { kind: 'replicate', server });
     if (copied !== null) outcomes.copied++;
 
     const last = copied ?? elected;

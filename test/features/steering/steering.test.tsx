@@ -1,22 +1,34 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { assert, beforeEach, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
+import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { labels } from '#features/steering/texts/en/labels.ts';
+import { getScriptTexts } from '#languages/script/texts/index.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { applySettings } from '#page/commands/apply-settings.ts';
 import { listCommands } from '#page/commands/commands.ts';
 import { buildHeadline } from '#page/headline/headline-content.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { narrator } from '#page/scene/narration.ts';
+import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
+import { usePins } from '#page/timeline/pin-list.ts';
+import { Pins } from '#page/timeline/pins.tsx';
+import { formatScenario } from '#scenario/format.ts';
 import { parseLink } from '#scenario/links/link.ts';
+import { parseScenario } from '#scenario/parse.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
-import { app, applyActions, getRaftState, seekToMs, timeline, world } from '../../page/page.tsx';
+import { app, applyActions, getRaftState, openDefaultRun, seekToMs, timeline, world } from '../../page/page.tsx';
 import { Tab } from '../../page/tab.ts';
 import { runTimeline } from '../../run-timeline.ts';
+import { patternOf } from '../../text-patterns.ts';
 
 let tab: Tab;
 beforeEach(() => {
@@ -149,7 +161,7 @@ it.each(['#/scene/first-election?stop=1', '#/scene/first-election?stop=1&m=stage
     expect([getRaftState(4).role, getCurrentRun(app()).kind]).toEqual(['leader', 'whatIf']);
 
     const { above, main } = getHeadline();
-    expect(above).toContain('fire S4’s election timer?');
+    expect(above).toContain(`${en.pins.steering.elect.sentence('S4')}?`);
     expect(main).toMatch(/^S4 .*(leader|wins)/);
   },
 );
@@ -171,4 +183,105 @@ it.each(['#/task/1', '#/scene/bully'])('is not offered in %s', async (address) =
   const ids = [1, 2, 3].flatMap(listServerCommands).map(({ id }) => id);
   expect(ids).toContain('crash');
   expect(ids.filter((id) => /makeLeader|copyLog/.test(id))).toEqual([]);
+});
+
+function RunPins() {
+  return <Pins pins={usePins(Infinity)} span={2_000_000} width={2000} />;
+}
+
+const MAKE_S4_LEADER = en.pins.steering.elect.sentence('S4');
+const S4_WINS = patternOf(en.story.elections.wins, { candidate: 'S4', term: 2 });
+
+it.each(['makeLeader', 'copyLog'])('elects a leader after %s, a step back and a crash', async (command) => {
+  await tab.load('#/run?servers=5&at=403ms');
+  await choose(4, 'makeLeader');
+  if (command === 'copyLog') {
+    await choose(4, 'send');
+    await choose(4, 'copyLog');
+  }
+  goToAdjacentRow(-1);
+  performActions({ do: 'crash', server: 4 });
+  await tab.settle();
+  expect(app().notice).toBeNull();
+
+  seekToMs(3000);
+  expect(findCurrentLeader(world())).not.toBeNull();
+  expect(world().hosts.filter(({ frozen }) => frozen[ELECTION_TIMER])).toEqual([]);
+});
+
+it('goes on telling of the election when the run is played, also in a link', async () => {
+  await narrator.load();
+  await tab.load('#/run?servers=5&at=403ms');
+  await choose(4, 'makeLeader');
+  const [{ url }] = await Promise.all([buildShareUrl(''), tab.settle()]);
+  await tab.load(url.slice(url.indexOf('#')));
+
+  expect(getHeadline().main).toMatch(S4_WINS);
+  seekToMs(app().cursor.atUs / 1000 + 15);
+  expect(getHeadline().main).toMatch(S4_WINS);
+});
+
+it('is one pin, which leads to the result, stays in place and removes the whole command', async () => {
+  await tab.load('#/run?servers=5&at=403ms');
+  await choose(4, 'makeLeader');
+  const { step } = app().cursor;
+  seekToMs(900);
+  render(<RunPins />);
+
+  const pin = screen.getByRole('slider', { name: MAKE_S4_LEADER });
+  expect([screen.getAllByRole('slider').length, pin.textContent]).toEqual([1, en.pins.steering.elect.label('S4')]);
+  fireEvent.keyDown(pin, { key: 'ArrowRight' });
+  fireEvent.keyDown(pin, { key: 'Enter' });
+  expect([app().cursor.step, app().branches.length]).toEqual([step, 1]);
+
+  fireEvent.keyDown(pin, { key: 'Delete' });
+  expect(timeline().spec.actions).toEqual([]);
+});
+
+it('says in one sentence that it fails under other settings, and nothing if it still works', async () => {
+  const getNoticeAfter = async (change: Parameters<typeof applySettings>[0]): Promise<string | undefined> => {
+    await tab.load('#/run?servers=5&at=0ms');
+    await choose(4, 'makeLeader');
+    applySettings(change, 'variant');
+    await tab.settle();
+    return app().notice?.text;
+  };
+  const opened = en.branches.variant.opened(en.shell.mainBranch);
+
+  const withPreVote = await getNoticeAfter((scenario) => ({ ...scenario, raft: { preVote: true } }));
+  expect(withPreVote).toBe(`${opened} ${en.pins.steering.fails(MAKE_S4_LEADER)}`);
+  expect(await getNoticeAfter((scenario) => ({ ...scenario, servers: 4 }))).toBe(opened);
+});
+
+it('names its actions in a file, which changes nothing in the run', async () => {
+  await tab.load('#/run?servers=5&at=403ms');
+  await choose(4, 'makeLeader');
+  const text = formatScenario(toScenarioWithActions(app().scenario, timeline()));
+  const { step } = app().cursor;
+
+  const saved = JSON.parse(text) as { actions: { partOf?: string }[] };
+  expect(new Set(saved.actions.map(({ partOf }) => partOf))).toEqual(new Set(['elect S4']));
+  const unnamed = parseScenario(
+    JSON.stringify({ ...saved, actions: saved.actions.map(({ partOf: _, ...rest }) => rest) }),
+  );
+  assert(unnamed.ok);
+  expect(stateHash(runTimeline(unnamed.value, { steps: step }).worldAt(step))).toBe(stateHash(world()));
+  expect(parseScenario(text.replace('elect S4', 'crown S4')).ok).toBe(false);
+});
+
+it('blames the losses of a network that is not cut', async () => {
+  openDefaultRun({ servers: 3, network: { lossPercent: 100 } });
+  await choose(1, 'makeLeader');
+  const { requestsAreLost } = getScriptTexts('en').scriptTexts.remarks;
+  expect(app().notice?.text).toMatch(patternOf(requestsAreLost, { server: 'S1', others: 'S2 and S3' }));
+});
+
+it('names the command in flight that makes a voter’s log longer', async () => {
+  await tab.load('#/run?servers=3&at=0ms');
+  await choose(1, 'makeLeader');
+  await choose(2, 'crash');
+  await choose(1, 'send');
+  await choose(3, 'makeLeader');
+  const { appendsFirst } = getScriptTexts('en').scriptTexts.remarks;
+  expect(app().notice?.text).toMatch(patternOf(appendsFirst, { server: 'S1', value: 'x=1' }));
 });

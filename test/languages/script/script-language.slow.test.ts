@@ -19,7 +19,7 @@ import { explainEvent } from '#texts/describe/events/decisions.ts';
 import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { loadTexts } from '#texts/index.ts';
-import { isScaffoldingStep } from '#timeline/source-map.ts';
+import { isScriptScaffolding } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { sampleSeeds } from '../../level.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
@@ -68,7 +68,7 @@ test.each(sampleSeeds([1, 2], 24))('every view of random script %i speaks its la
   sentences.push(...formatTranscript(buildStory(timeline, { lastStep: world.step }), context));
 
   for (let step = 1; step <= world.step; step++) {
-    if (isScaffoldingStep(timeline.spec, step)) continue;
+    if (isScriptScaffolding(timeline.spec, step)) continue;
     for (const event of timeline.eventsOf(step)) {
       const { title, sentence, ruling } = explainEvent(event, name, texts, null);
       sentences.push(title, sentence, ruling?.why ?? '');

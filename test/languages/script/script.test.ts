@@ -14,7 +14,7 @@ import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { findScriptEnd, findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
+import { findScriptEnd, findScriptLine, isScriptScaffolding } from '#timeline/source-map.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const toText = (lines: string): string => `servers: A B C\n${lines.replaceAll(' / ', '\n')}`;
@@ -72,7 +72,7 @@ test.each(['"P","1","2"\n"Q","1",""', 'P;1;2;\nQ;1;;'])('a CSV file without spac
 test('steps know their line, as long as the run follows the script', () => {
   const spec = scenarioToSpec(compile('A wins / A heartbeats B, lost').scenario);
   const [loss = 0] = spec.script?.losses ?? [];
-  expect([loss, loss + 1].map((step) => isScaffoldingStep(spec, step))).toEqual([false, true]);
+  expect([loss, loss + 1].map((step) => isScriptScaffolding(spec, step))).toEqual([false, true]);
   expect(findScriptLine(spec, loss)).toBe(3);
 
   const whatIf = { ...spec, actions: spec.actions.slice(0, loss) };

@@ -5,9 +5,10 @@ import { editActions } from '#page/store/branches/action-edit.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { currentBranch } from '#page/store/store.ts';
 import { useTextContext } from '#page/store/texts.ts';
-import { describeLapsedAction, describeUserAction } from '#texts/describe/actions.ts';
+import { describeLapsedAction, describePlacedAction } from '#texts/describe/actions.ts';
 import { listActionsInRunOrder } from '#timeline/editing/edit.ts';
 import { toLeftOutLapse } from '#timeline/editing/lapsed-actions.ts';
+import { findSteeringCommand, startsUserAction } from '#timeline/steering.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { canTellFuture } from '../story/story-window.ts';
 
@@ -19,14 +20,18 @@ export function OmittedActions({ run }: { readonly run: Timeline }) {
   const showsFuture = useAppState(canTellFuture);
 
   const omitted = listActionsInRunOrder(run).filter(
-    ({ placed, step }) => step === null && (showsFuture || placed.off === true),
+    ({ placed, step }) =>
+      step === null && startsUserAction(run.spec, placed.action) && (showsFuture || placed.off === true),
   );
   const [shown, more] = useShowMoreList(omitted);
   if (omitted.length + leftOut.length === 0) return null;
 
   const toggle = (placed: ClusterPlacedAction, description: string): void => {
-    const { off = false, ...on } = placed;
-    editActions(new Map([[placed, [off ? on : { ...on, off: true }]]]), labels[off ? 'with' : 'without'](description));
+    const isOff = placed.off === true;
+    const toggled = ({ off: _, ...on }: ClusterPlacedAction): ClusterPlacedAction =>
+      isOff ? on : { ...on, off: true };
+    const actions = findSteeringCommand(run.spec, placed.action)?.actions ?? [placed];
+    editActions(new Map(actions.map((own) => [own, [toggled(own)]])), labels[isOff ? 'with' : 'without'](description));
   };
   const describeTime = ({ place }: ClusterPlacedAction): string => {
     if ('atUs' in place) return labels.at(String(usToMs(place.atUs)));
@@ -37,7 +42,7 @@ export function OmittedActions({ run }: { readonly run: Timeline }) {
     <section className="story-omitted" aria-label={labels.notDone}>
       <h3>{labels.notDone}</h3>
       {shown.map(({ placed }) => {
-        const description = describeUserAction(placed.action, name, texts);
+        const description = describePlacedAction(placed, name, texts);
         return (
           <label key={run.spec.actions.indexOf(placed)} className="check">
             <input type="checkbox" checked={placed.off !== true} onChange={() => toggle(placed, description)} />

@@ -1,14 +1,15 @@
 import type { Instruction } from '#analysis/questions/instructions.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { ClusterAction, ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import type { ScriptDriver } from '#languages/driver/model/driver.ts';
+import { formatEntry } from '#languages/driver/model/entries.ts';
 import { InstructionError } from '#languages/driver/model/instruction-error.ts';
 import { playAction } from '#languages/driver/model/procedures/actions.ts';
 import type { Remark } from '#languages/driver/model/remarks.ts';
 import { type DriverStart, startDriver } from '#languages/driver/model/start.ts';
-
-export type SteeringGoal = Instruction<'elect' | 'replicate'>;
+import type { SteeringGoal } from '#timeline/steering-goal.ts';
 
 /** A command goes to a follower, is redirected, and reaches the leader. */
 const MAX_CLIENT_HOPS = 3;
@@ -24,8 +25,9 @@ export function planSteering(
 
   try {
     deliverClientMessages(driver);
-    const refusal = playAction(driver, goal);
-    if (refusal !== null) return fail(refusal);
+    const appends = explainAppends(driver, start);
+    const refusal = playAction(driver, toInstruction(goal));
+    if (refusal !== null) return fail([...appends, ...refusal]);
 
     for (const server of driver.servers) driver.unfreeze(server);
     return ok(driver.actions);
@@ -33,6 +35,20 @@ export function planSteering(
     if (error instanceof InstructionError) return fail([{ key: 'notDone' }]);
     throw error;
   }
+}
+
+function toInstruction({ kind, server, to }: SteeringGoal): Instruction<'elect' | 'replicate'> {
+  if (kind === 'elect') return { kind, server, others: [], term: null };
+  return { kind, server, others: to === undefined ? [] : [to], entries: [], fate: null };
+}
+
+/** A refusal may be about an entry that is not in the picture yet, because its command is still on its way. */
+function explainAppends(driver: ScriptDriver, { world }: DriverStart): Remark[] {
+  return listRaftStates(world).flatMap(({ id, log }): Remark[] => {
+    const { log: grown } = driver.state(id);
+    const entry = grown.lastIndex > log.lastIndex ? driver.entries.findAt(grown, grown.lastIndex) : null;
+    return entry === null ? [] : [{ key: 'appendsFirst', server: id, value: formatEntry(entry) }];
+  });
 }
 
 function deliverClientMessages(driver: ScriptDriver): void {

@@ -4,7 +4,7 @@ import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
 import type { ServerId } from '#raft/configuration.ts';
-import { isScriptDevice, isWithinScript } from '#timeline/source-map.ts';
+import { isDriverDevice, isWithinScript } from '#timeline/source-map.ts';
 import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE } from './future.ts';
 import { OutageTracker, type PastOutage } from './past-outage.ts';
 import { DEFAULT_UNIT_US } from './service.ts';
@@ -86,7 +86,7 @@ function findEndedLeadership(spec: ClusterSpec, record: ClusterRun['record']): E
   const ended = { server, term, step, atUs };
   if (action?.do === 'crash') return { ...ended, by: 'crash' };
   if (envelope !== null && newTerm > term) return { ...ended, by: 'newerTerm', from: envelope.from, newTerm };
-  return action === null || isScriptDevice(spec, step)
+  return action === null || isDriverDevice(spec, step, action)
     ? { ...ended, by: 'itself' }
     : { ...ended, by: 'action', action };
 }

@@ -3,7 +3,7 @@ import { isDeepEqual } from '#base/deep-equal.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { majorityOf, type ServerId } from '#raft/configuration.ts';
-import { findScriptLine, isScriptDevice } from '#timeline/source-map.ts';
+import { findScriptLine, isDriverDevice } from '#timeline/source-map.ts';
 import { MAX_ORDINARY_DOWNTIME_US } from './service.ts';
 import { isClientCommand } from './steady-state.ts';
 
@@ -46,7 +46,7 @@ export class OutageTracker {
   /** Must be called after every step. */
   observe(run: ClusterRun): void {
     const { step, action, before, after, atUs } = run.record;
-    if (action !== null && !isClientCommand(action) && !isScriptDevice(this.spec, step)) {
+    if (action !== null && !isClientCommand(action) && !isDriverDevice(this.spec, step, action)) {
       if (this.burst?.atUs !== atUs) this.burst = { atUs, actions: [] };
       this.burst.actions.push(action);
       this.update(run.world(), [...this.burst.actions]);

@@ -3,7 +3,9 @@ import type { ClusterAction, ClusterSpec, World } from '#engine/cluster/types.ts
 import { runActionNow } from '#engine/simulation/actions.ts';
 import { computePlanProgress, getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
-import { isWithinScript, listScriptReleases } from '#timeline/source-map.ts';
+import { isDriven } from '#timeline/scaffolding.ts';
+import { listScriptReleases } from '#timeline/source-map.ts';
+import { listSteeringReleases } from '#timeline/steering.ts';
 
 /** The state from which a trial run is simulated, with the spec's remaining scripted actions. */
 export interface TrialStartState {
@@ -13,14 +15,16 @@ export interface TrialStartState {
 
 /**
  * Returns the moment from which a question is answered. Within a script, that is the cluster as if the script ended
- * there: its later lines are left out, and the timers that it has frozen run again.
+ * there: its later lines are left out, and the timers that it has frozen run again. The same goes for a
+ * steering command.
  */
 export function leaveScript(start: TrialStartState): TrialStartState {
-  if (!isWithinScript(start.spec, start.world.step)) return start;
+  if (!isDriven(start.spec, start.world)) return start;
 
   const spec = { ...start.spec, actions: [] };
   const run = openClusterRun(spec, { ...start.world, actionsDone: INITIAL_PLAN_PROGRESS });
   for (const action of listScriptReleases(start.spec, start.world)) runActionNow(run, action);
+  for (const { action } of listSteeringReleases(start.spec, start.world)) runActionNow(run, action);
   return { spec, world: run.world() };
 }
 

@@ -317,12 +317,14 @@ export class ScriptDriver extends RunDriver {
     return this.canSend(server, other) && this.isOpen(other, server);
   }
 
-  /** Says which crashes, pauses and cuts keep a server from talking to these others. Empty if there are none. */
+  /** Says which crashes, pauses, cuts and losses keep a server from talking to these others. Empty if there are none. */
   explainUnreachable(server: ServerId, ...others: readonly ServerId[]): Remark[] {
+    const isCut = (from: ServerId, to: ServerId): boolean => at(this.run.links, this.run.linkIndex(from, to)).cut;
     const findFault = (other: ServerId) => {
       if (!this.run.host(other).up) return 'haveCrashed';
       if (!this.isRunning(other)) return 'areFrozen';
-      return this.isOpen(server, other) ? 'cannotReply' : 'cannotReach';
+      if (!this.isOpen(server, other)) return isCut(server, other) ? 'cannotReach' : 'requestsAreLost';
+      return isCut(other, server) ? 'cannotReply' : 'repliesAreLost';
     };
 
     const unreachable = others.filter((other) => other <= this.run.serverCount && !this.reaches(server, other));

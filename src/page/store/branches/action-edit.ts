@@ -71,7 +71,10 @@ export async function describeLapses(
   const named = lapsed
     .slice(0, MAX_NAMED_LAPSES)
     .map((lapse) => describeLapsedAction(lapse, getHostNamer(scenario), texts));
-  return [texts.pins.lapsed(lapsed.length), ...named];
+
+  // The sentence about a steering command says it all.
+  const needsCount = lapsed.length > named.length || lapsed.some(({ instead }) => !('failed' in instead));
+  return needsCount ? [texts.pins.lapsed(lapsed.length), ...named] : named;
 }
 
 /** Replaces, removes or adds actions of the current run in a new what-if. */

@@ -1,9 +1,10 @@
-import type { ClusterAction } from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterPlacedAction } from '#engine/cluster/types.ts';
 import type { ActionTrigger } from '#engine/simulation/types.ts';
 import { getStops, type Scenario, type StopJson } from '#scenario/types.ts';
 import { canReplayAfter, insertActions } from '#timeline/editing/edit.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
 import { findScriptEnd, listScriptReleases } from '#timeline/source-map.ts';
+import { isWithinSteering, listSteeringReleases } from '#timeline/steering.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getCurrentRun, getSnapshotBranch } from '../current-run.ts';
 import { withStopsOrNone } from '../scene/stop-list.ts';
@@ -52,7 +53,9 @@ function withBranchStops(scenario: Scenario, stops: readonly StopJson[] | undefi
   return withStopsOrNone(scenario, stops);
 }
 
-interface ActionOptions {
+export interface ActionOptions {
+  /** The steering command that the actions make up. */
+  readonly partOf?: string | undefined;
   readonly repeat?: { readonly everyUs: number; readonly forUs: number } | undefined;
   /** Whether the new branch keeps the actions that come later. */
   readonly isInsertion?: boolean;
@@ -68,22 +71,27 @@ export function applyActionsAtCursor(
   snapshot: UndoSnapshot,
   actions: readonly ClusterAction[],
   getBranchName: (count: number) => string,
-  { repeat, isInsertion = false, mayJoin = false }: ActionOptions = {},
+  { repeat, partOf, isInsertion = false, mayJoin = false }: ActionOptions = {},
 ): UndoSnapshot {
   const branch = getSnapshotBranch(snapshot);
   const { timeline } = branch;
   const { step } = snapshot.cursor;
   const atUs = getActionTime(timeline, snapshot.cursor);
+  const world = timeline.worldAt(step);
 
-  const now: ActionTrigger = atUs > timeline.index.atUs(step) ? { atUs } : { afterStep: step };
+  // The timers must run again first, because a server that has crashed would ignore that.
+  const steeringReleases = listSteeringReleases(timeline.spec, world);
+  const afterStep = step + steeringReleases.length;
+  const now: ActionTrigger = atUs > timeline.index.atUs(step) ? { atUs } : { afterStep };
   const place: ActionTrigger =
     repeat === undefined ? now : { atUs, repeat: { everyUs: repeat.everyUs, untilUs: atUs + repeat.forUs } };
 
-  const keepsFuture = isInsertion && canReplayAfter(timeline, step);
-  const releases = keepsFuture ? [] : listScriptReleases(timeline.spec, timeline.worldAt(step));
-  const placed = [
+  const keepsFuture = isInsertion && partOf === undefined && canReplayAfter(timeline, step);
+  const releases = keepsFuture ? [] : listScriptReleases(timeline.spec, world);
+  const placed: ClusterPlacedAction[] = [
+    ...steeringReleases,
     ...releases.map((action) => ({ place: now, action })),
-    ...actions.map((action) => ({ place, action })),
+    ...actions.map((action) => (partOf === undefined ? { place, action } : { place, action, partOf })),
   ];
   const next = keepsFuture ? insertActions(timeline, step, actions) : timeline.branch(step, placed);
   const last = step + placed.length;
@@ -102,10 +110,11 @@ export function applyActionsAtCursor(
 
 /**
  * Returns the cursor's time, unless something is overdue by then. A script makes messages wait while it lets a timer run
- * out, and without its later actions they would arrive before the user's action.
+ * out, and without its later actions they would arrive before the user's action. A steering command does the same.
  */
 function getActionTime(timeline: Timeline, { step, atUs }: RunCursor): number {
   const stepUs = timeline.index.atUs(step);
+  if (isWithinSteering(timeline.spec, timeline.worldAt(step))) return stepUs;
   return atUs > stepUs && timeline.branch(step, []).nextAtUs < atUs ? stepUs : atUs;
 }
 

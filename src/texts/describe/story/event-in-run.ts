@@ -3,6 +3,7 @@ import type { TraceEvent } from '#engine/cluster/types.ts';
 import { listStepFacts } from '#story/facts/step-facts.ts';
 import { findStoryStep } from '#story/rows.ts';
 import { findFault, type StoryStep } from '#story/story-step.ts';
+import { isSteeredStep } from '#timeline/scaffolding.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { pickPrincipalEvent } from '../../principal.ts';
 import type { Texts } from '../../texts.ts';
@@ -17,8 +18,9 @@ import { describeFact } from './facts.ts';
  * Raft's events, so its principal event tells the change of state and the difference.
  */
 export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: HostNamer, texts: Texts): EventText {
-  const events = timeline.eventsOf(event.step);
-  const text = describeEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event), events);
+  const retell = isSteeredStep(timeline, event.step) ? asUnforced : (same: TraceEvent) => same;
+  const events = timeline.eventsOf(event.step).map(retell);
+  const text = describeEvent(retell(event), name, texts, getGuaranteeCaveatsAt(timeline, event), events);
   const step = findEditedStep(timeline, event);
   if (step === null || step.host === null || !isToldByItsStep(event, step)) return text;
 
@@ -28,6 +30,11 @@ export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: 
   if (step.difference !== null && timeline.spec.code?.isOwn === false)
     sentences.push(describeDifference(step.difference, name(step.host), context));
   return { title: text.title, sentence: sentences.join(texts.betweenSentences) };
+}
+
+/** The timers that a steering command fires and the messages that it delivers are its own device, and not the user's. */
+function asUnforced(event: TraceEvent): TraceEvent {
+  return 'byHand' in event.fact ? { ...event, fact: { ...event.fact, byHand: false } } : event;
 }
 
 /** Returns the event's step if it is the principal event of a server that runs edited code. */

@@ -194,6 +194,9 @@ function areEndingsReached(run: Evidence, fate: EntryFate): boolean {
 /** These remarks must not appear without edited code. test/languages/script/edited-code.slow.test.ts has their cases. */
 const hasCode: Check = (run) => run.line.spec.code !== undefined;
 
+/** Only a steering command meets a lossy network or a command in flight. test/features/steering has these cases. */
+const isOutsideScripts: Check = () => false;
+
 export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   condition: (run, { remark, sentence }) =>
     remark.key === 'condition' && isClaimShown(run, remark.condition.claim, sentence),
@@ -234,6 +237,9 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   areFrozen: forAll((run, other, { server }) => run.status(other) === 'paused' && dependsOn(run, server, other)),
   cannotReach: forAll((run, other, { server }) => run.isCut(server, other) && dependsOn(run, server, other)),
   cannotReply: forAll((run, other, { server }) => run.isCut(other, server) && dependsOn(run, server, other)),
+  requestsAreLost: isOutsideScripts,
+  repliesAreLost: isOutsideScripts,
+  appendsFirst: isOutsideScripts,
   replyIsCut: forAll((run, other, { server }) => run.isCut(other, server) && run.sent(other, server).length > 0),
   isDown: (run, { server }) => run.status(server) === 'down',
   isRunning: (run, { server }) => run.status(server) === 'up',

@@ -3,7 +3,7 @@ import type { ClusterSpec } from '#engine/cluster/types.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Departures } from '#story/deviations.ts';
 import { RaftTwin } from '#story/raft-twin.ts';
-import { isScaffoldingStep } from '#timeline/source-map.ts';
+import { isScaffoldingStep } from '#timeline/scaffolding.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { DeviationChecker } from './checker.ts';
 
@@ -58,7 +58,7 @@ class ForbiddenStepScan {
     const { kind, term, step, server } = deviation;
     // Each state machine that runs a command twice is harm of its own.
     const topic = `${kind} ${term} ${kind === 'appliesAgain' ? server : ''}`;
-    const isNews = !this.topics.has(topic) && !isScaffoldingStep(this.copy.spec, step);
+    const isNews = !this.topics.has(topic) && !isScaffoldingStep(this.copy, step);
     if (isNews) this.topics.add(topic);
     this.byStep.set(step, [...(this.byStep.get(step) ?? []), { deviation, isNews }]);
   }

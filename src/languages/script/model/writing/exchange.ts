@@ -6,7 +6,7 @@ import { isClient } from '#engine/simulation/types.ts';
 import { isQuorum, type ServerId } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { findScriptLine, isScaffoldingStep } from '#timeline/source-map.ts';
+import { findScriptLine, isScriptScaffolding } from '#timeline/source-map.ts';
 import { type CompiledScript, compileDraft, type PlayedLine } from '../compile.ts';
 import { parseLine } from '../parse.ts';
 import { type LineEdit, replaceLine } from './edit-lines.ts';
@@ -54,7 +54,7 @@ export function findExchange(script: CompiledScript, played: PlayedLine, envelop
 function listRecipients(spec: ClusterSpec, sender: ServerId, afterStep: number, lastStep: number): ServerId[] {
   const recipients = new Set<ServerId>();
   for (const [offset, { action }] of spec.actions.slice(afterStep, lastStep).entries()) {
-    if (!('message' in action) || isScaffoldingStep(spec, afterStep + offset + 1)) continue;
+    if (!('message' in action) || isScriptScaffolding(spec, afterStep + offset + 1)) continue;
     if (action.message.from === sender && !isClient(action.message.to)) recipients.add(action.message.to);
   }
   return [...recipients].sort((a, b) => a - b);
