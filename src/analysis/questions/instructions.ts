@@ -118,7 +118,7 @@ export interface ActionArguments {
   arrive: MayHaveFate & {
     readonly from: ServerId | null;
     readonly to: ServerId | null;
-    readonly direction: 'request' | 'heartbeat' | 'reply' | null;
+    readonly direction: 'request' | 'heartbeat' | 'snapshot' | 'reply' | null;
     /** Whether every such message arrives, or only the oldest. */
     readonly isPlural: boolean;
   };
@@ -135,6 +135,8 @@ export interface ActionArguments {
   restartOrHeal: { readonly servers: readonly ServerId[]; readonly mayRestart: boolean; readonly asMembers?: boolean };
   /** With `mustExist`, the key may be plain English, as in "reads the value", so some entry must have set it. */
   read: ByServer & MayHaveFate & { readonly key: string; readonly mustExist?: boolean };
+  /** The client sends its latest unconfirmed request to `server`. */
+  retry: ByServer & MayHaveFate;
   snapshot: ByServer;
   changeMembers: ByServer & {
     readonly other: ServerId;
@@ -170,6 +172,8 @@ export interface QuestionArguments {
   showLog: ByServer;
   /** `variable` is a field of the condition language. If it has a value for each follower, `others` selects some. */
   showVariable: WithOthers & { readonly variable: string };
+  /** Reads the state machines of `servers`, or of all if that is empty. With `mustExist`, as in `read`. */
+  showValue: { readonly servers: readonly ServerId[]; readonly key: string; readonly mustExist: boolean };
   /** A refusal gives the values of the `operands`. */
   expect: { readonly condition: Query; readonly operands: readonly Query[] };
   listSafe: object;

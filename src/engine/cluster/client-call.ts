@@ -108,19 +108,23 @@ export function backOffOrFail<C extends PendingCall>(
 
 /** Handles an attempt that timed out, or the end of a backoff: retries with another server if retries remain. */
 export function retryAfterDeadline<C extends PendingCall>(turn: CallContext, call: C): RetryOrEnding<C> {
-  const { nowUs, spec } = turn;
-  if (call.retries >= spec.raft.clientRetries) return { call: null, ending: { outcome: 'unknown', reason: 'timeout' } };
+  if (call.retries >= turn.spec.raft.clientRetries)
+    return { call: null, ending: { outcome: 'unknown', reason: 'timeout' } };
+  return { call: createNextAttempt(turn, call, null) };
+}
+
+/** Gives up the current attempt, and addresses the next one to `server`, or else to a random other one. */
+export function createNextAttempt<C extends PendingCall>(turn: CallContext, call: C, server: ServerId | null): C {
   const retries = call.retries + 1;
-  const next: C = {
+  return {
     ...call,
-    server: pickRandomServer(turn, call.request, retries, call.server),
-    deadlineUs: nowUs + spec.clientTimeoutUs,
+    server: server ?? pickRandomServer(turn, call.request, retries, call.server),
+    deadlineUs: turn.nowUs + turn.spec.clientTimeoutUs,
     redirects: 0,
     retries,
     resting: false,
     uncertain: call.uncertain || !call.resting,
   };
-  return { call: next };
 }
 
 /**

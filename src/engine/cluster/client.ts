@@ -7,6 +7,7 @@ import {
   type CallEnding,
   type ClientTurn,
   createFirstAttempt,
+  createNextAttempt,
   draftClient,
   emitClientNote,
   followRedirect,
@@ -31,14 +32,17 @@ import {
   type ClusterSpec,
   type FinishedOperation,
   isClientOrder,
+  isRetryOrder,
   KEEP_ALIVE_TIMER,
   MutableClient,
   type PendingCall,
   type PendingOperation,
   type QueuedOperation,
+  type RetryOrder,
   type SessionRequest,
   type WireMessage,
 } from './types.ts';
+import { findUnconfirmedRequest } from './unconfirmed-request.ts';
 
 const TIMEOUT_TIMER = 0;
 
@@ -72,6 +76,7 @@ export function stepClient(
 
   if (input.type === 'OrderReceived') {
     if (isClientOrder(input.order)) startOperation(turn, input.order);
+    else if (isRetryOrder(input.order)) retryOnOrder(turn, input.order);
   } else if (input.type === 'TimerFired') {
     if (input.timer === KEEP_ALIVE_TIMER) handleKeepAliveTimer(turn);
     else handleDeadlines(turn);
@@ -253,11 +258,21 @@ function handleDeadlines(turn: ClientTurn): void {
 
 function retry(turn: ClientTurn, late: PendingOperation): void {
   const nextStep = retryAfterDeadline(turn, late);
-  trackOrFinish(turn, late, nextStep);
-  if (nextStep.call === null) return;
-  const { request, server, retries } = nextStep.call;
+  if (nextStep.call === null) finish(turn, late, nextStep.ending);
+  else sendAgain(turn, nextStep.call);
+}
+
+/** The request keeps its number, its session and its start, so it stays the same operation. */
+function retryOnOrder(turn: ClientTurn, { server }: RetryOrder): void {
+  const unconfirmed = findUnconfirmedRequest(turn.client);
+  if (unconfirmed !== null) sendAgain(turn, createNextAttempt(turn, unconfirmed, server));
+}
+
+function sendAgain(turn: ClientTurn, call: PendingOperation): void {
+  const { request, server, retries } = call;
+  trackPending(turn, call);
   emitClientNote(turn, () => ({ type: 'OperationRetried', request, to: server, retries }));
-  send(turn, nextStep.call);
+  send(turn, call);
 }
 
 /** If registering a session has failed, the queued operations were never sent, so they have definitely failed. */

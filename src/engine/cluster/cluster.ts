@@ -6,6 +6,7 @@ import type { RaftConfig } from '#raft/switches.ts';
 import { createServerBehaviour } from '../broken-rules/behaviour.ts';
 import { findDecideRefusal } from '../broken-rules/forced-answer.ts';
 import { readClockAt } from '../simulation/clock.ts';
+import type { IgnoredReason } from '../simulation/ignored-reasons.ts';
 import { type ActionPlan, getActionPlan } from '../simulation/plan.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import {
@@ -27,6 +28,7 @@ import { canFailAtRunTime } from './run-traits.ts';
 import { createServerContext } from './server-context.ts';
 import {
   type ClientMember,
+  type ClientOrder,
   type ClusterAction,
   type ClusterHost,
   type ClusterInput,
@@ -40,6 +42,8 @@ import {
   isClientOrder,
   isDecideOrder,
   isEditOrder,
+  isRetryOrder,
+  type RetryOrder,
   type ServerContext,
   type ServerMember,
   type ServerProgram,
@@ -50,6 +54,7 @@ import {
   type WireMessage,
   type World,
 } from './types.ts';
+import { findUnconfirmedRequest } from './unconfirmed-request.ts';
 
 type ClusterProtocol = SimProtocol<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder>;
 
@@ -111,13 +116,18 @@ function codeProtocol(spec: ClusterSpec, code: ServerProgram): ClusterProtocol {
       if (member.kind !== 'server') return stepClient(member as ClientMember, input, spec, explain);
       return code.step(createServerTask(spec, explain ? explaining : quiet, member, input, sim));
     },
-    refuseOrder: (order) => {
+    refuseOrder: (order, member) => {
+      if (isRetryOrder(order)) return findRetryRefusal(member);
       const isCovered = isClientOrder(order)
         ? (order.read ?? 'log') === 'log'
         : isEditOrder(order) || (order.type === 'TakeSnapshot' && code.hasSnapshots);
       return isCovered ? null : 'notInEditedCode';
     },
   };
+}
+
+function findRetryRefusal(member: ClusterMember): IgnoredReason | null {
+  return member.kind === 'client' && findUnconfirmedRequest(member) !== null ? null : 'nothingToRetry';
 }
 
 /** The result stays valid when the simulation moves on. */
@@ -214,7 +224,10 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
     },
     adaptState: (before, after, nowUs) => adaptMember(spec, before, after, nowUs),
     resolveLeader: resolveLeaderPlaceholder,
-    refuseOrder: (order) => (isDecideOrder(order) ? findDecideRefusal(order) : null),
+    refuseOrder: (order, member) => {
+      if (isRetryOrder(order)) return findRetryRefusal(member);
+      return isDecideOrder(order) ? findDecideRefusal(order) : null;
+    },
     shorten: shortenRequest,
     ...(spec.work !== undefined && { workUs: createSendCost(spec.work) }),
   };
@@ -328,7 +341,7 @@ function resolveLeaderPlaceholder(action: ClusterAction, hosts: World['hosts']):
       return { ...action, groups: resolveLeaderInGroups(action.groups, leader) };
     case 'tell': {
       const { order } = action;
-      const asked = isClientOrder(order) && order.server !== null ? { ...order, server: resolve(order.server) } : order;
+      const asked = asksServer(order) && order.server !== null ? { ...order, server: resolve(order.server) } : order;
       return { ...action, address: resolve(action.address), order: asked };
     }
     default:
@@ -340,12 +353,15 @@ function resolveLeaderPlaceholder(action: ClusterAction, hosts: World['hosts']):
   }
 }
 
+function asksServer(order: ClusterOrder): order is ClientOrder | RetryOrder {
+  return isClientOrder(order) || isRetryOrder(order);
+}
+
 function usesLeaderPlaceholder(action: ClusterAction): boolean {
   if (action.do === 'partition') return action.groups.some((group) => group.includes(LEADER_PLACEHOLDER));
   if (action.do === 'tell') {
     return (
-      action.address === LEADER_PLACEHOLDER ||
-      (isClientOrder(action.order) && action.order.server === LEADER_PLACEHOLDER)
+      action.address === LEADER_PLACEHOLDER || (asksServer(action.order) && action.order.server === LEADER_PLACEHOLDER)
     );
   }
   if ('from' in action) return action.from === LEADER_PLACEHOLDER || action.to === LEADER_PLACEHOLDER;

@@ -40,6 +40,14 @@ export function parseOperation(text: string): Result<Operation, string> {
   return parseKeyed(verb, key, [first, second]) ?? invalid;
 }
 
+/** Spells out a label as logs show it, `x=3`, `x+1` or `x-1`, for `parseOperation`. Returns any other text unchanged. */
+export function expandCommandLabel(text: string): string {
+  return text
+    .replace(/^\s*(\w+)\s*\+=?\s*(\d+)\s*$/, 'add $1 $2')
+    .replace(/^\s*(\w+)\s*[-−]=?\s*(\d+)\s*$/, 'add $1 -$2')
+    .replace(/^\s*(\w+)\s*=/, 'set $1 ');
+}
+
 function parseKeyed(
   verb: string | undefined,
   key: string,

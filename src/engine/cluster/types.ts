@@ -258,6 +258,7 @@ export class MutableClient {
   pending: PagedMap<PendingOperation>;
   /** The request in `pending` or `errand` with the earliest deadline. Cached, because finding it is slow. */
   urgent: PendingCall | null;
+  /** A request that has ended as unknown ends once more if it is retried. Its last ending counts. */
   finished: List<FinishedOperation>;
   /** The number of requests made so far. Requests are numbered from 1. */
   requestCount: number;
@@ -299,8 +300,15 @@ export interface ClientOrder {
   readonly read?: ReadMode | undefined;
 }
 
+/** A user's instruction to a client to send its latest unconfirmed request again. */
+export interface RetryOrder {
+  readonly type: 'Retry';
+  /** The server to ask, or null for a random one other than the last. */
+  readonly server: ServerId | null;
+}
+
 /** A user's instruction to a client, a server or a small protocol process. */
-export type ClusterOrder = ClientOrder | Order | ProcessOrder | EditOrder | DecideOrder;
+export type ClusterOrder = ClientOrder | RetryOrder | Order | ProcessOrder | EditOrder | DecideOrder;
 
 /** Returns whether the order is a manual edit of a server's state, after which the run no longer follows Raft. */
 export function isEditOrder(order: ClusterOrder): order is EditOrder {
@@ -309,6 +317,10 @@ export function isEditOrder(order: ClusterOrder): order is EditOrder {
 
 export function isDecideOrder(order: ClusterOrder): order is DecideOrder {
   return !isClientOrder(order) && order.type === 'Decide';
+}
+
+export function isRetryOrder(order: ClusterOrder): order is RetryOrder {
+  return !isClientOrder(order) && order.type === 'Retry';
 }
 
 export function isClientOrder(order: ClusterOrder): order is ClientOrder {

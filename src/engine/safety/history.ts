@@ -79,12 +79,16 @@ export function buildClientHistory(
 ): HistoryCall[] {
   const calls: HistoryCall[] = [];
   for (const { address, pending, finished } of clients) {
+    // A retry continues its request, so a later ending or a new attempt replaces an unknown outcome.
+    const byRequest = new Map<number, HistoryCall>();
     for (let index = 0; index < finished.length; index++) {
       const operation = finished.get(index);
       const call = operation !== undefined && matches(operation.operation) ? toHistoryCall(address, operation) : null;
-      if (call !== null) calls.push(call);
+      if (call !== null) byRequest.set(call.request, call);
     }
-    for (const asked of pending) if (matches(asked.operation)) calls.push(toUnfinishedCall(address, asked));
+    for (const asked of pending)
+      if (matches(asked.operation)) byRequest.set(asked.request, toUnfinishedCall(address, asked));
+    for (const call of byRequest.values()) calls.push(call);
   }
   return calls;
 }

@@ -165,7 +165,7 @@ function giveOrder<State, Disk, Message, Note, Order>(
   const host = sim.host(address);
   sim.record.address = address;
   if (!host.up || host.paused) return ignore(sim, address, 'tell', host.up ? 'paused' : 'crashed');
-  const refusal = sim.protocol.refuseOrder?.(order) ?? null;
+  const refusal = sim.protocol.refuseOrder?.(order, host.state) ?? null;
   if (refusal !== null) return ignore(sim, address, 'tell', refusal);
   sim.emit(address, { type: 'OrderGiven', order }, []);
   sim.stepHost(address, { type: 'OrderReceived', order, localUs: readClockAt(host.clock, sim.nowUs), step: sim.step });

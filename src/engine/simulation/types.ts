@@ -109,7 +109,7 @@ export interface SimProtocol<State, Disk, Message, Note, Order> {
    */
   resolveLeader?(action: SimAction<Order>, hosts: readonly Host<State, Disk, Message>[]): SimAction<Order> | null;
   /** Returns why an order can have no effect, or null if the host should get it. */
-  refuseOrder?(order: Order): IgnoredReason | null;
+  refuseOrder?(order: Order, state: State): IgnoredReason | null;
   /** Returns a message with only the first `keep` items of its payload, or null if it has no more than that. */
   shorten?(message: Message, keep: number): Message | null;
 }

@@ -3,7 +3,7 @@ import { fail, type Result } from '#base/result.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
-import { COMMAND_FORMS, MAX_WORD_LENGTH, parseOperation } from '#engine/cluster/parse-command.ts';
+import { COMMAND_FORMS, expandCommandLabel, MAX_WORD_LENGTH, parseOperation } from '#engine/cluster/parse-command.ts';
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import { listClients } from '#engine/safety/history.ts';
 import type { Address } from '#engine/simulation/types.ts';
@@ -34,17 +34,17 @@ export function pickLeader(world: World, selection: Selection | null): Address |
   return findCurrentLeader(world)?.host.address ?? null;
 }
 
-/** Parses a command that the user has typed. Besides the syntax of files, it reads `x=7`, as the picture writes it, and a verb in capitals. */
+/** Parses a command that the user has typed. Besides the syntax of files, it reads `x=7` and `x+1`, as the picture writes them, and a verb in capitals. */
 export function parseTypedOperation(text: string, { actionBar, betweenSentences }: Texts): Result<Operation, string> {
   if (text.trim() === '') return fail(actionBar.emptyCommand);
 
-  const withVerb = text.replace(/^\s*(\w+)\s*=/, 'set $1 ');
+  const withVerb = expandCommandLabel(text);
   const parsed = parseOperation(withVerb.replace(/\w+/, (verb) => verb.toLowerCase()));
   if (parsed.ok) return parsed;
 
   const longest = Math.max(...text.split(/[\s=]+/).map((word) => word.length));
   if (longest > MAX_WORD_LENGTH) return fail(actionBar.wordTooLong(longest, MAX_WORD_LENGTH));
-  return fail(actionBar.notACommand(text, `x=3, ${COMMAND_FORMS}`) + betweenSentences + actionBar.wordCharacters);
+  return fail(actionBar.notACommand(text, `x=3, x+1, ${COMMAND_FORMS}`) + betweenSentences + actionBar.wordCharacters);
 }
 
 /** A suggestion differs from this many latest entries of each log, which is more than the table shows. */

@@ -92,6 +92,7 @@ const PROTOCOL_SPECIFIC_ACTIONS: readonly string[] = [
   'act',
   'decide',
   'submit',
+  'retry',
   'snapshot',
   'transfer',
   'join',

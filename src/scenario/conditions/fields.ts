@@ -156,7 +156,7 @@ export const SUBSCRIPT_ACCESSORS: {
     key: 'number',
     kind: 'operation',
     read: ({ state }: ClientHost, request) =>
-      state.finished.toArray().find((operation) => operation.request === Number(request)) ?? null,
+      state.finished.toArray().findLast((operation) => operation.request === Number(request)) ?? null,
   },
   machine: {
     key: 'text',

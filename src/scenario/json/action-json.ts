@@ -12,7 +12,7 @@ import {
   isClientOrder,
   TIMER_NAMES,
 } from '#engine/cluster/types.ts';
-import type { ActionTrigger, MessageRef, NetworkLink } from '#engine/simulation/types.ts';
+import { type ActionTrigger, isClient, type MessageRef, type NetworkLink } from '#engine/simulation/types.ts';
 import { type Command, NO_OP } from '#raft/command.ts';
 import type { ConfigurationChange } from '#raft/configuration.ts';
 import type { Entry } from '#raft/log.ts';
@@ -147,6 +147,10 @@ function actionsFromJson(json: ScheduledActionJson): readonly ClusterAction[] {
       const order = { operation: operation.value, server };
       return orderAction(json.client, json.read === undefined ? order : { ...order, read: json.read });
     }
+    case 'retry': {
+      const server = json.server === undefined ? null : parseAddressOrThrow(json.server);
+      return orderAction(json.client, { type: 'Retry', server });
+    }
     case 'takeTimer':
       return [{ do: 'takeTimer', server: parseAddressOrThrow(json.host), timer: TIMER_NAMES.indexOf(json.timer) }];
     case 'decide': {
@@ -225,7 +229,7 @@ function actionToJson(action: ClusterAction): object {
   switch (action.do) {
     case 'tell': {
       const { do: what, ...fields } = orderToJson(action.order);
-      return { do: what, [what === 'submit' ? 'client' : 'server']: formatAddress(action.address), ...fields };
+      return { do: what, [isClient(action.address) ? 'client' : 'server']: formatAddress(action.address), ...fields };
     }
     case 'takeTimer':
       return { do: 'takeTimer', host: formatAddress(action.server), timer: getTimerName(action.timer) };
@@ -260,6 +264,8 @@ export function orderToJson(order: ClusterOrder): { readonly do: string; readonl
     }
     case 'Edit':
       return { do: 'edit', ...editToJson(order.edit) };
+    case 'Retry':
+      return order.server === null ? { do: 'retry' } : { do: 'retry', server: formatAddress(order.server) };
     case 'TakeSnapshot':
       return { do: 'snapshot' };
     case 'Act':

@@ -484,6 +484,8 @@ const action = taggedUnionSchema(
       server: optionalSchema(serverOrLeaderSchema),
       read: optionalSchema(enumSchema(...SWITCHES.reads.options)),
     },
+    /** Sends the client's latest unconfirmed request again. Without `server`, it asks a random other one. */
+    retry: { client: clientRefSchema, server: optionalSchema(serverOrLeaderSchema) },
     /**
      * The `take` actions choose the next step manually. `host` is a server or a client; `write` is the ordinal of a
      * write on the server's disk.

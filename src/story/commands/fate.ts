@@ -46,7 +46,7 @@ export function mayBeAppended(tracker: CommandTracker, world: World): boolean {
   const isOnItsWay = messagesInFlight(world).some(
     (envelope) => envelope.message.type === 'ClientRequest' && tracker.isOwnMessage(envelope),
   );
-  return tracker.finished === null || isOnItsWay;
+  return tracker.mayBeSentAgain() || isOnItsWay;
 }
 
 /** The tracker must have seen the run up to `step`. */

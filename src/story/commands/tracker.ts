@@ -2,7 +2,13 @@ import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers, hasUnchangedRules } from '#engine/cluster/run-traits.ts';
-import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '#engine/cluster/types.ts';
+import {
+  type ClusterEnvelope,
+  type ClusterHost,
+  type ClusterPlacedAction,
+  type FinishedOperation,
+  isRetryOrder,
+} from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Command, Operation, RequestTag } from '#raft/command.ts';
 import { votersOf } from '#raft/configuration.ts';
@@ -64,6 +70,14 @@ export class CommandTracker {
     return message.type === 'ClientResponse' && to === client && message.request === request;
   }
 
+  /** Whether the client still waits, or has given up in a run that may tell it to retry. */
+  mayBeSentAgain(): boolean {
+    if (this.finished === null) return true;
+    const isOwnRetry = ({ action }: ClusterPlacedAction): boolean =>
+      action.do === 'tell' && action.address === this.command.client && isRetryOrder(action.order);
+    return this.finished.outcome === 'unknown' && this.timeline.spec.actions.some(isOwnRetry);
+  }
+
   isOwnTag({ client, request }: RequestTag): boolean {
     return client === this.command.client && request === this.command.request;
   }
@@ -110,9 +124,11 @@ export class CommandTracker {
   }
 
   private observeClient(step: StoryStep): void {
-    for (const fact of step.host === this.command.client ? step.facts : [])
+    for (const fact of step.host === this.command.client ? step.facts : []) {
+      if (fact.type === 'OperationRetried' && fact.request === this.command.request) this.finished = null;
       if (fact.type === 'OperationFinished' && fact.operation.request === this.command.request)
         this.finished = fact.operation;
+    }
   }
 
   /** Notes what becomes of the requests and the responses. */

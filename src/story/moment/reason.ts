@@ -154,7 +154,9 @@ function readAction(timeline: Timeline, actionStep: number, shownStep: number): 
 
   if (action.do !== 'tell' || isClientOrder(action.order) || isEditOrder(action.order)) return null;
   const { order } = action;
-  return order.type === 'Act' || order.type === 'Decide' ? null : { kind: 'order', server, order };
+  return order.type === 'Act' || order.type === 'Decide' || order.type === 'Retry'
+    ? null
+    : { kind: 'order', server, order };
 }
 
 /**

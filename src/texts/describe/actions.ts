@@ -4,6 +4,7 @@ import {
   type ClusterPlacedAction,
   isClientOrder,
   isEditOrder,
+  isRetryOrder,
   type WireMessage,
 } from '#engine/cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
@@ -89,6 +90,7 @@ function describeSides(groups: readonly (readonly Address[])[], name: HostNamer,
 export function getShortActionLabel(action: ClusterAction, name: HostNamer, { actions, pins }: Texts): string {
   if (action.do === 'tell' && isClientOrder(action.order))
     return formatCommandLabel({ kind: 'client', operation: action.order.operation });
+  if (action.do === 'tell' && isRetryOrder(action.order)) return pins.orders.Retry;
   if (action.do === 'tell' && isAdminOrder(action.order)) return getOrderLabel(action.order, name, pins);
 
   const { label } = actions[action.do];

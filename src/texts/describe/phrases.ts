@@ -1,5 +1,6 @@
 import type { DecideOrder } from '#engine/broken-rules/forced-answer.ts';
 import { formatCommand, formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
+import type { RetryOrder } from '#engine/cluster/types.ts';
 import { ELECTION_TIMER, type WireMessage } from '#engine/cluster/types.ts';
 import type { ProcessOrder } from '#engine/protocols/process.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
@@ -65,9 +66,16 @@ export function describeConfiguration({ voters, learners, old }: Configuration, 
 }
 
 /** Describes what an order tells a server to do, such as `hand its leadership to S3`. */
-export function describeServerOrder(order: Order | ProcessOrder | DecideOrder, context: TextContext): string {
+export function describeServerOrder(
+  order: Order | ProcessOrder | DecideOrder | RetryOrder,
+  context: TextContext,
+): string {
   const { orders } = context.texts;
   switch (order.type) {
+    case 'Retry':
+      return order.server === null
+        ? orders.Retry
+        : fillTemplate(orders.retryAt, { server: context.name(order.server) });
     case 'TakeSnapshot':
       return orders.TakeSnapshot;
     case 'Decide': {

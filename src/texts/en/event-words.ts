@@ -40,6 +40,8 @@ export const eventWords = {
   /** Orders to a server, completing `S1 is told to …`. */
   orders: {
     TransferLeadership: 'transfer leadership to {server}',
+    Retry: 'retry its request',
+    retryAt: 'retry its request at {server}',
     decideYes: 'answer yes the next time “{rule}” says no',
     decideNo: 'answer no the next time “{rule}” says yes',
     alwaysYes: 'answer yes whenever “{rule}” says no',
@@ -78,6 +80,7 @@ export const eventWords = {
     noSuchServer: 'there is no such server yet',
     noLeader: 'there is no leader',
     notInEditedCode: 'the edited code has no lines for it',
+    nothingToRetry: 'it has no request whose outcome is open',
     notNextServer: 'it is not the next server',
     notInFlight: 'the message is not in flight',
     timerNotRunning: 'this timer is not running',

@@ -4,6 +4,7 @@ import { fillTemplate } from '../template.ts';
 export const pins = {
   region: 'Actions on the timeline',
   orders: {
+    Retry: 'retry',
     TakeSnapshot: 'snapshot',
     TransferLeadership: 'hand over',
     addServer: 'add',

@@ -35,6 +35,8 @@ export const eventWords = {
   },
   orders: {
     TransferLeadership: '把领导权移交给 {server}',
+    Retry: '重试它的请求',
+    retryAt: '向 {server} 重试它的请求',
     decideYes: '在“{rule}”说“否”时说一次“是”',
     decideNo: '在“{rule}”说“是”时说一次“否”',
     alwaysYes: '从此在“{rule}”说“否”时都说“是”',
@@ -70,6 +72,7 @@ export const eventWords = {
     noSuchServer: '还没有这台服务器',
     noLeader: '没有领导者',
     notInEditedCode: '修改后的代码中没有对应的行',
+    nothingToRetry: '它没有结果未定的请求',
     notNextServer: '它不是下一台服务器',
     notInFlight: '消息不在途中',
     timerNotRunning: '这个定时器没有运行',

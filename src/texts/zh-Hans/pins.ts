@@ -3,7 +3,14 @@ import type { Texts } from '../texts.ts';
 /** 时间轴上标记操作的图钉。 */
 export const pins: Texts['pins'] = {
   region: '时间轴上的操作',
-  orders: { TakeSnapshot: '快照', TransferLeadership: '移交', addServer: '添加', removeServer: '移除', change: '变更' },
+  orders: {
+    Retry: '重试',
+    TakeSnapshot: '快照',
+    TransferLeadership: '移交',
+    addServer: '添加',
+    removeServer: '移除',
+    change: '变更',
+  },
   steering: {
     elect: { sentence: (server) => `让 ${server} 成为领导者`, label: (server) => `选 ${server}` },
     replicate: {

@@ -16,14 +16,19 @@ export interface OperationPeriod {
 }
 
 function listFinished(
-  { address, finished }: ClientMember,
+  { address, finished, pending }: ClientMember,
   sinceUs: number,
   anomalies: readonly Violation[],
 ): OperationPeriod[] {
   const periods: OperationPeriod[] = [];
+  const listed = new Set<number>();
   for (let index = finished.length - 1; index >= 0; index--) {
     const call = finished.get(index);
     if (call === undefined || call.finishedAtUs < sinceUs) break;
+    // A retry continues the period of a request that had ended as unknown.
+    if (listed.has(call.request) || pending.get(call.request) !== undefined) continue;
+    listed.add(call.request);
+
     const anomaly = anomalies.find(({ step }) => step === call.finishedStep);
     periods.push({ address, operation: call.operation, fromUs: call.startedAtUs, finished: call, anomaly });
   }

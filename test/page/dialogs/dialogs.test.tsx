@@ -27,7 +27,7 @@ it('sends a command, and reports an invalid one', async () => {
   await renderDialog({ kind: 'command', client: null, server: 1 }, en.dialogs.command.title);
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });
   await replaceFieldText(field, 'put x{Enter}');
-  expect(screen.getByRole('alert')).toHaveTextContent(en.actionBar.notACommand('put x', `x=3, ${COMMAND_FORMS}`));
+  expect(screen.getByRole('alert')).toHaveTextContent(en.actionBar.notACommand('put x', `x=3, x+1, ${COMMAND_FORMS}`));
   await replaceFieldText(field, ' {Enter}');
   expect(screen.getByRole('alert').textContent).toBe(en.actionBar.emptyCommand);
   await replaceFieldText(field, 'x = 7{Enter}');

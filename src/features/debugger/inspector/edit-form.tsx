@@ -1,7 +1,7 @@
 import '#page/controls/inspector/inspector.css';
 import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from 'react';
 import { type ServerEdit, validateEdit } from '#engine/cluster/edit.ts';
-import { isValidKey, isValidValue, parseCommand } from '#engine/cluster/parse-command.ts';
+import { expandCommandLabel, isValidKey, isValidValue, parseCommand } from '#engine/cluster/parse-command.ts';
 import type { ClusterHost, ServerMember } from '#engine/cluster/types.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { listServerAddresses } from '#page/commands/topology.ts';
@@ -367,7 +367,7 @@ function parseLogEdit({ index, term, value, removes }: EditDraft, wrongNumber: s
   if (entryIndex === null) return wrongNumber;
   if (removes) return { field: 'log', index: entryIndex, value: null };
   if (entryTerm === null || entryTerm < 1) return wrongNumber;
-  const command = parseCommand(value.trim());
+  const command = parseCommand(expandCommandLabel(value.trim()));
   return command.ok
     ? { field: 'log', index: entryIndex, value: { term: entryTerm, command: command.value } }
     : command.error;

@@ -99,6 +99,8 @@ export function findActionGap(action: ClusterAction, code: ServerProgram | undef
   if (isClientOrder(order)) return (order.read ?? 'log') === 'log' ? null : 'directReads';
 
   switch (order.type) {
+    case 'Retry':
+      return null;
     case 'ChangeConfiguration':
       return 'membership';
     case 'TransferLeadership':

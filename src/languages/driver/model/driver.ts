@@ -368,7 +368,10 @@ export class ScriptDriver extends RunDriver {
 
   /** Delivers a message, even one that chance would have lost, and lets its receiver finish writing. */
   override deliver(envelope: ClusterEnvelope): void {
-    if (isClient(envelope.to) && !this.transmit(envelope, this.clientFault)) return;
+    // A modifier is about the answer to the line's command, and not about the session that is opened for it.
+    const { message } = envelope;
+    const answersCommand = message.type === 'ClientResponse' && message.request > 0;
+    if (answersCommand && !this.transmit(envelope, this.clientFault)) return;
 
     if (envelope.doomed) this.perform({ do: 'deliver', message: toMessageRef(envelope) });
     else super.deliver(envelope);

@@ -85,6 +85,8 @@ export class KnownEntries {
     const names = [index, `kind ${command.kind}`, formatCommandLabel(command).toLowerCase()];
     if (command.kind === 'client' && command.operation.kind === 'set')
       names.push(`key ${command.operation.key.toLowerCase()}`);
+    if (command.kind === 'client' && command.operation.kind === 'add')
+      names.push(`counter ${command.operation.key.toLowerCase()}`);
     if (command.kind === 'client' && formatCommandLabel(command) === NO_OP_NAME) names.push('kind noop');
 
     for (const name of names) {
@@ -123,7 +125,12 @@ export class KnownEntries {
   }
 
   hasKey(key: string): boolean {
-    return this.byName.has(`key ${key.toLowerCase()}`);
+    return this.findFirstWrite(key) !== undefined;
+  }
+
+  private findFirstWrite(key: string): Command | undefined {
+    const name = key.toLowerCase();
+    return (this.byName.get(`key ${name}`) ?? this.byName.get(`counter ${name}`))?.[0]?.command;
   }
 
   /** Returns the first entry of the log in this range that is not named, apart from a new leader's no-op. */
@@ -138,8 +145,8 @@ export class KnownEntries {
 
   /** Returns a key as it was first written, because letter case does not matter in a script. */
   spellKey(key: string): string {
-    const command = this.byName.get(`key ${key.toLowerCase()}`)?.[0]?.command;
-    return command?.kind === 'client' && command.operation.kind === 'set' ? command.operation.key : key;
+    const command = this.findFirstWrite(key);
+    return command?.kind === 'client' && 'key' in command.operation ? command.operation.key : key;
   }
 
   list(reference: EntryReference): readonly KnownEntry[] {

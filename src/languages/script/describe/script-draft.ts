@@ -24,8 +24,8 @@ export interface DescribedDraft extends Pick<ScriptDraft, 'scenario' | 'correcti
 
 const MANUAL_PATHS: Partial<Record<ScriptProblem['key'], string>> = {
   noTime: 'scenario-format/#when',
-  noRetries: 'scenario-format/#switches-and-presets',
-  noSessions: 'scenario-format/#switches-and-presets',
+  howToRetry: 'script-language/#retries-and-sessions',
+  noSessions: 'script-language/#retries-and-sessions',
 };
 
 export function describeDraft(draft: ScriptDraft, texts: ScriptTexts): DescribedDraft {

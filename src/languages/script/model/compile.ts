@@ -246,35 +246,36 @@ function describeServers(names: readonly string[], startingState: DrawnClusterSt
   });
 }
 
-/** Sessions would add entries that no line names, and without them a retry could run a command twice. */
-function adaptSwitches(switches: Switches, lines: readonly ParsedLine[]): Switches {
+function collectKinds(lines: readonly ParsedLine[]): ReadonlySet<InstructionKind> {
   const instructions = lines.flatMap(({ clauses }) => clauses).flatMap((clause) => clause.instructions);
-  const kinds = new Set(instructions.map(({ kind }) => kind));
+  return new Set(instructions.map(({ kind }) => kind));
+}
+
+/** A session adds an entry that no line names, so only a script that retries has one. The client never retries by itself. */
+function adaptSwitches(switches: Switches, lines: readonly ParsedLine[]): Switches {
+  const kinds = collectKinds(lines);
 
   let { membership } = switches;
   if (membership === 'off' && kinds.has('setMembers')) membership = 'joint';
   if (membership === 'off' && kinds.has('changeMembers')) membership = 'single';
   const leadershipTransfer = switches.leadershipTransfer || kinds.has('handOver');
-  return {
-    ...switches,
-    membership,
-    leadershipTransfer,
-    sessions: 'off',
-    sessionLimit: 0,
-    sessionTimeoutMs: 0,
-    clientRetries: 0,
-  };
+  const adapted = { ...switches, membership, leadershipTransfer, clientRetries: 0 };
+  return kinds.has('retry') ? adapted : { ...adapted, sessions: 'off', sessionLimit: 0, sessionTimeoutMs: 0 };
 }
 
 function listNotes(
   setup: readonly SetupLine[],
-  steps: readonly SourceLine[],
+  steps: readonly ParsedLine[],
   { sessions, sessionLimit, sessionTimeoutMs, clientRetries }: Switches,
 ): ScriptProblem[] {
   const notes: ScriptProblem[] = [];
   const source = setup.find(({ kind }) => kind === 'with');
   const usesSessions = sessions !== 'off' || sessionLimit + sessionTimeoutMs + clientRetries > 0;
-  if (source !== undefined && usesSessions) notes.push({ key: 'noSessions', line: source.line, column: source.column });
+  if (source !== undefined && usesSessions) {
+    const { line, column } = source;
+    if (!collectKinds(steps).has('retry')) notes.push({ key: 'noSessions', line, column });
+    else if (clientRetries > 0) notes.push({ key: 'noAutomaticRetries', line, column });
+  }
 
   const header = setup.find(({ kind }) => kind === 'indexes');
   if (header !== undefined && header.value !== '1')

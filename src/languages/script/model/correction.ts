@@ -26,7 +26,7 @@ const ADVICE: readonly (readonly [ProblemKey, ...string[]])[] = [
   ['noTime', 'wait sleep second ms'],
   ['noTime', 'time', 'pass'],
   ['howToDeliverCopy', 'duplicate copy', 'arrive deliver'],
-  ['noRetries', 'retry resend session'],
+  ['howToRetry', 'retry resend session'],
   ['whichReply', 'commit set', 'reply response answer ack', 'lost dropped delayed'],
   ['noReach', "cannot can't longer", 'reach contact talk'],
   ['whichOrder', 'before after while until when'],
@@ -82,12 +82,19 @@ export function explainUnreadLine(source: SourceLine, progress: Progress, names:
 
   if (changesSeveralMembers(source.text, names)) return new ScriptError({ key: 'oneMemberPerLine' });
 
+  const membersLine = toMembersLine(source.text, names);
+  if (membersLine !== null) return new ScriptError({ key: 'howToReplace', expected: membersLine });
+
   const aboutFuture = explainForecast(source, names);
   if (aboutFuture !== null) return aboutFuture;
 
   // The mistake can precede the token at which parsing failed, because an unknown word can parse as an entry's name.
   // It can also follow it: in "A's trem is 2", parsing fails at "A's".
-  const lastSuspect = progress.furthest + Number(isPossessive(token, names));
+  // In "C and D crash", it fails at "and".
+  const listed = tokens.findIndex(
+    ({ word }, position) => position >= progress.furthest && word !== 'and' && word !== ',',
+  );
+  const lastSuspect = Math.max(listed, progress.furthest + Number(isPossessive(token, names)));
   const suspects = tokens
     .slice(Math.max(0, progress.furthest - 2), lastSuspect + 1)
     .filter((suspect) => !isPossessive(suspect, names))
@@ -121,6 +128,17 @@ function changesSeveralMembers(text: string, names: readonly string[]): boolean 
     const [, name = ''] = pattern.exec(text) ?? [];
     return findServer(names, name) !== null || /^[A-Z]|\d$/.test(name);
   });
+}
+
+/** Turns "A replaces C with D" into "A changes the members to A B D". Null for any other line. */
+function toMembersLine(text: string, names: readonly string[]): string | null {
+  const pattern = /^(.*?)\b(?:replace[sd]?|swaps?) +(?:server +)?([\w-]+) +(?:with|by|for) +(?:server +)?([\w-]+)\.?$/i;
+  const [, subject = '', old = '', added = ''] = pattern.exec(text) ?? [];
+  const removed = findServer(names, old);
+  if (removed === null) return null;
+
+  const voters = new Set([...names.filter((_, index) => index + 1 !== removed), added]);
+  return `${subject.trim() || 'the leader'} changes the members to ${[...voters].join(' ')}`;
 }
 
 /** Names the nearest question that works, for one with "will" that does not. */
@@ -248,12 +266,15 @@ function findUnknownServer(
   furthest: number,
   names: readonly string[],
 ): Token | null {
-  const getsFurther = (text: string): boolean =>
-    readClauses(tokenize({ text, column: 1 }).tokens, names).furthest > furthest;
+  // In "A replicates to B and G", parsing gets to the end, because G could begin a clause about an entry.
+  const getsFurther = (text: string, suspect: Token): boolean =>
+    readClauses(tokenize({ text, column: 1 }).tokens, names).furthest > furthest ||
+    (/^[A-Z]/.test(suspect.text) && isReadable(text, names));
   const looksLikeName = ({ text, word }: Token): boolean =>
     /^(?:[^\P{L}a-z]|[a-z]$|[a-z-]+\d)[^=]*$/u.test(text) || names.some((name) => isTypo(word, name.toLowerCase()));
 
-  const fits = (suspect: Token): boolean => names.some((name) => getsFurther(replaceToken(source, suspect, name)));
+  const fits = (suspect: Token): boolean =>
+    names.some((name) => getsFurther(replaceToken(source, suspect, name), suspect));
   return suspects.find((suspect) => looksLikeName(suspect) && fits(suspect)) ?? null;
 }
 

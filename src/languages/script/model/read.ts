@@ -134,7 +134,20 @@ function parseSetupOrHeader(
   if (header !== null) return header;
 
   rejectNamelessLog(source, allLines);
-  return parseSetupLine(source);
+  const line = parseSetupLine(source);
+  if (line === null) rejectLabelledLog(source);
+  return line;
+}
+
+/** A row such as "A (crashed): 1 1 2" would pass for the first step, and the rows below it would get the blame. */
+function rejectLabelledLog(source: SourceLine): void {
+  const label = / *\(([^()]*\p{L}[^()]*)\)/u.exec(source.text);
+  if (label === null) return;
+
+  const row = source.text.replace(label[0], '');
+  if (parseSetupLine({ ...source, text: row })?.kind !== 'log' || !/\d[\s\])|]*$|[-–—∅]$/.test(row)) return;
+  const column = source.column + source.text.indexOf('(', label.index);
+  throw new ScriptError({ key: 'labelledLog', found: label[1] ?? '', expected: row }, column);
 }
 
 /** In a table of logs without colons, a server with an empty log is only a name. */

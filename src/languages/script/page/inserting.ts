@@ -4,6 +4,7 @@ import { findEditableLine, getScriptLine, showScriptDraft } from '#page/store/sc
 import { appStore } from '#page/store/store.ts';
 import { parseSetupLine } from '../model/setup/lines.ts';
 import { splitLines } from '../model/source-lines.ts';
+import { replaceLine } from '../model/writing/edit-lines.ts';
 import { getMomentAfterLine, listServerLines, type ScriptMoment } from '../model/writing/next-lines.ts';
 import { editLines, getScriptText } from './editing.ts';
 import { getDraft } from './script-drafts.ts';
@@ -61,7 +62,9 @@ export function addQuestionLine(): void {
 }
 
 export function insertLines(text: string, { position, isInstead }: Insertion, written: string): void {
-  const edited = text.split('\n').toSpliced(position, isInstead ? 1 : 0, written);
+  if (isInstead) return editLines(replaceLine(text, position + 1, written.split('\n')));
+
+  const edited = text.split('\n').toSpliced(position, 0, written);
   editLines({ text: edited.join('\n'), firstLine: position + 1, lastLine: position + written.split('\n').length });
 }
 

@@ -1,5 +1,6 @@
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
+import { findFinishedOperation } from '#timeline/cluster-view.ts';
 import { RAFT_ASSUMPTIONS } from '../assumptions.ts';
 import type { Check } from '../check.ts';
 
@@ -29,7 +30,11 @@ export const sessions: Check = {
           const request = identifyRequest(to, message.request);
           if (!message.result.ok && message.result.error === 'sessionExpired') {
             const client = run.host(to).state;
-            const isAwaited = client.kind === 'client' && client.pending.get(message.request) !== undefined;
+            // A client that has given up on a request has released its reply, even if it is told to retry later.
+            const isAwaited =
+              client.kind === 'client' &&
+              client.pending.get(message.request) !== undefined &&
+              findFinishedOperation(client, message.request) === null;
             if (isAwaited && !canExpire) report(`S${id} has forgotten the session of ${request}`, 'kept');
             continue;
           }

@@ -17,7 +17,7 @@ import {
 } from '#engine/safety/swarm/faults.ts';
 import { listStepChoices } from '#engine/simulation/choice.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
-import type { DiskSpeed, MessageRef, StepChoice } from '#engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE, type DiskSpeed, type MessageRef, type StepChoice } from '#engine/simulation/types.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import { type RuleId, rules } from '#raft/rules.ts';
@@ -102,6 +102,7 @@ export const ACTION_MOVES: { readonly [Kind in ActionKind]: Move } = {
     percent: 30,
     sample: (context) => [sampleClientCommand(context.run, withJoinedServers(context), context.random)],
   },
+  Retry: { percent: 30, sample: retryRequest },
   TransferLeadership: { percent: 50, sample: transferLeadership },
   ChangeConfiguration: { percent: 60, sample: changeConfiguration },
   TakeSnapshot: { percent: 15, sample: tell(() => ({ type: 'TakeSnapshot' })) },
@@ -208,6 +209,13 @@ function transferLeadership({ run, random }: MoveContext, server: ServerId): Clu
   const address = findCurrentLeader(run)?.raft.id ?? server;
   const to = address === server ? random.pick(listServerIds(run)) : server;
   return [{ do: 'tell', address, order: { type: 'TransferLeadership', to } }];
+}
+
+/** Retries at the server, at the leader or at one of the client's choice. */
+function retryRequest({ run, spec, random }: MoveContext, target: ServerId): ClusterAction[] {
+  const address = CLIENT_ADDRESS_BASE + random.between(1, spec.clients);
+  const server = random.pick([target, findCurrentLeader(run)?.raft.id ?? null, null]);
+  return [{ do: 'tell', address, order: { type: 'Retry', server } }];
 }
 
 function changeConfiguration(context: MoveContext): ClusterAction[] {

@@ -10,7 +10,7 @@ import type { Focus } from './focus.ts';
 import { MessageCollector, replayLateMessages } from './late-messages.ts';
 import { isBetweenDistinctHosts } from './links.ts';
 import type { Move, MoveContext } from './move.ts';
-import { sampleMoves, type WeightedMoves } from './moves.ts';
+import { type MoveName, sampleMoves, type WeightedMoves } from './moves.ts';
 import { findTrigger, type Trigger } from './triggers.ts';
 import { Workload } from './workload.ts';
 
@@ -42,13 +42,13 @@ export class Adversary {
   private agendaUs = 0;
   private isActive = true;
 
-  constructor(checked: CheckedRun, focus: Focus, random: RandomStream) {
+  constructor(checked: CheckedRun, focus: Focus, omitted: readonly MoveName[], random: RandomStream) {
     const { run, spec } = checked;
     const changingFlags = focus.flags ?? Array.from({ length: random.between(1, 4) }, () => random.pick(FLAG_NAMES));
     this.checked = checked;
     this.context = { run, spec, random, timeoutUs: spec.electionTimeout.lowUs, changingFlags };
 
-    this.moves = sampleMoves(spec.seed, focus.moves, random);
+    this.moves = sampleMoves(spec.seed, focus.moves, omitted, random);
     this.tacticPercent = random.pick([0, 15, 40]);
     this.probesReads = random.chance(65);
 

@@ -6,6 +6,7 @@ import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import type { Ending, EntryFate } from '#languages/driver/model/fate-types.ts';
 import type { ConditionClaim } from '#languages/driver/model/preconditions/condition.ts';
 import type { Remark } from '#languages/driver/model/remarks.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '#languages/driver/model/run-driver.ts';
 import { formatLine } from '#languages/script/model/writing/format-instructions.ts';
 import type { Role } from '#raft/server.ts';
 import { countsCopies, countsVotes } from './counts.ts';
@@ -196,6 +197,9 @@ const hasCode: Check = (run) => run.line.spec.code !== undefined;
 
 /** Only a steering command meets a lossy network or a command in flight. test/features/steering has these cases. */
 const isOutsideScripts: Check = () => false;
+
+const hasSessions: Check = (run) => run.line.spec.raft.sessions === 'sessions';
+const isRetried = (run: Evidence): boolean => run.does(SCRIPTED_CLIENT_ADDRESS, 'OperationRetried');
 
 export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   condition: (run, { remark, sentence }) =>
@@ -424,6 +428,18 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   noClient: (run) => run.line.spec.clients === 0,
   value: (run, { value }) => readsValue(run, String(value).replace(/.*=/, '')),
   noValue: (run) => readsValue(run, 'null'),
+  opensSession: hasSessions,
+  needsSession: hasSessions,
+  nothingToRetry: (run) => !isRetried(run),
+  appendsRetry: (run, { server, value }) =>
+    run.facts(server, 'EntriesAppended').some(({ firstIndex }) => firstIndex === value),
+  recognisesRetry: (run, { server }) => isRetried(run) && !run.does(server, 'EntriesAppended'),
+  retryWaits: isRetried,
+  retrySkipped: (run) => run.ids.some((id) => run.does(id, 'CopyFiltered')),
+  retryExpired: (run) => run.ids.some((id) => run.does(id, 'CommandExpired')),
+  valueOn: ANSWER,
+  noValueOn: ANSWER,
+  notAppliedYet: ANSWER,
   unanswered: (run) => findWaitingRead(run, getActor(run)) !== undefined,
   readUncommitted: (run, { value }) =>
     run.facts(getActor(run), 'EntriesAppended').some(({ firstIndex }) => firstIndex === value),

@@ -239,7 +239,7 @@ test('no script is offered if no line can send the delayed message', async () =>
 });
 
 test('story --script says what cannot be written', async () => {
-  const actions = [{ at: 1000, do: 'submit', client: 'C1', command: 'add x 1', server: 'leader' }];
+  const actions = [{ at: 1000, do: 'submit', client: 'C1', command: 'cas x 1 2', server: 'leader' }];
   const { exit, output, errors } = await runCliInMemory('story a.json --script', { 'a.json': { actions } });
   expect({ exit, output }).toEqual({ exit: 2, output: '' });
   expect(errors).toContain('a command other than a write or a read');

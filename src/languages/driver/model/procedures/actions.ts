@@ -11,6 +11,7 @@ import * as handover from './handover.ts';
 import { requireFate } from './modifiers.ts';
 import * as reads from './reads.ts';
 import * as replication from './replication.ts';
+import * as retries from './retries.ts';
 import * as settling from './settle.ts';
 
 type ActionKind = keyof ActionArguments;
@@ -49,6 +50,7 @@ const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kin
     postcondition: (driver, { servers }) => servers.every((server) => driver.isRunning(server)),
   },
   read: { play: reads.playRead, postcondition: reads.isAnswered },
+  retry: { play: retries.retry, postcondition: retries.hasRetried },
   snapshot: { play: commands.takeSnapshot, postcondition: commands.hasSnapshot },
   changeMembers: { play: commands.changeMembers, postcondition: commands.areMembersChanged },
   setMembers: { play: commands.setMembers, postcondition: commands.areMembersSet },

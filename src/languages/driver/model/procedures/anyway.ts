@@ -231,8 +231,7 @@ export function commitAnyway(
   if (unreachable.length > 0) throw new Refusal(...unreachable);
 
   const appends = isNew(driver, { server, appends: 'unknown' }, reference);
-  const append = (on: ScriptDriver): KnownEntry =>
-    appendOperation(on, server, toOperation(on, leader, reference), false);
+  const append = (on: ScriptDriver): KnownEntry => appendOperation(on, server, toOperation(on, leader, reference));
   if (appends && others.length === 0 && listRespondingFollowers(driver, server).length === 0) {
     commitOnOwnWrite(driver, server, append);
     return;

@@ -36,7 +36,8 @@ export function toOperation(driver: ScriptDriver, { log, currentTerm }: Leader, 
 
   if (reference.by === 'command') {
     const { operation } = reference;
-    return operation.kind === 'set' ? { ...operation, key: driver.entries.spellKey(operation.key) } : operation;
+    const isWrite = operation.kind === 'set' || operation.kind === 'add';
+    return isWrite ? { ...operation, key: driver.entries.spellKey(operation.key) } : operation;
   }
   if (reference.by === 'noop') {
     driver.remarks.push({ key: 'noOpCommand' });
@@ -48,21 +49,21 @@ export function toOperation(driver: ScriptDriver, { log, currentTerm }: Leader, 
   return { kind: 'run', name: `e${index}` };
 }
 
-/** With `mayRegister`, a client that needs a session first gets one, which takes a commit. */
-export function appendOperation(
-  driver: ScriptDriver,
-  server: ServerId,
-  operation: Operation,
-  mayRegister: boolean,
-): KnownEntry {
+/** A client that needs a session first gets one, which takes a commit. */
+export function appendOperation(driver: ScriptDriver, server: ServerId, operation: Operation): KnownEntry {
   const { log: oldLog } = driver.requireLeader(server);
   const { requestCount } = getClient(driver);
   driver.submitCommand(server, operation);
 
-  if (mayRegister && getClient(driver).queued.some(({ request }) => request > requestCount)) {
+  const isQueued = (): boolean => getClient(driver).queued.some(({ request }) => request > requestCount);
+  if (isQueued() && driver.state(server).role === 'leader') {
     const upTo = driver.state(server).log.lastIndex;
     runTransfer(driver, { leader: server, upTo, fate: null }, listDefaultRecipients(driver, server));
     driver.exchangeMessages(server, [SCRIPTED_CLIENT_ADDRESS], driver.since);
+
+    if (isQueued())
+      throw new Refusal({ key: 'needsSession' }, ...explainAbsentVoters(driver, driver.requireLeader(server)));
+    driver.remarks.push({ key: 'opensSession', value: upTo });
   }
 
   const { log } = driver.state(server);
@@ -104,7 +105,7 @@ export function append(
     if (reference.by === 'noop' && last?.command.kind === 'noop' && last.term === leader.currentTerm) {
       driver.entries.lastMentioned = last;
       driver.remarks.push({ key: 'hasNoOp', server });
-    } else appendOperation(driver, server, toOperation(driver, leader, reference), false);
+    } else appendOperation(driver, server, toOperation(driver, leader, reference));
   }
 }
 
@@ -197,6 +198,14 @@ export function isNew(
   if (reference.by === 'noop' && reference.isOwn)
     return !driver.entries.list(reference).some(({ term }) => term === driver.state(server).currentTerm);
 
+  // Nobody repeats an increment to no effect, so it means an existing entry only while that waits for its commit.
+  if (reference.by === 'command' && reference.operation.kind === 'add') {
+    const { log, commitIndex } = driver.state(server);
+    return !driver.entries
+      .list(reference)
+      .some((entry) => entry.index > commitIndex && driver.entries.isIn(log, entry));
+  }
+
   const mayBeNew = reference.by === 'command' ? reference.isOrdinaryWord !== true : reference.by === 'new';
   return mayBeNew && driver.entries.list(reference).length === 0;
 }
@@ -219,7 +228,7 @@ export function commit(driver: ScriptDriver, instruction: InstructionArguments['
       const operation = toOperation(driver, driver.requireLeader(server), reference);
       if (instruction.isExclusive === true)
         requireNothingEarlier(driver, server, driver.state(server).log.lastIndex, instruction);
-      const appended = appendOperation(driver, server, operation, true);
+      const appended = appendOperation(driver, server, operation);
       commitEntry(driver, server, others, appended, fate);
       if (appends === 'all') driver.remarks.push({ key: 'committed', value: formatEntry(appended) });
       continue;

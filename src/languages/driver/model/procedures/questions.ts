@@ -16,6 +16,7 @@ import { type EntryFate, isEndingReachable } from '../fate-types.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';
+import { answerValue } from './values.ts';
 import { answerVariable, checkCondition } from './variables.ts';
 import { answerCanWin, explainMissingLeader, explainWhoCanWin } from './winners.ts';
 
@@ -55,6 +56,7 @@ const QUICK_ANSWERS: {
   hasTerm: checks.checkTerm,
   showLog: checks.answerLog,
   showVariable: answerVariable,
+  showValue: answerValue,
   expect: checkCondition,
   whoCanWin: (driver) => driver.remarks.push(...explainWhoCanWin(driver)),
   canWin: answerCanWin,

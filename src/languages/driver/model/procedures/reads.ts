@@ -1,6 +1,6 @@
 import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import type { FinishedOperation } from '#engine/cluster/types.ts';
-import type { Operation } from '#raft/command.ts';
+import type { Operation, Value } from '#raft/command.ts';
 import { membersOf, type ServerId } from '#raft/configuration.ts';
 import type { WaitingRead } from '#raft/extensions/state.ts';
 import type { Decision } from '#raft/rules.ts';
@@ -16,20 +16,23 @@ import { listDefaultRecipients, runTransfer } from './replication.ts';
 
 /** The line in which a client reads a key. */
 
-export function findFinishedRead(driver: ScriptDriver): FinishedOperation | null {
+export function findFinishedRead(
+  driver: ScriptDriver,
+  request = getClient(driver).requestCount,
+): FinishedOperation | null {
   const client = getClient(driver);
-  return client.pending.get(client.requestCount) === undefined
-    ? findFinishedOperation(client, client.requestCount)
-    : null;
+  return client.pending.get(request) === undefined ? findFinishedOperation(client, request) : null;
 }
 
-/** Returns the result of the client's latest request, even if the line has kept the reply from arriving. */
-function findResult(driver: ScriptDriver): FinishedOperation['result'] {
-  const { requestCount } = getClient(driver);
+/** Returns the result of a request, by default the latest, even if the line has kept the reply from arriving. */
+export function findResult(
+  driver: ScriptDriver,
+  request = getClient(driver).requestCount,
+): FinishedOperation['result'] {
   for (const { message } of driver.intercepted)
-    if (message.type === 'ClientResponse' && message.request === requestCount && message.status === 'ok')
+    if (message.type === 'ClientResponse' && message.request === request && message.status === 'ok')
       return message.result;
-  return findFinishedRead(driver)?.result ?? null;
+  return findFinishedRead(driver, request)?.result ?? null;
 }
 
 export function isAnswered(driver: ScriptDriver): boolean {
@@ -95,16 +98,16 @@ function explainWaitingRead(driver: ScriptDriver, server: ServerId, waiting: Wai
 /** A read cannot use a round of heartbeats that began before it, so such a round has to end first. */
 const MAX_READ_ROUNDS = 2;
 
-function readWithoutEntry(driver: ScriptDriver, server: ServerId, operation: Operation): void {
+/** Plays what a read without an entry needs, once its request has reached the server. */
+export function serveDirectRead(driver: ScriptDriver, server: ServerId, request: number): void {
   const passOn = (): void => {
     for (const type of ['ReadIndexRequest', 'ReadIndexResponse'])
       for (const envelope of driver.listDeliverable()) if (envelope.message.type === type) driver.deliver(envelope);
     driver.answerClients();
   };
-  driver.submitCommand(server, operation);
   passOn();
 
-  const isWaiting = (): boolean => findFinishedRead(driver) === null && findResult(driver) === null;
+  const isWaiting = (): boolean => findFinishedRead(driver, request) === null && findResult(driver, request) === null;
   const leader = driver.state(server).leaderId ?? server;
   for (let round = 0; round < MAX_READ_ROUNDS && isWaiting(); round++) {
     if (!driver.reaches(server, leader) || driver.state(leader).role !== 'leader') return;
@@ -128,7 +131,7 @@ function readThroughLog(driver: ScriptDriver, server: ServerId, operation: Opera
   if (driver.state(server).role !== 'leader')
     throw new Refusal({ key: 'notLeader', server }, ...explainRedirect(driver, server, operation));
 
-  const entry = appendOperation(driver, server, operation, true);
+  const entry = appendOperation(driver, server, operation);
   try {
     commitEntry(driver, server, [], entry);
   } catch (error) {
@@ -149,12 +152,17 @@ export function playRead(driver: ScriptDriver, instruction: InstructionArguments
   driver.requireRunning(server);
 
   if (raft.reads === 'log') readThroughLog(driver, server, operation);
-  else readWithoutEntry(driver, server, operation);
+  else {
+    driver.submitCommand(server, operation);
+    serveDirectRead(driver, server, getClient(driver).requestCount);
+  }
   driver.answerClients();
 
   const result = findResult(driver);
   if (result?.ok !== true) throw new Refusal(...explainUnanswered(driver, server));
-  driver.remarks.push(
-    result.value === null ? { key: 'noValue', value: key } : { key: 'value', value: `${key}=${result.value}` },
-  );
+  driver.remarks.push(explainValue(key, result.value));
+}
+
+export function explainValue(key: string, value: Value | null): Remark {
+  return value === null ? { key: 'noValue', value: key } : { key: 'value', value: `${key}=${value}` };
 }

@@ -393,6 +393,8 @@ function listDelayed({ delayed, run }: ScriptDriver, wanted: InstructionArgument
       wanted.direction === null || message.type.endsWith('Response') === (wanted.direction === 'reply');
     return from === (wanted.from ?? from) && to === (wanted.to ?? to) && hasDirection;
   });
+  if (wanted.direction === 'snapshot')
+    return matching.filter(({ message }) => message.type === 'InstallSnapshotRequest');
   if (wanted.direction !== 'heartbeat') return matching;
 
   // A request may have been shortened since it was sent, so the held message is the one to look at.

@@ -432,7 +432,6 @@ function resolveEntries(start: ScriptDriver, instruction: Instruction<'replicate
       start,
       instruction.server,
       toOperation(start, start.requireLeader(instruction.server), reference),
-      false,
     );
   });
 }

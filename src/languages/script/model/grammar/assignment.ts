@@ -1,6 +1,6 @@
 import type { Instruction, ScriptEdit } from '#analysis/questions/instructions.ts';
 import type { ServerEdit } from '#engine/cluster/edit.ts';
-import { isValidKey, parseCommand, parseValue } from '#engine/cluster/parse-command.ts';
+import { expandCommandLabel, isValidKey, parseCommand, parseValue } from '#engine/cluster/parse-command.ts';
 import { type Command, NO_OP } from '#raft/command.ts';
 import { type ServerId, union } from '#raft/configuration.ts';
 import type { Role } from '#raft/server.ts';
@@ -143,9 +143,9 @@ function parseLogEdit({ subscript = '', part, value }: Operands): ScriptEdit | n
   return { field: 'entry', index, term: writtenTerm === undefined ? null : Number(writtenTerm), command };
 }
 
-/** Reads `x=1` or a name as lines do, and any command as a scenario writes it. */
+/** Reads `x=1`, `x+1` or a name as lines do, and any command as a scenario writes it. */
 function parseEntryCommand(text: string): Command | null {
-  const spellings = [text, text.replace(/^(\w+) *= */, 'set $1 '), `run ${text}`];
+  const spellings = [text, `run ${text}`, expandCommandLabel(text)];
   for (const spelling of spellings) {
     const command = parseCommand(spelling);
     if (command.ok) return command.value;

@@ -26,7 +26,7 @@ export interface Captures extends Pick<Clause, 'mood' | 'isAttempt'> {
   readonly variable: string;
   readonly role: Role | null;
   readonly fate: MessageFate | null;
-  readonly direction: 'request' | 'heartbeat' | 'reply' | null;
+  readonly direction: 'request' | 'heartbeat' | 'snapshot' | 'reply' | null;
   /** Whether the clause speaks of several messages. */
   readonly isPlural: boolean;
   readonly isNegated: boolean;
@@ -83,5 +83,6 @@ export const MARKERS: Readonly<Record<string, Partial<Captures>>> = {
   clientDuplicated: { fate: 'clientDuplicated' },
   request: { direction: 'request' },
   heartbeat: { direction: 'heartbeat' },
+  snapshot: { direction: 'snapshot' },
   reply: { direction: 'reply' },
 };

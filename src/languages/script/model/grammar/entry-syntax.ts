@@ -1,5 +1,5 @@
 import type { EntryReference } from '#analysis/questions/instructions.ts';
-import { parseOperation } from '#engine/cluster/parse-command.ts';
+import { expandCommandLabel, parseOperation } from '#engine/cluster/parse-command.ts';
 import type { Token } from './tokens.ts';
 import { isKeyword } from './vocabulary.ts';
 
@@ -68,6 +68,13 @@ export function readEntry(
 }
 
 function readCommand({ text, word, column, isQuoted }: Token, isServerName: boolean): EntryReference | null {
+  const source = { text, column };
+  // `x-1` is a name, as are `node-1` and `no-op`.
+  if (text.includes('+')) {
+    const increment = parseOperation(expandCommandLabel(text));
+    return increment.ok ? { by: 'command', operation: increment.value, isOrdinaryWord: false, source } : null;
+  }
+
   const [key, value] = text.replace('−', '-').split(/:=|=|<-|←/);
   const isBare = value === undefined && !isQuoted;
   if (isBare && (!/^[a-z]/.test(word) || isServerName || (isKeyword(word) && !SYMBOL.test(word)))) return null;
@@ -78,6 +85,6 @@ function readCommand({ text, word, column, isQuoted }: Token, isServerName: bool
     by: 'command',
     operation: operation.value,
     isOrdinaryWord: isBare && !SYMBOL.test(word),
-    source: { text, column },
+    source,
   };
 }

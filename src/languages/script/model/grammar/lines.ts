@@ -109,7 +109,7 @@ const LOCALLY = '[locally|(to|in) [its] [own|local] log]';
 const WHOLE_LOG = '([its] [whole|entire] log|[all] [its] entries|everything)';
 const CLIENT = '([a] client|c1)';
 const DELAYED =
-  '(delayed|late) (message|(request|rpc|appendentries) <request>|heartbeat <heartbeat>|(reply|response|ack) <reply>) [from {other}]';
+  '(delayed|late) (message|(request|rpc|appendentries) <request>|heartbeat <heartbeat>|(snapshot|installsnapshot) <snapshot>|(reply|response|ack) <reply>) [from {other}]';
 const CUT_OFF = '(be|get|become) (isolated|cut off|partitioned [away|off]|disconnected|separated|unreachable)';
 const FAR_SIDE = `({others}|network|${EVERYONE})`;
 const SNAPSHOT = '[a|an|its] (snapshot|installsnapshot)';
@@ -312,12 +312,13 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     examples: [
       'A commits x=1',
       'A commits x=1 with B',
+      'A commits x+1',
       'A commits 3 entries',
       'a client sets x=1',
       "A commits x=1, client's reply lost",
     ],
     meaning:
-      'A appends the entry if it is new, then replicates and commits it. An entry that is already committed is sent only to the servers named.',
+      'A appends the entry if it is new, then replicates and commits it. An entry that is already committed is sent only to the servers named. [An increment](#entries-and-recipients) is new each time.',
     forms: [
       commitForm('unknown', `{subjects} commit [[up to] ${ENTRIES}|${WHOLE_LOG}] [with ${OTHERS}] ${COMMIT_FATE}`),
       {
@@ -353,7 +354,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     ],
   },
   arrive: {
-    examples: ['the delayed message arrives', 'the delayed reply from B arrives'],
+    examples: ['the delayed message arrives', 'the delayed reply from B arrives', 'the delayed snapshot arrives'],
     meaning:
       'The oldest such message arrives, even across a later partition. In the plural, all of them do. Its reply is dropped, unless you add `, reply delayed`.',
     forms: [
@@ -508,6 +509,20 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
           mustExist: isKeyReserved,
           fate,
         })),
+        isRepeatable: true,
+      },
+    ],
+  },
+  retry: {
+    examples: ['the client retries', 'the client retries at B'],
+    meaning:
+      'The client sends its [latest unconfirmed request](#retries-and-sessions) again, by default to the leader, which commits and answers it if it can.',
+    forms: [
+      {
+        spellings: [
+          `${CLIENT} (~retry|~resend) [it|[its] (request|~command|write)] ((at|to|on|via|with) {server}|<byLeader>) ${CLIENT_FATE}`,
+        ],
+        toInstructions: forEachSubject((server, { fate }) => ({ kind: 'retry', server, fate })),
         isRepeatable: true,
       },
     ],

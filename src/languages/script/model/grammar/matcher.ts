@@ -9,7 +9,7 @@ import { type Captures, MARKERS, NO_CAPTURES } from './captures.ts';
 import { type Reading, readEntry } from './entry-syntax.ts';
 import { parseCount, type Token } from './tokens.ts';
 import { FOLLOWER_VARIABLES, readVariable, VARIABLES } from './variables.ts';
-import { findServer, isKeyword } from './vocabulary.ts';
+import { findServer, isKeyword, isUnreservedWord } from './vocabulary.ts';
 
 type Match = Reading<Captures>;
 type SlotReading = Reading<Partial<Captures>>;
@@ -139,6 +139,13 @@ export class ClauseMatcher {
       case 'key':
         if (!isValidKey(text)) return [];
         return [{ value: { key: text, isKeyReserved: isKeyword(word) }, end: start + 1 }];
+      // In "what is x?", only a word without another meaning is a key.
+      case 'plainKey': {
+        const isVariable = readVariable(this.tokens, start, VARIABLES).length > 0;
+        const isTaken =
+          isVariable || isKeyword(word) || isUnreservedWord(word) || findServer(this.names, word) !== null;
+        return isTaken ? [] : this.readSlot('key', start);
+      }
       default:
         throw new Error(`a spelling has the unknown slot {${slot}}`);
     }

@@ -15,7 +15,7 @@ import type { Adverb, Token, TokenizedLine } from './tokens.ts';
 
 const ALL_ADVERBS: readonly Adverb['kind'][] = ['only', 'first', 'later'];
 const SENTENCE_ENDS = ['.', ';', '?'];
-const PLURALS = ['messages', 'requests', 'rpcs', 'heartbeats', 'replies', 'responses', 'acks'];
+const PLURALS = ['messages', 'requests', 'rpcs', 'heartbeats', 'snapshots', 'replies', 'responses', 'acks'];
 const TRANSFERS: readonly InstructionKind[] = [
   'replicate',
   'sendSnapshot',
@@ -101,7 +101,7 @@ function mayInterrupt(fault: MatchedClause, transfer: MatchedClause): boolean {
 /** Roles and terms change, so "A was not leader" is not "A is not leader". */
 function rejectPastTense({ kind, captures, start, end }: MatchedClause, tokens: readonly Token[]): void {
   // Released scripts may ask what the commit index "was".
-  const isVariable = kind === 'showVariable' && captures.variable !== 'commitIndex';
+  const isVariable = kind === 'showValue' || (kind === 'showVariable' && captures.variable !== 'commitIndex');
   const verb = tokens.slice(start, end).find(({ word }) => word === 'was' || word === 'were');
   if (verb !== undefined && (isVariable || kind === 'hasRole' || kind === 'hasTerm' || kind === 'whoLeads'))
     throw new ScriptError({ key: 'onlyNow', found: verb.text }, verb.column);

@@ -166,6 +166,21 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
       },
     ],
   },
+  showValue: {
+    examples: ['what is x on A?', 'what is x?'],
+    meaning:
+      "Gives a key's value in A's state machine, or in that of every server. No client asks, so a follower's value may be old.",
+    forms: [
+      {
+        spellings: [
+          `${WHAT_IS} ([~value of] {plainKey} [(on|at|in) {servers}]|${OWNER} ~value (of|for) {key}) <question>`,
+        ],
+        toInstructions: ({ subjects, key }) => [
+          { kind: 'showValue', servers: subjects, key, mustExist: key.length > 1 },
+        ],
+      },
+    ],
+  },
   expect: {
     examples: ['expect B.commitIndex == 2'],
     meaning:

@@ -37,10 +37,11 @@ const IGNORED_WORDS = ['the', 'now', 'also', 'both', 'again', 'finally', 'immedi
 
 const ALPHANUMERIC = String.raw`[\p{L}\p{N}_]+`;
 const ASSIGNMENT = `${ALPHANUMERIC} *(?::=|=|<-|←) *[-−]?${ALPHANUMERIC}(?:[.-]${ALPHANUMERIC})*`;
+const INCREMENT = String.raw`\p{L}[\p{L}\p{N}_]* *\+=? *\d+(?![\p{L}\p{N}_])`;
 const WORD = `${ALPHANUMERIC}(?:[-'’]${ALPHANUMERIC})*`;
 /** As in `{A, B} and {C}`. */
 const BETWEEN_GROUPS = String.raw`[}\]] *(?:,|and)? *[{[]`;
-const TOKEN = new RegExp(String.raw`${ASSIGNMENT}|${WORD}|${BETWEEN_GROUPS}|->|[^\s#()[\]{}]`, 'giu');
+const TOKEN = new RegExp(String.raw`${ASSIGNMENT}|${INCREMENT}|${WORD}|${BETWEEN_GROUPS}|->|[^\s#()[\]{}]`, 'giu');
 /** Quotation marks and Markdown's emphasis. */
 const ENCLOSING_MARK = /^["'“”„‘’`*]$/;
 const POSSESSIVE = /^\S+['’]s +(?:log|(?:current )?term|commit ?index|role|state)\b/i;

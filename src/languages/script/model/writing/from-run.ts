@@ -161,6 +161,7 @@ function toOrderInstruction(
 
 function toCommandInstruction(server: ServerId, operation: Operation): PlannedInstruction | null {
   if (operation.kind === 'get') return { kind: 'read', server, key: operation.key };
-  if (operation.kind !== 'set') return null;
+  const isIncrement = operation.kind === 'add' && operation.amount >= 0;
+  if (operation.kind !== 'set' && !isIncrement) return null;
   return { kind: 'append', server, entries: [{ by: 'command', operation }], term: null };
 }

@@ -76,6 +76,18 @@ const scriptTexts = {
     isRunning: '{server} has not crashed.',
     noClient: 'This cluster has no client.',
     value: 'The answer is {value}.',
+    opensSession: 'The client first opens a session, which commits entry {value}.',
+    needsSession: 'The client must first open a session, and the entry for that cannot be committed.',
+    nothingToRetry:
+      'The client has an answer to every request. To lose one, end its line with “, client’s reply lost”.',
+    appendsRetry: '{server} appends the request as entry {value}.',
+    recognisesRetry: '{server} recognises the request, and does not append it again.',
+    retryWaits: 'The client gets no answer, because entry {value} cannot be committed.',
+    retrySkipped: 'The session shows that the request has already run, so it is not applied again.',
+    retryExpired: 'The session has expired or has forgotten this request, so the outcome stays unknown.',
+    valueOn: '{value} on {others}.',
+    noValueOn: '{value} has no value on {others}.',
+    notAppliedYet: '{others} {count:has|have} a write to {value} in the log, but {count:has|have} not applied it yet.',
     noValue: 'The answer is that {value} has no value.',
     unanswered: 'The client gets no reply.',
     readUncommitted: 'The read goes into the log at index {value}, and has to be committed first.',
@@ -329,8 +341,11 @@ const scriptTexts = {
     howToNameEntry: 'Name an entry by its index and term, as in “entry 3 of term 2”, or by its command, as in x=1.',
     howToAskCommitIndex:
       'Ask “what is {A}’s commitIndex?”. A server knows that every entry up to that index is committed. A follower learns this when “the leader sends a heartbeat”.',
-    noRetries:
-      'A client in a script sends each command once. Retries and sessions belong in a scenario: see “Scenario format” in the manual.',
+    howToRetry:
+      'Write “the client retries” or “the client retries at {B}”. To turn sessions on, begin the script with “with: sessions”.',
+    howToReplace: 'To replace a server, list all the new voters, as in “{expected}”.',
+    labelledLog:
+      'A starting log cannot be marked “{found}”. Write the row as “{expected}”. A crash or a pause is a step below the logs.',
     whichReply:
       'A commit needs the followers’ replies. Write “{A} commits x=1, client’s reply lost”, or for a follower, “{A} appends x=1” and “{A} replicates to {B}, reply lost”.',
     unknownField: '“{found}” cannot be set. These can: {expected}.',
@@ -476,7 +491,8 @@ const scriptTexts = {
     notInCode: 'The edited code has no lines for this. Remove this line, or go back to Raft’s code.',
     codeReplacesRule: 'This line has no effect: the edited code decides alone.',
     noSessions:
-      'Sessions and client retries are off in scripts. They belong in a scenario: see “Scenario format” in the manual.',
+      'Sessions and retries have no effect here. Sessions apply only in a script with a line such as “the client retries”.',
+    noAutomaticRetries: '“clientRetries” has no effect: the client retries only where a line says so.',
   },
   nearest: 'Did you mean “{nearest}”?',
   similar: 'Such a line looks like this: “{similar}”.',
