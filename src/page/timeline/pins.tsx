@@ -10,6 +10,8 @@ import {
   describeSteering,
   getShortActionLabel,
 } from '#texts/describe/actions.ts';
+import type { Texts } from '#texts/texts.ts';
+import type { HostNamer } from '#texts/types.ts';
 import { isEditable } from '#timeline/editing/move.ts';
 import { Button } from '../controls/button.tsx';
 import { openWhatIfs } from '../layout/panes.ts';
@@ -33,6 +35,13 @@ function measureLabel(label: string): number {
   return estimateTextWidth(label, FONT_SIZE) + PADDING;
 }
 
+function getPinLabel({ actions: [{ action, place, partOf }] }: Pin, name: HostNamer, texts: Texts): string {
+  const whole =
+    partOf === undefined ? getShortActionLabel(action, name, texts) : describeSteering(partOf, name, texts, 'label');
+  const short = truncateWithEllipsis(whole, MAX_LABEL_LETTERS);
+  return 'repeat' in place ? `${short} ↻` : short;
+}
+
 interface Props {
   readonly pins: readonly Pin[];
   readonly span: number;
@@ -50,14 +59,8 @@ export function Pins({ pins, span, width }: Props) {
   const [fannedId, setFannedId] = useState<number | null>(null);
   const groups = useMemo(() => {
     const labelled = pins.map((pin): LabelledPin => {
-      const [{ action, place, partOf }] = pin.actions;
       const atUs = pin.id === dragged?.id ? dragged.atUs : pin.atUs;
-      const whole =
-        partOf === undefined
-          ? getShortActionLabel(action, name, texts)
-          : describeSteering(partOf, name, texts, 'label');
-      const short = truncateWithEllipsis(whole, MAX_LABEL_LETTERS);
-      const label = 'repeat' in place ? `${short} ↻` : short;
+      const label = getPinLabel(pin, name, texts);
       return { ...pin, atUs, label, x: (atUs / span) * width, width: measureLabel(label) };
     });
     return layOutPins(

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { FACT_FIELDS } from '#engine/cluster/fact-fields.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
 import { type RuleId, rules } from '#raft/rules.ts';
 import { FLAG_NAMES, type FlagName, SWITCH_NAMES, SWITCHES, type Switch, type Switches } from '#raft/switches.ts';
@@ -24,9 +23,7 @@ import {
   optionalSchema,
   patternSchema,
   percentSchema,
-  plainObjectSchema,
   recordSchema,
-  scalarSchema,
   serverIdSchema,
   serverOrLeaderSchema,
   serverRefSchema,
@@ -37,6 +34,7 @@ import {
   textSchema,
   withCanonicalForm,
 } from './schema-builders.ts';
+import { MAX_STEP, triggerFields } from './trigger-schema.ts';
 
 /**
  * The scenario file format, version 1 (docs/reference/scenario-format.md). It covers everything that a run depends on
@@ -44,36 +42,6 @@ import {
  * property has its documented default, which never changes. Times are milliseconds with at most three decimals.
  * Properties are declared in output order.
  */
-
-const MAX_STEP = 1_000_000_000;
-
-/** Selects the first (or nth) event of a type, optionally at a given server and with given field values. */
-const event = v.pipe(
-  plainObjectSchema,
-  v.objectWithRest(
-    { type: textSchema(40), server: v.exactOptional(hostRefSchema), nth: v.exactOptional(integerSchema(1, 1_000_000)) },
-    scalarSchema,
-    'the field "type" is missing',
-  ),
-);
-const nth = { type: 'integer', minimum: 1 };
-const when = withCanonicalForm(
-  Object.assign(event, {
-    json: { type: 'object', properties: { type: { enum: Object.keys(FACT_FIELDS) }, nth }, required: ['type'] },
-  }),
-  ({ type, server, nth, ...fields }) => ({
-    type,
-    ...(server !== undefined && { server }),
-    ...(nth !== undefined && nth !== 1 && { nth }),
-    ...Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1))),
-  }),
-);
-/** Exactly one must be set: `at` (before the steps at that time), `afterStep`, or `when` (right after an event). */
-const triggerFields = {
-  at: optionalSchema(millisecondsSchema()),
-  afterStep: optionalSchema(integerSchema(0, MAX_STEP)),
-  when: optionalSchema(when),
-};
 
 const language = patternSchema(/^[a-z]{2,3}(-[A-Za-z0-9]{2,8})?$/, 'a language such as "en"');
 /** A text keyed by language code. English is required. */

@@ -7,6 +7,8 @@ it.each([
   ['SET x 5', { kind: 'set', key: 'x', value: 5 }],
   [' Set Door Open', { kind: 'set', key: 'Door', value: 'Open' }],
   ['X=5', { kind: 'set', key: 'X', value: 5 }],
+  ['x+1', { kind: 'add', key: 'x', amount: 1 }],
+  ['x - 2', { kind: 'add', key: 'x', amount: -2 }],
   ['Get x', { kind: 'get', key: 'x' }],
 ])('reads the command “%s”, and keeps the case of its key and value', (text, value) => {
   expect(parseTypedOperation(text, en)).toEqual({ ok: true, value });

@@ -64,6 +64,12 @@ it('puts a suggested line in the place of a mistyped step, but not of a log', ()
   expect(getState().scriptDraft).toContain('S2: 2 1');
 });
 
+it('keeps the comment of a line that an alternative replaces', () => {
+  openText('S1 wins\nS2 appends x=1  # too early');
+  insertAtCurrentLine('S1 appends x=1');
+  expect(getState().scriptDraft).toMatch(/^S1 wins\nS1 appends x=1 +# too early$/);
+});
+
 it('reports terms that decrease before a conflict with another log', () => {
   expect(getDraft('A: 1 2\nB: 2 1').problems[0]?.message).toContain('B[2] has an older term than B[1]');
   expect(getDraft('A: 1 1 2\nB: 1 2').problems[0]?.message).toContain('B[2] and A[3] have the same term');
