@@ -1,4 +1,4 @@
-import { type RefObject, useEffect } from 'react';
+import { type RefObject, useEffect, useState } from 'react';
 import type { Address } from '#engine/simulation/types.ts';
 import { type ClusterLayout, getHostPosition } from '#picture/cluster/cluster-layout.ts';
 import { drawPartitionRegion } from '#picture/cluster/connections.ts';
@@ -9,10 +9,17 @@ import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
 import { labelAt } from '#picture/marks/mark.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
 import { performActions } from '../commands/action-command.ts';
-import { type ServerDrag, watchServerDrag } from '../input/drag-server.ts';
+import { type DragGesture, watchDrags } from '../input/drag.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
+import { createStrokeGesture, mayStartStroke, StrokePreview } from './partition-stroke.tsx';
 
 type Groups = readonly (readonly Address[])[];
+
+export interface ServerDrag {
+  readonly server: Address;
+  /** The pointer position in drawing coordinates. */
+  readonly point: Point;
+}
 
 /** Returns the partition groups that would result from dropping the dragged server here. */
 function getGroupsAfterDrop(layout: ClusterLayout, drag: ServerDrag): Groups {
@@ -36,10 +43,8 @@ function sameGroups(a: Groups, b: Groups): boolean {
   return named(a) === named(b);
 }
 
-/**
- * Lets the user drag servers. Dropping one partitions the cluster or rejoins a group. `scene` is the undragged layout.
- */
-export default function ServerDragLayer(props: {
+/** Lets the user partition the cluster by dragging a server, or by a stroke. `layout` is the undragged one. */
+export default function DragLayer(props: {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly drawing: RefObject<SVGGElement | null>;
   readonly layout: ClusterLayout;
@@ -47,23 +52,52 @@ export default function ServerDragLayer(props: {
   readonly moved: ClusterLayout;
   readonly drag: ServerDrag | null;
   readonly onDrag: (drag: ServerDrag | null) => void;
+  /** While the picture is zoomed in, dragging its background pans it. */
+  readonly isZoomed: boolean;
 }) {
-  const { svg, drawing, layout, moved, drag, onDrag } = props;
+  const { svg, drawing, layout, moved, drag, onDrag, isZoomed } = props;
+  const [stroke, setStroke] = useState<readonly Point[] | null>(null);
 
   useEffect(() => {
     if (svg.current === null || layout.servers.length < 2) return;
-    const reach = OUTER_RADIUS * layout.ring.scale;
-    const toPosition = (clientX: number, clientY: number): Point =>
-      clampInsideBounds(toDrawing(drawing.current, clientX, clientY), { width: reach, height: reach }, layout.ring);
-    return watchServerDrag(svg.current, toPosition, onDrag, (dropped) => {
-      const groups = getGroupsAfterDrop(layout, dropped);
+    const toPoint = ({ clientX, clientY }: PointerEvent): Point => toDrawing(drawing.current, clientX, clientY);
+
+    return watchDrags(svg.current, (press) => {
+      const server = (press.target as Element).closest<SVGElement>('[data-server]')?.dataset['server'];
+      if (server !== undefined) return createServerGesture(layout, Number(server), toPoint, onDrag);
+      return !isZoomed && mayStartStroke(press)
+        ? createStrokeGesture(layout, toPoint(press), toPoint, setStroke)
+        : null;
+    });
+  }, [svg, drawing, layout, onDrag, isZoomed]);
+
+  if (stroke !== null) return <StrokePreview layout={layout} stroke={stroke} />;
+  return drag && <DragPreview drag={drag} layout={moved} />;
+}
+
+/** Dropping a server partitions the cluster, or lets the server rejoin a group. */
+function createServerGesture(
+  layout: ClusterLayout,
+  server: Address,
+  toPoint: (event: PointerEvent) => Point,
+  onDrag: (drag: ServerDrag | null) => void,
+): DragGesture {
+  const reach = OUTER_RADIUS * layout.ring.scale;
+  const dragTo = (event: PointerEvent): ServerDrag => ({
+    server,
+    point: clampInsideBounds(toPoint(event), { width: reach, height: reach }, layout.ring),
+  });
+
+  return {
+    move: (event) => onDrag(dragTo(event)),
+    end: () => onDrag(null),
+    drop(event) {
+      const groups = getGroupsAfterDrop(layout, dragTo(event));
       if (sameGroups(groups, layout.groups)) return;
       // A single group is not a partition, so heal the network instead.
       performActions(groups.length === 1 ? { do: 'healAll' } : { do: 'partition', groups });
-    });
-  }, [svg, drawing, layout, onDrag]);
-
-  return drag && <DragPreview drag={drag} layout={moved} />;
+    },
+  };
 }
 
 function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number): Point {

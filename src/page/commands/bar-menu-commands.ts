@@ -1,6 +1,7 @@
 import type { ClusterHost } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
+import { listRemovedServers } from '#timeline/removed-servers.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
 import { currentTimeline } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
@@ -70,7 +71,8 @@ function serverCommands(context: CommandContext): readonly UiCommand[] {
   const { name, texts } = context;
   const servers = listServers(context);
 
-  const describeState = ({ up, paused, state }: ClusterHost): string | null => {
+  const describeState = ({ address, up, paused, state }: ClusterHost): string | null => {
+    if (listRemovedServers(context.world).includes(address)) return texts.marks.outside;
     if (!up) return texts.common.down;
     if (paused) return texts.common.paused;
     return state.kind === 'server' ? texts.common.roles[state.raft.role] : null;
@@ -132,7 +134,8 @@ function partitionCommands(context: CommandContext): readonly UiCommand[] {
   const commands = isolate(first);
   if (minority.length > 1) commands.push(split);
   if (selected !== undefined && selected !== first) commands.push(...isolate(selected));
-  commands.push({ ...createPartitionCommand(context), label: text.custom });
+  const description = matchMedia('(pointer: coarse)').matches ? text.dragHint : text.drawHint;
+  commands.push({ ...createPartitionCommand(context), label: text.custom, description });
   return commands;
 }
 

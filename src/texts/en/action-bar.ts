@@ -28,6 +28,8 @@ export const actionBar = {
   minority: (servers: readonly string[]) => `Leave the leader with a minority: ${servers.join(', ')}`,
   split: (servers: readonly string[]) => `Isolate a minority: ${servers.join(', ')}`,
   custom: 'Choose groups…',
+  dragHint: 'Or drag a server away from the others.',
+  drawHint: 'Or drag a server away, or draw a line between the servers.',
   healShort: 'Heal',
   menus: {
     send: 'More ways to send',

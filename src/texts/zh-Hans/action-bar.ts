@@ -28,6 +28,8 @@ export const actionBar: Texts['actionBar'] = {
   minority: (servers) => `让领导者留在少数派中：${servers.join('、')}`,
   split: (servers) => `隔离少数派：${servers.join('、')}`,
   custom: '自选分组…',
+  dragHint: '也可以把一台服务器拖离其他服务器。',
+  drawHint: '也可以拖走一台服务器，或在服务器之间画一条线。',
   healShort: '恢复',
   menus: {
     send: '更多发送方式',

@@ -1,4 +1,3 @@
-import type { Point } from '#picture/layout/point.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 
 const DRAG_THRESHOLD_PX = 6;
@@ -6,66 +5,60 @@ const DRAG_THRESHOLD_PX = 6;
 /** A drop changes the layout, which replaces the watcher before the click that ends the drag arrives. */
 const nextClick = pageState(() => ({ isSwallowed: false }));
 
-export interface ServerDrag {
-  readonly server: number;
-  /** The pointer position in drawing coordinates. */
-  readonly point: Point;
+/** What a press does if it becomes a drag. */
+export interface DragGesture {
+  move(event: PointerEvent): void;
+  /** Removes the preview. It is called before `drop`, and also if the drag is cancelled. */
+  end(): void;
+  drop(event: PointerEvent): void;
 }
 
 /**
- * Makes servers draggable. A drag starts after a few pixels, so that clicks still work, and Escape cancels it.
- * `toDrawing` converts client to drawing coordinates, and `onDrag` receives null when the drag ends.
+ * Turns presses on a drawing into drags. `onPress` chooses the gesture, or null for none. A drag starts after a few
+ * pixels, so that clicks still work, and Escape cancels it.
  */
-export function watchServerDrag(
-  svg: SVGSVGElement,
-  toDrawing: (clientX: number, clientY: number) => Point,
-  onDrag: (drag: ServerDrag | null) => void,
-  onDrop: (drag: ServerDrag) => void,
-): () => void {
-  let server = 0;
-  let start: Point = { x: 0, y: 0 };
+export function watchDrags(svg: SVGSVGElement, onPress: (event: PointerEvent) => DragGesture | null): () => void {
+  let gesture: DragGesture | null = null;
+  let start = { x: 0, y: 0 };
   let isDragging = false;
 
   const end = (): void => {
-    server = 0;
+    if (isDragging) gesture?.end();
+    gesture = null;
     isDragging = false;
   };
-  const dragTo = ({ clientX, clientY }: PointerEvent): ServerDrag => ({ server, point: toDrawing(clientX, clientY) });
 
   const down = (event: PointerEvent): void => {
     nextClick().isSwallowed = false;
-    const node = (event.target as Element).closest<SVGElement>('[data-server]');
-    if (node === null || event.button !== 0 || !event.isPrimary) return;
-    server = Number(node.dataset['server']);
+    if (event.button !== 0 || !event.isPrimary) return;
+    gesture = onPress(event);
     start = { x: event.clientX, y: event.clientY };
   };
 
   const move = (event: PointerEvent): void => {
-    if (server === 0 || !event.isPrimary) return;
+    if (gesture === null || !event.isPrimary) return;
+    // The button was released outside the drawing, before the pointer was captured.
+    if (!isDragging && event.pointerType === 'mouse' && event.buttons === 0) return end();
     if (!isDragging && Math.hypot(event.clientX - start.x, event.clientY - start.y) < DRAG_THRESHOLD_PX) return;
+
     if (!isDragging) svg.setPointerCapture(event.pointerId);
     isDragging = true;
-    onDrag(dragTo(event));
+    gesture.move(event);
   };
 
   const up = (event: PointerEvent): void => {
-    if (isDragging) {
-      nextClick().isSwallowed = true;
-      onDrag(null);
-      onDrop(dragTo(event));
-    }
+    const dropped = isDragging ? gesture : null;
     end();
+    if (dropped === null) return;
+    nextClick().isSwallowed = true;
+    dropped.drop(event);
   };
 
-  const cancel = (): void => {
-    if (isDragging) onDrag(null);
-    end();
-  };
   const key = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !isDragging) return;
     nextClick().isSwallowed = true;
     event.stopPropagation();
-    cancel();
+    end();
   };
   const click = (event: MouseEvent): void => {
     if (nextClick().isSwallowed) event.stopPropagation();
@@ -73,7 +66,7 @@ export function watchServerDrag(
   };
   // `touch-action` has no effect on the shapes inside an SVG.
   const preventScrolling = (event: TouchEvent): void => {
-    if (server !== 0 && event.cancelable) event.preventDefault();
+    if (gesture !== null && event.cancelable) event.preventDefault();
   };
 
   const controller = new AbortController();
@@ -81,9 +74,13 @@ export function watchServerDrag(
   svg.addEventListener('pointerdown', down, { signal });
   svg.addEventListener('pointermove', move, { signal });
   svg.addEventListener('pointerup', up, { signal });
-  svg.addEventListener('pointercancel', cancel, { signal });
+  svg.addEventListener('pointercancel', end, { signal });
   svg.addEventListener('touchmove', preventScrolling, { signal, passive: false });
   svg.addEventListener('click', click, { signal, capture: true });
   window.addEventListener('keydown', key, { signal, capture: true });
-  return () => controller.abort();
+
+  return () => {
+    controller.abort();
+    end();
+  };
 }
