@@ -2,7 +2,8 @@ import type { Page } from '@playwright/test';
 import { messages as ruleTexts } from '#features/rules/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
-import { openPage } from './raftlight.ts';
+import { waitUntilIdle } from './idle.ts';
+import { openFirstVisit, openPage } from './raftlight.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -100,4 +101,42 @@ test('What if… shares the row of Continue, and the legend switches the columns
   await page.getByRole('button', { name: en.marks.legend, exact: true }).tap();
   await page.getByRole('checkbox', { name: en.table.columns.votedFor }).check();
   await expect(page.locator('.column-votedFor')).toHaveCount(5);
+});
+
+test('a double tap on Heal does not open Partition, which takes its place', async ({ page }) => {
+  await openPage(page, '#/run?at=400ms');
+  await page.getByRole('button', { name: en.actionBar.partition, exact: true }).tap();
+  await page.getByRole('menuitem').first().tap();
+  const heal = page.getByRole('button', { name: en.actionBar.healShort, exact: true });
+  const { x, y } = await heal.evaluate((button) => button.getBoundingClientRect());
+
+  // The clock of the events is set, so that a busy machine does not make two single taps of them.
+  const session = await page.context().newCDPSession(page);
+  const start = Date.now() / 1000 + 1;
+  const tapAt = async (timestamp: number): Promise<void> => {
+    const touchPoints = [{ x: x + 20, y: y + 20 }];
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints, timestamp });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [], timestamp: timestamp + 0.03 });
+  };
+  await tapAt(start);
+  await expect(heal).toBeHidden();
+  await tapAt(start + 0.2);
+  await waitUntilIdle(page);
+  await expect(page.getByRole('menu')).toHaveCount(0);
+
+  await tapAt(start + 1.5);
+  await expect(page.getByRole('menu')).toBeVisible();
+});
+
+test('on a low screen, the table does not run under the buttons', async ({ page }) => {
+  await page.setViewportSize({ width: 740, height: 360 });
+  await openFirstVisit(page);
+  await page.locator('.live-head').evaluate((head) => head.style.setProperty('min-height', '94px'));
+  const covered = await page.locator('.action-bar button').evaluateAll((buttons) =>
+    buttons.filter((button) => {
+      const { x, y, width } = button.getBoundingClientRect();
+      return document.elementsFromPoint(x + width / 2, y + 4).some((element) => element.closest('.live-panels'));
+    }),
+  );
+  expect(covered).toEqual([]);
 });

@@ -1,7 +1,8 @@
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
-import type { ClusterHost } from '#engine/cluster/types.ts';
+import type { ClusterHost, World } from '#engine/cluster/types.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { Operation } from '#raft/command.ts';
+import { listRemovedServers } from '#timeline/removed-servers.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
@@ -14,6 +15,11 @@ import { createSendCommand, listLeaders, pickLeader } from './client-commands.ts
 
 export function listServers({ world }: CommandContext): ClusterHost[] {
   return world.hosts.filter(({ address }) => !isClient(address));
+}
+
+/** A server that was shut down and removed has not crashed, and nothing offers to restart it. */
+export function listCrashedMembers(world: World): ClusterHost[] {
+  return world.hosts.filter(({ address, up }) => !up && !listRemovedServers(world).includes(address));
 }
 
 export function findSelectedServer(context: CommandContext): ClusterHost | undefined {
@@ -75,10 +81,10 @@ export function getCrashCommand(context: CommandContext): UiCommand | null {
   return host === undefined ? null : createCrashOrRestart(host, context);
 }
 
-/** Restarts the selected server if it has crashed, else the first crashed one. Disabled if all are running. */
+/** Restarts the selected server if it has crashed, else the first crashed member. Disabled if all are running. */
 export function getRestartCommand(context: CommandContext): UiCommand {
   const selected = findSelectedServer(context);
-  const host = selected?.up === false ? selected : listServers(context).find(({ up }) => !up);
+  const host = selected?.up === false ? selected : listCrashedMembers(context.world)[0];
   if (host !== undefined) return createCrashOrRestart(host, context);
   return context.item('restart', () => undefined, { reasonIfNot: context.texts.actionBar.noneCrashed });
 }

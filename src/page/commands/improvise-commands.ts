@@ -10,8 +10,9 @@ import { isSmallProtocol } from '#scenario/types.ts';
 import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
+import { listRemovedServers } from '#timeline/removed-servers.ts';
 import { openTool } from '../scene/tools.ts';
-import { withDetour } from '../store/branches/branching.ts';
+import { applyActionsAtCursor, withDetour } from '../store/branches/branching.ts';
 import {
   type CommandContext,
   createCommand,
@@ -21,11 +22,19 @@ import {
 } from '../store/command.ts';
 import { getCurrentRun, isSceneDraft } from '../store/current-run.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
-import { appStore, createInitialSnapshot, currentTimeline, isPresentationMode, seekToCursor } from '../store/store.ts';
+import {
+  appStore,
+  createInitialSnapshot,
+  currentTimeline,
+  isPresentationMode,
+  keepEditedScene,
+  seekToCursor,
+} from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';
 import { createActionCommand, findActionRefusal, performActions } from './action-command.ts';
+import { listCrashedMembers } from './bar-commands.ts';
 import {
   createSnapshotCommand,
   getLeaderUnavailableReason,
@@ -138,8 +147,9 @@ function createSplitVoteCommand(context: CommandContext): UiCommand {
 /** Restarts the crashed servers. If there are none, all crash first, as in a power failure. */
 function createRestartAllCommand(context: CommandContext): UiCommand {
   const { restartAll, crashAndRestartAll } = context.texts.actionBar.improvise;
-  const crashed = context.world.hosts.filter(({ up }) => !up).map(({ address }) => address);
-  const all = listServerAddresses(context.world);
+  const crashed = listCrashedMembers(context.world).map(({ address }) => address);
+  const removed = listRemovedServers(context.world);
+  const all = listServerAddresses(context.world).filter((server) => !removed.includes(server));
   const toActions = (what: 'crash' | 'restart', servers: readonly Address[]): ClusterAction[] =>
     servers.map((server) => ({ do: what, server }));
   return crashed.length > 0
@@ -233,7 +243,10 @@ function createMembershipCommand(
     appStore.playhead.runTask(extendTimeline(variant.value.timeline, { steps: state.cursor.step }), () => {
       state.openVariantBranch(variant.value, context.texts.actionBar.improvise.withMembership);
       seekToCursor(state.cursor);
-      actAndPlay(actions);
+      // The user has given one command, so its actions share the variant's undo step.
+      const { branchName } = context.texts.shell;
+      state.amendRun((now) => keepEditedScene(applyActionsAtCursor(now, actions, branchName, { mayJoin: true })));
+      state.play();
     });
   };
 

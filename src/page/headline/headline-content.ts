@@ -302,7 +302,7 @@ function describeRun(state: AppStore, context: PageTextContext, paced: TimelineS
 function describeFreePlay(state: AppStore, context: PageTextContext, moment: TimelineStep): HeadlineContent {
   const { texts, name } = context;
   const { timeline, step } = moment;
-  const { sentence, isRemarkable, offer } = describeSituation(moment, context);
+  const { sentence, isRemarkable, explainsLock = false, offer } = describeSituation(moment, context);
   const above = describeStall(moment, context);
   // The actions of a script are not the user's, who wrote lines, and neither are those of a scene.
   const { kind, base } = getCurrentRun(state);
@@ -331,7 +331,7 @@ function describeFreePlay(state: AppStore, context: PageTextContext, moment: Tim
   // Why a new leader waits for an entry of its own term is too hard for a first visit.
   const isTooHard = state.firstVisit && offer === 'send';
   const isNews = isRemarkable && !isTooHard;
-  const below = chooseLineBelow(fact, isTooHard ? '' : sentence, isNews);
+  const below = chooseLineBelow(fact, isTooHard ? '' : sentence, isNews || explainsLock);
   return { kind: 'row', ...common, main: fact.main, below: join(below, recorded), isBelowOptional: !isNews };
 }
 

@@ -5,6 +5,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import { isQuorum } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { listCrashedMembers } from '../commands/bar-commands.ts';
 import { buildSendActions, pickClient, suggestOperation } from '../commands/client-commands.ts';
 import { isLinkCut, listServerAddresses } from '../commands/topology.ts';
 import { withoutScriptedActions } from '../scene/first-run.ts';
@@ -70,7 +71,7 @@ export function chooseInvitation(timeline: Timeline, step: number): Invitation |
   const actions = withoutScriptedActions(timeline.actionsUntil(step)).map(({ action }) => action);
   const done = actions.map((action) => action.do);
 
-  const crashed = world.hosts.find((host) => !host.up);
+  const crashed = listCrashedMembers(world)[0];
   const restart = crashed === undefined ? null : inviteTo('restart', crashed.address);
   const alone = servers.find((server) => listReachableServers(world, server).length === 1);
   const reconnect: Invitation | null =

@@ -8,6 +8,7 @@ import type { CommittedPrefix } from '#picture/logs/log-facts.ts';
 import type { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
 import { formatEntryName } from '#texts/describe/entry-name.ts';
+import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { describeLeadership } from '#texts/describe/leadership.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
@@ -20,6 +21,8 @@ export interface Situation {
   readonly sentence: string;
   /** False while one leader works or an ordinary election runs, which the picture shows well enough. */
   readonly isRemarkable: boolean;
+  /** Whether it explains a lock on an entry that the leader has not committed yet. */
+  readonly explainsLock?: true;
   readonly offer?: Offer;
 }
 
@@ -49,6 +52,13 @@ export function describeSituation({ timeline, step }: TimelineStep, { texts, nam
   if (newest === undefined && status.cause === null) return describeElection(status, running, committed, context);
 
   const leader = running.find(({ id }) => id === newest?.server);
+  const locked = leader === undefined || others.length > 0 ? null : describeUnknownCommit(leader, committed, context);
+  if (locked !== null && (newest?.state === 'alone' || newest?.state === 'minority')) {
+    const { unheard, unheardBut } = texts.narration.situation;
+    const answers = formatHostList(newest.answers, context);
+    const why = newest.state === 'alone' ? unheard(name(newest.server)) : unheardBut(name(newest.server), answers);
+    return { sentence: locked + texts.betweenSentences + why, isRemarkable: true, ...findRepair(status, world) };
+  }
   if (leader === undefined || newest?.state !== 'followed' || others.length > 0)
     return { sentence: leadership, isRemarkable: true, ...findRepair(status, world) };
   if (leader.commitIndex < leader.log.lastIndex && leader.log.lastTerm < leader.currentTerm) {
@@ -63,7 +73,21 @@ export function describeSituation({ timeline, step }: TimelineStep, { texts, nam
 
   if (status.candidates.length > 0 || newest.answers.length === 0)
     return { sentence: leadership, isRemarkable: status.candidates.length > 0 };
-  return { sentence: describeWork(leader, context), isRemarkable: false };
+  if (locked === null) return { sentence: describeWork(leader, context), isRemarkable: false };
+
+  const sentence = locked + texts.betweenSentences + texts.narration.situation.awaitsReplies(name(leader.id));
+  return { sentence, isRemarkable: false, explainsLock: true };
+}
+
+/** The table locks an entry once a majority has it, which is before its leader can know. Null if there is none. */
+function describeUnknownCommit(
+  { log, commitIndex, currentTerm }: Server,
+  committed: CommittedPrefix | null,
+  { texts, nameEntry }: Context,
+): string | null {
+  if (committed === null || committed.index <= commitIndex || committed.log.termAt(committed.index) !== currentTerm)
+    return null;
+  return texts.narration.situation.isOnMajority(nameEntry(log, committed.index));
 }
 
 /** A role does not say what edited code sends or may commit, so this tells only who leads and whom it reaches. */

@@ -7,6 +7,7 @@ import { isVoter } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { isDriven } from '#timeline/scaffolding.ts';
+import { findConnectionSpeed } from '#timeline/slowed-servers.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { type Box, distance, type Point } from '../layout/point.ts';
 import {
@@ -157,6 +158,7 @@ function layOutAnnotations(
   const hasOtherSubject = layer !== undefined && (layer.isAnswer || (layer.isStop && isAboutMessages));
   const labelsTimers = !isDriven(spec, world) && !hasOtherSubject;
   addHostWords(annotations, world, context, { labelsTimers, frozenSubject: layer?.frozenSubject });
+  addSlowWords(annotations, world, context);
 
   const overlayLines = [...addOverlay(highlights.addMarks), ...(earlySubjectLines ?? addOverlay(layer?.addMarks))];
   if (detail.hasCaptions) addPartitionLabels(annotations, network, context);
@@ -218,7 +220,19 @@ function addHostWords(
       addFrozenAnnotation(annotations, host, context);
     if (!isServerHost(host)) continue;
     const variants = buildTextAnnotationVariants(buildHostFigure(host, context).beside, STRONG_TEXT);
-    annotations.addRoleWord(host.address, variants, getServerMeaning(host.state.raft, host.up, context.hidden));
+    const isRemoved = context.removed?.includes(host.address) === true;
+    const meaning = getServerMeaning(host.state.raft, host.up, context.hidden, isRemoved);
+    annotations.addRoleWord(host.address, variants, meaning);
+  }
+}
+
+function addSlowWords(annotations: AnnotationLayout, world: World, { layout, spec, texts }: ClusterDrawContext): void {
+  for (const server of layout.servers) {
+    if (findConnectionSpeed(spec, world, server) !== 'slow') continue;
+    const variants = [texts.marks.slowConnections, texts.marks.slow].flatMap((word) =>
+      buildTextAnnotationVariants(word),
+    );
+    annotations.add(server, 'slow-word', variants, { kind: 'slowConnections', server });
   }
 }
 

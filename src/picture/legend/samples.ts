@@ -118,6 +118,7 @@ export const SAMPLES_BY_SECTION = {
     preCandidate: disc('pre-candidate'),
     learner: disc('learner'),
     outside: disc('outside'),
+    removed: disc('outside'),
     crashed: disc('down'),
     frozen: [...drawServerDisc({ disc: 'leader', term: TERM, name: '', below: [], isFrozen: true }, DISC_SCALE), PAUSE],
     timer: [TIMER],
@@ -131,6 +132,7 @@ export const SAMPLES_BY_SECTION = {
     awaited: line({ ...AWAITED_SERVER_STYLE, isRound: true }),
     partition: line(PARTITION_LINE_STYLE),
     cut: [...CUT_ENDS, ...drawCutSign(true)],
+    slowConnections: word('abc', { isStrong: false }),
     oneWayCut: [...CUT_ENDS, ...drawCutSign(false)],
   },
   messages: {

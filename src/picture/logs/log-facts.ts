@@ -6,6 +6,7 @@ import type { Log } from '#raft/log.ts';
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import { followersOf, type Leader } from '#raft/server.ts';
 import type { Switches } from '#raft/switches.ts';
+import { listRemovedServers } from '#timeline/removed-servers.ts';
 
 /** The data of one server that its row in the log view shows. */
 export interface LogRowData {
@@ -16,6 +17,8 @@ export interface LogRowData {
   readonly disk: Log;
   readonly diskTerm: number;
   readonly diskVote: Address | null;
+  /** Whether the server was shut down and removed. */
+  readonly isRemoved: boolean;
 }
 
 /** Formats the contents of a state machine in key order, such as `x=3 y=9`. */
@@ -30,7 +33,8 @@ export function listLogRows(world: World): LogRowData[] {
     if (state.kind !== 'server') return [];
     // A recorded run has no disks.
     const { log, currentTerm, votedFor } = disk ?? state.raft;
-    return { address, member: state, isUp: up, isPaused: paused, disk: log, diskTerm: currentTerm, diskVote: votedFor };
+    const status = { isUp: up, isPaused: paused, isRemoved: !up && listRemovedServers(world).includes(address) };
+    return { address, member: state, ...status, disk: log, diskTerm: currentTerm, diskVote: votedFor };
   });
 }
 

@@ -1,6 +1,7 @@
 import { groupBy } from '#base/arrays.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
+import { findConnectionSpeed } from '#timeline/slowed-servers.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findPartition } from '../network.ts';
 import { getFirstStep, getLastStep, type StoryRow } from '../rows.ts';
@@ -24,12 +25,28 @@ export function readFaultRow(row: StoryRow, timeline: Timeline): StoryFact[] {
   // A link may be changed more than once.
   const changes = row.steps.flatMap((step) => findFact(step, 'LinkChanged') ?? []);
   const count = new Set(changes.map(({ from, to }) => `${from}>${to}`)).size;
-  if (count > 1) return [toFact({ kind: 'linksChanged', count }, last)];
+  if (count > 1) return [toFact(readLinkSpeed(row, timeline) ?? { kind: 'linksChanged', count }, last)];
 
   const steps = count === 1 ? [last] : row.steps;
   return steps.flatMap((step) =>
     [...readFault(step, timeline), ...readEffects(step, timeline)].map((statement) => toFact(statement, step)),
   );
+}
+
+/** Null unless the row changes nothing but the latency of one server's connections. */
+function readLinkSpeed(row: StoryRow, { spec }: Timeline): Statement | null {
+  const actions = row.steps.flatMap(({ action }) => (action?.do === 'setLink' ? action : []));
+  const isAboutLatency = actions.every(({ change }) =>
+    Object.keys(change).every((key) => key === 'lowUs' || key === 'highUs'),
+  );
+  const links = row.steps.flatMap((step) => findFact(step, 'LinkChanged') ?? []);
+  const [first] = links;
+  if (first === undefined || !isAboutLatency) return null;
+
+  const server = [first.from, first.to].find((end) => links.every(({ from, to }) => from === end || to === end));
+  if (server === undefined || links.some(({ from, to }) => isClient(from) || isClient(to))) return null;
+  const speed = findConnectionSpeed(spec, getLastStep(row), server);
+  return speed === null ? null : { kind: 'linkSpeed', server, speed };
 }
 
 /** A leader whose matchIndex is edited may commit in the same step. */

@@ -15,7 +15,7 @@ type Kind = Statement['kind'];
 
 const TURNING_POINTS: ReadonlySet<Kind> = new Set<Kind>([
   ...(['wins', 'stepsDown', 'commits', 'erases'] as const),
-  ...(['hostFault', 'codeFails', 'partition', 'healed', 'links', 'linksChanged', 'edited'] as const),
+  ...(['hostFault', 'codeFails', 'partition', 'healed', 'links', 'linksChanged', 'linkSpeed', 'edited'] as const),
 ]);
 const OUTCOMES: ReadonlySet<Kind> = new Set<Kind>([
   ...(['splitVote', 'alreadyWon', 'tooFewCopies', 'installs'] as const),

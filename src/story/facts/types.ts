@@ -36,6 +36,8 @@ interface FaultStatements {
     others: readonly Address[];
   };
   linksChanged: { count: number };
+  /** All connections between a server and the other servers have become slow, or have their usual latency again. */
+  linkSpeed: { server: Address; speed: 'slow' | 'usual' };
   edited: { edits: readonly FactOf<'EditedByHand'>['edit'][] };
   /** An event of the trace that the story tells in the trace's words. */
   event: { event: Fact };

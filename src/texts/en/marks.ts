@@ -8,6 +8,8 @@ export const marks = {
   unknown: 'not known',
   learner: 'learner',
   outside: 'non-member',
+  slowConnections: 'slow connections',
+  slow: 'slow',
   timerFrozen: 'timer frozen',
   electionTimeout: 'election timeout',
   partition: 'partition',

@@ -47,6 +47,11 @@ export const narration = {
     copies: (leader: string, what: string) => `The leader, ${leader}, copies ${what} with AppendEntries.`,
     entries: (count: number) => `${count} entries`,
     timers: 'The coloured arcs show how long each server waits for a leader.',
+    isOnMajority: (entry: string) => `A majority has ${entry}, so it is committed.`,
+    awaitsReplies: (leader: string) => `The leader, ${leader}, does not know that yet.`,
+    unheard: (leader: string) => `The leader, ${leader}, cannot know that: no server can reply.`,
+    unheardBut: (leader: string, answers: string) =>
+      `The leader, ${leader}, cannot know that: only ${answers} can reply.`,
     nobodyKnows: (entry: string) => `No running server knows that ${entry} is committed.`,
     cannotKnow: (leader: string, entry: string) =>
       `${leader} cannot know yet that ${entry} is committed: it needs an entry from its own term.`,

@@ -40,6 +40,10 @@ export const story = {
     restored: '{who} is reconnected to {others}.',
     restoredOneWay: 'Messages from {who} reach {others} again.',
     linksChanged: '{count} connections change speed or reliability.',
+    linkSpeed: {
+      slow: '{server}’s connections are slow.',
+      usual: '{server}’s connections have their usual speed again.',
+    },
     edit: 'Set by hand on {who}: {edits}.',
   },
 
@@ -412,6 +416,8 @@ export const story = {
     mayNotCommit: '{who} may not commit {entries} yet.',
     oldTermReason: 'The entry is from an older term.',
     cannotCommit: '{who} cannot commit {entries}.',
+    cannotCount: '{who} cannot know that a majority has {entries}.',
+    tooFewReplies: 'Too few servers can reply.',
     tooFewReason: 'It cannot reach a majority.',
     sendsAgain: '{who} sends {command} again.',
     erasedBySnapshot: '{removed} {size:is|are} erased by {leader}’s snapshot.',

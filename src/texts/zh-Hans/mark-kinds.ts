@@ -27,6 +27,7 @@ export const markKinds = {
     sentence: '{server} 复制日志。Raft 不把它计入多数派。',
   },
   outside: { name: '非成员', title: '{server}：非成员', sentence: '{server} 不在自己的配置中，或者还没有配置。' },
+  removed: { name: '已移除', title: '{server}：不再是成员', sentence: '{server} 已关闭，其他服务器已把它移出配置。' },
   crashed: {
     name: '已崩溃',
     title: '{server} 已崩溃',
@@ -72,6 +73,11 @@ export const markKinds = {
   },
   partition: { name: '分区', sentence: '不同侧的服务器无法互相通信。分区不拦截客户端的消息。' },
   cut: { name: '切断的链路', title: '{from} 与 {to} 之间的链路已切断', sentence: '两个方向的消息都无法通过。' },
+  slowConnections: {
+    name: '慢链路',
+    title: '{server} 的链路很慢',
+    sentence: '{server} 与其他服务器之间的消息比平时慢。',
+  },
   oneWayCut: { name: '单向切断', title: '{from} 的消息到不了 {to}', sentence: '这条链路的另一个方向仍然通畅。' },
 
   appendEntries: { name: 'AppendEntries', sentence: '领导者把日志条目发给跟随者。' },

@@ -9,6 +9,8 @@ export const marks: Texts['marks'] = {
   unknown: '未知',
   learner: '学习者',
   outside: '非成员',
+  slowConnections: '链路很慢',
+  slow: '慢',
   timerFrozen: '定时器已冻结',
   electionTimeout: '选举超时',
   partition: '网络分区',

@@ -33,6 +33,7 @@ export const story = {
     restored: '{who} 与 {others} 之间的链路已修复。',
     restoredOneWay: '{who} 的消息又能到达 {others}。',
     linksChanged: '{count} 条链路的速度或可靠性改变了。',
+    linkSpeed: { slow: '{server} 的链路变慢了。', usual: '{server} 的链路恢复了平时的速度。' },
     edit: '手动修改 {who}：{edits}。',
   },
 
@@ -380,6 +381,8 @@ export const story = {
     mayNotCommit: '{who} 还不能提交 {entries}。',
     oldTermReason: '该条目属于较旧的任期。',
     cannotCommit: '{who} 无法提交 {entries}。',
+    cannotCount: '{who} 无法知道多数派已有 {entries}。',
+    tooFewReplies: '能应答它的服务器太少。',
     tooFewReason: '它联系不到多数派。',
     sendsAgain: '{who} 再次发送 {command}。',
     erasedBySnapshot: '{removed} 被 {leader} 的快照移除。',

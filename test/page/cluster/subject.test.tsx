@@ -136,13 +136,13 @@ it('shows the last commands of a long log, with one lock for them all', () => {
   expect(read('.stored-count .lock')).toHaveLength(1);
 });
 
-it('explains a lock only below dashed entries, and has no second line that repeats the first', () => {
+it('explains a lock only below dashed entries, as the headline does', () => {
   openDefaultRun({ actions: [submit(200, 'set n 1')] });
   seekToMs(218);
   expect(read('.table-key')).toEqual([]);
   seekToMs(230);
   expect(read('.table-key')).toEqual([en.table.lockNotKnown]);
-  expect(read('.headline-below')).toEqual([]);
+  expect(read('.headline-below').join()).toContain(en.narration.situation.isOnMajority('n=1'));
 });
 
 it('draws no second arrow for the replies to the subject’s messages', () => {

@@ -3,13 +3,18 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { getRestartCommand } from '#page/commands/bar-commands.ts';
 import { listServerAddresses } from '#page/commands/topology.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { serializeActions } from '#page/store/branches/scenario-actions.ts';
+import { createCommandContext } from '#page/store/command.ts';
 import { appStore } from '#page/store/store.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
+import { createFigureInput } from '#picture/figure-input.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { listHeadlines } from '#story/headlines.ts';
 import { en } from '#texts/en/index.ts';
+import { flatten } from '../../picture/figure-inputs.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { startingWith } from '../../text-patterns.ts';
 import {
@@ -100,6 +105,29 @@ it('adds and removes a server in the run so far, however long, without a notice'
   act(() => app().select({ kind: 'server', id: 3 }));
   await improvise('x', 1000);
   expect([getVoters(), getRaftState(1).currentTerm, app().notice]).toEqual([[1, 2, 4, 5, 6], 1, null]);
+});
+
+it('undoes the first added server at once, with the switch that it has turned on', async () => {
+  open();
+  const before = timeline();
+  await improvise('a', 0);
+  expect(listServerAddresses(world())).toHaveLength(6);
+  act(() => app().undo());
+  expect(timeline().spec).toEqual(before.spec);
+});
+
+it('shows a server that was shut down and removed as a non-member, and offers no restart', async () => {
+  open();
+  await improvise('x', 300);
+  const { marks } = buildClusterFigure(createFigureInput(app().scenario, timeline(), app().cursor, 0, en));
+  const words = flatten(marks).flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+  expect(words).toContain(en.marks.outside);
+  expect(words).not.toContain(en.common.down);
+
+  const getRestart = () => getRestartCommand(createCommandContext(world(), app()));
+  expect(getRestart().reasonIfNot).toBe(en.actionBar.noneCrashed);
+  applyActions({ do: 'crash', server: 2 });
+  expect(getRestart().label).toContain('S2');
 });
 
 it.each([2, 3, 4, 5, 7, 9])('starts again with logs that a leader repairs, for %i servers', async (servers) => {

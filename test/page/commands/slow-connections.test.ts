@@ -1,9 +1,15 @@
+import { act, render } from '@testing-library/react';
+import { createElement } from 'react';
 import { assert, expect, it } from 'vitest';
 import { listCommands } from '#page/commands/commands.ts';
 import { findLink } from '#page/commands/topology.ts';
+import { Headline } from '#page/headline/headline.tsx';
 import { createCommandContext } from '#page/store/command.ts';
+import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
+import { createFigureInput } from '#picture/figure-input.ts';
 import { en } from '#texts/en/index.ts';
-import { app, openDefaultRun, world } from '../page.tsx';
+import { flatten } from '../../picture/figure-inputs.ts';
+import { app, openDefaultRun, timeline, world } from '../page.tsx';
 
 function findCommand(id: string) {
   const commands = listCommands({ kind: 'server', id: 2 }, createCommandContext(world(), app()));
@@ -24,4 +30,21 @@ it('slows a server’s connections both ways, and gives each its own latency bac
 
   findCommand('resetLinkSpeed').run();
   expect(world().links).toEqual(links);
+});
+
+it('marks the slowed server in the ring, and names it in the headline', () => {
+  openDefaultRun({}, 300);
+  render(createElement(Headline));
+  const countMarks = (): number => {
+    const { marks } = buildClusterFigure(createFigureInput(app().scenario, timeline(), app().cursor, 0, en));
+    return flatten(marks).filter((mark) => mark.kind === 'text' && mark.text === en.marks.slowConnections).length;
+  };
+  expect(countMarks()).toBe(0);
+
+  act(() => findCommand('slowLinks').run());
+  expect(countMarks()).toBe(1);
+  expect(document.querySelector('.headline')).toHaveTextContent('S2’s connections are slow.');
+
+  act(() => findCommand('resetLinkSpeed').run());
+  expect(countMarks()).toBe(0);
 });

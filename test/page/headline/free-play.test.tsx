@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { Headline } from '#page/headline/headline.tsx';
 import { LogsView } from '#page/logs/logs-view.tsx';
+import { openFirstVisitRun } from '#page/scene/first-run.ts';
 import { getFixedSpeed } from '#page/store/playback/playback-speed.ts';
 import { appStore } from '#page/store/store.ts';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
@@ -183,3 +184,34 @@ it('names a wiped disk, and then tells later events below the violated rule', ()
   expect(read('main')).toMatch(/S1.* crashes/);
   expect(document.querySelector('.headline-above')).toHaveTextContent(en.invariants.termsAndVotes.title);
 });
+
+it('explains the lock of the first screen, which the leader cannot know of yet', () => {
+  openFirstVisitRun();
+  render(<Headline />);
+  const countCopies = () => [1, 2, 3, 4, 5].filter((id) => getRaftState(id).log.lastIndex === 3).length;
+  while (countCopies() < 3) seekToMs(app().cursor.atUs / 1000 + 1);
+  seekToMs(app().cursor.atUs / 1000 + 3);
+
+  expect(getRaftState(1).commitIndex).toBe(2);
+  expect(`${read('main')} ${read('below')}`).toContain(
+    'A majority has x=7, so it is committed. The leader, S1, does not know that yet.',
+  );
+});
+
+it.each([[['S2', 'S3', 'S4', 'S5']], [['S3', 'S4', 'S5']]])(
+  'never says that a leader cannot commit a locked entry, if it does not hear %j',
+  (unheard) => {
+    openDefaultRun({
+      actions: [
+        ...unheard.map((from) => ({ at: 300, do: 'cut', from, to: 'S1' }) as const),
+        { at: 310, do: 'submit', client: 'C1', server: 'S1', command: 'set x 8' },
+      ],
+    });
+    render(<Headline />);
+    seekToMs(400);
+    const text = `${read('main')} ${read('below')}`;
+    expect(text).toMatch(/S1,? cannot know that/);
+    expect(text).toMatch(/majority has x=8/);
+    expect(text).not.toContain('cannot commit');
+  },
+);

@@ -88,7 +88,22 @@ const CLAIMS: readonly (readonly [messages: readonly string[], Check])[] = [
   [[situation.timers], () => all().every((id) => !works(id) || getRaftState(id).role !== 'candidate')],
   [[situation.nobodyKnows(placeholder('entry'))], () => leaders().length === 0],
   [
-    [situation.copies(placeholder('leader'), placeholder('entry'))],
+    [situation.isOnMajority(placeholder('entry'))],
+    () =>
+      leaders().some((id) => {
+        const { log, commitIndex } = getRaftState(id);
+        const holders = all().filter(
+          (peer) => getRaftState(peer).log.termAt(commitIndex + 1) === log.termAt(commitIndex + 1),
+        );
+        return isMajorityFor(id, holders);
+      }),
+  ],
+  [
+    [situation.unheard(placeholder('leader')), situation.unheardBut(placeholder('leader'), placeholder('answers'))],
+    (id, others) => leaders().includes(id) && !isMajorityFor(id) && others.join() === replying(id).join(),
+  ],
+  [
+    [situation.copies(placeholder('leader'), placeholder('entry')), situation.awaitsReplies(placeholder('leader'))],
     (id) => isMajorityFor(id) && getRaftState(id).commitIndex < getRaftState(id).log.lastIndex,
   ],
   [

@@ -82,3 +82,21 @@ it('explains a lock only while every copy above it is dashed', () => {
   };
   expect([218, 230, 400].map(hasKey)).toEqual([false, true, false]);
 });
+
+it.each([344, 374])('keeps the commands of rival entries in a phone’s table of %i px, at every moment', (width) => {
+  const groups = [
+    ['S1', 'S2'],
+    ['S3', 'S4', 'S5'],
+  ];
+  const actions: Actions = [
+    ...['set x 1', 'set y 2', 'set x 7', 'set y 3'].map((command, index) => submit(200 + 30 * index, command)),
+    { at: 400, do: 'partition', groups },
+    submit(410, 'set x 4'),
+    { ...submit(900, 'set y 5'), server: 'leader' },
+  ];
+  for (const ms of [930, 960, 1000, 1100]) {
+    const { drawing } = drawTable(runUntil(ms, actions), { isWhole: false }, { width, height: 182 });
+    const words = flatten(flattenLogsDrawing(drawing)).flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+    expect(words, `at ${ms} ms`).toEqual(expect.arrayContaining(['x=4', 'y=5']));
+  }
+});

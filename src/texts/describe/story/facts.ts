@@ -48,6 +48,7 @@ const DESCRIBERS: Describers = {
   links: ({ change, from, others }, context) =>
     fillTemplate(context.faults[change], { who: context.name(from), others: nameHosts(others, context).who }),
   linksChanged: ({ count }, { faults }) => fillTemplate(faults.linksChanged, { count }),
+  linkSpeed: ({ server, speed }, { faults, name }) => fillTemplate(faults.linkSpeed[speed], { server: name(server) }),
   edited: ({ edits }, context) => {
     const list = edits.map((edit) => describeManualEdit(edit, context)).join(context.texts.betweenNames);
     return fillTemplate(context.faults.edit, { ...context.subjects, edits: list });

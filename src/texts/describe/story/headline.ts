@@ -155,6 +155,9 @@ function shortenLogFact(fact: StoryFact, context: StoryTextContext): HeadlineTex
     case 'tooFewCopies':
       if (fact.olderTerm !== null)
         return { main: fillTemplate(headlines.mayNotCommit, values), reason: headlines.oldTermReason };
+      // The table locks an entry that a majority has, whatever its leader knows.
+      if (2 * fact.holders > fact.count.voters)
+        return { main: fillTemplate(headlines.cannotCount, values), reason: headlines.tooFewReplies };
       return { main: fillTemplate(headlines.cannotCommit, values), reason: headlines.tooFewReason };
     default:
       return null;

@@ -51,6 +51,7 @@ const EXAMPLES: Examples = {
     { change: 'restored' },
   ],
   linksChanged: [{ count: 2 }],
+  linkSpeed: [{ server: 3, speed: 'slow' }, { speed: 'usual' }],
   edited: [{ edits: [{ field: 'votedFor', value: 1 }] }],
   event: [{ event: at(step.facts, 0) }],
   toldToTakeOver: [{ leader }],

@@ -8,6 +8,7 @@ import { checkFacts, type FactCheck, fact, type MessageFact } from './facts.ts';
 import { type History, type IndexedEntry, listEntries, stores } from './history.ts';
 import { Moment } from './moment.ts';
 import { PRESENT_FACTS } from './present-facts.ts';
+import { parseHosts } from './reading.ts';
 
 /** Checks what the headline says about entries in free play. Each command of the run must set x to another value. */
 
@@ -86,6 +87,9 @@ function needsOwnEntry(history: History, id: number, entry: IndexedEntry): boole
 }
 
 const IDLE = situation.idle(LEADER, placeholder('term'));
+const UNHEARD_BUT = situation.unheardBut(LEADER, placeholder('answers'));
+
+const listReplying = (history: History, id: number) => new Moment(history).listReplyingMembers(id);
 
 const SITUATION_FACTS: readonly MessageFact<History>[] = [
   ...aboutEntry(situation.nobodyKnows, (history, isNamed) => {
@@ -111,6 +115,25 @@ const SITUATION_FACTS: readonly MessageFact<History>[] = [
   ...aboutEntry(
     (entry) => situation.copies(LEADER, entry),
     (history, isNamed, id) => listPending(history, id).some(isNamed),
+  ),
+  ...aboutEntry(situation.isOnMajority, (history, isNamed) =>
+    history.servers.some((server) =>
+      listEntries(server)
+        .filter(isNamed)
+        .some((entry) => {
+          const holders = history.servers.filter((other) => stores(other, entry)).map(({ id }) => id);
+          return isMajorityOfVoters(server, holders) && isCommitted(history, entry);
+        }),
+    ),
+  ),
+  fact(
+    [situation.awaitsReplies(LEADER), situation.unheard(LEADER), UNHEARD_BUT],
+    (history, { leader = 0 }) => listPending(history, leader).length > 0,
+  ),
+  fact(situation.unheard(LEADER), (history, { leader = 0 }) => listReplying(history, leader).length === 0),
+  fact(
+    UNHEARD_BUT,
+    (history, { leader = 0 }, { answers = '' }) => parseHosts(answers).join() === listReplying(history, leader).join(),
   ),
   fact(
     situation.copies(LEADER, situation.entries(placeholder('count'))),

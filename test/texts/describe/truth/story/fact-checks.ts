@@ -65,6 +65,7 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
   },
   linksChanged: ({ count }, step, { steps }) =>
     steps.filter(({ atUs, action }) => atUs === step.atUs && action?.do === 'setLink').length >= count,
+  linkSpeed: ({ server }, { action }) => action?.do === 'setLink' && [action.from, action.to].includes(server),
   edited: ({ edits }, step) => edits.some((edit) => hasEvent(step, { edit })),
   event: ({ event }, step) => hasEvent(step, { type: event.type }),
 
