@@ -1,4 +1,3 @@
-import './pins.css';
 import { type CSSProperties, Fragment, useId, useMemo, useState } from 'react';
 import { usToMs } from '#base/time.ts';
 import { layOutPins, type PinExtent } from '#picture/layout/pins.ts';
@@ -49,7 +48,7 @@ interface Props {
 }
 
 /** The run's actions as labelled pins. Moving or removing one replays the run as a what-if. */
-export function Pins({ pins, span, width }: Props) {
+export default function Pins({ pins, span, width }: Props) {
   const texts = useTexts();
   const name = useHostNamer();
   const helpId = useId();

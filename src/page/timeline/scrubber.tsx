@@ -14,15 +14,23 @@ import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useElementSize } from '../hooks/use-size.ts';
 import { useWork } from '../hooks/use-work.ts';
+import { lazyComponent } from '../loading/lazy-component.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findOriginalSceneBranch, hasStops, listLineage } from '../store/current-run.ts';
+import { useHasStarted } from '../store/feature.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../store/store.ts';
 import { formatStepPosition, useHostNamer, useTexts } from '../store/texts.ts';
 import { usePins } from './pin-list.ts';
-import { Pins } from './pins.tsx';
+import './pins.css';
+
+const Pins = lazyComponent(
+  () => import('./pins.tsx'),
+  'picture',
+  () => null,
+);
 
 /** Vertical layout in px: the total height, the centre of the stop markers and the centre of the term band. */
 const HEIGHT = 44;
@@ -117,6 +125,7 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
   const { timeline, step } = useDisplayedStep();
   // The timeline grows in place, so subscribe to its revision.
   useAppState((state) => (state.playing ? -1 : state.revision));
+  const hasStarted = useHasStarted();
   const pins = usePins(plan?.shownUs ?? Infinity);
   const span = useSpan(timeline, plan, pins.at(-1)?.atUs ?? 0);
 
@@ -178,7 +187,7 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
   return (
     <div ref={frame} className="track">
       {slider}
-      {pins.length > 0 && <Pins pins={pins} span={span} width={width} />}
+      {hasStarted && pins.length > 0 && <Pins pins={pins} span={span} width={width} />}
     </div>
   );
 }

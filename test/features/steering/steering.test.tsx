@@ -19,7 +19,7 @@ import { createCommandContext } from '#page/store/command.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
 import { usePins } from '#page/timeline/pin-list.ts';
-import { Pins } from '#page/timeline/pins.tsx';
+import Pins from '#page/timeline/pins.tsx';
 import { formatScenario } from '#scenario/format.ts';
 import { parseLink } from '#scenario/links/link.ts';
 import { parseScenario } from '#scenario/parse.ts';
