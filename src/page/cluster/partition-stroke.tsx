@@ -15,8 +15,9 @@ import { appStore } from '../store/store.ts';
 /** A stroke with the mouse across the ring's empty space cuts the network along it. A finger scrolls or opens a menu. */
 
 export function mayStartStroke({ pointerType, target }: PointerEvent): boolean {
-  // A connection is invisible, so it counts as empty space.
-  const isOnEmptySpace = (findSelectionForElement(target)?.kind ?? 'link') === 'link';
+  // A connection is invisible, and a message may happen to pass under the pointer.
+  const kind = findSelectionForElement(target)?.kind;
+  const isOnEmptySpace = kind === undefined || kind === 'link' || kind === 'message';
   return pointerType === 'mouse' && isOnEmptySpace && appStore.getState().overlay.hand === 'none';
 }
 
