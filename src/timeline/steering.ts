@@ -39,7 +39,7 @@ export function findSteeringCommand(
   return action ? getCommandsByAction(actions).get(action) : undefined;
 }
 
-export function listSteeringCommands({ actions }: ClusterSpec): SteeringCommand[] {
+function listSteeringCommands({ actions }: ClusterSpec): SteeringCommand[] {
   return [...new Set(getCommandsByAction(actions).values())];
 }
 
