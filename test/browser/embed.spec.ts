@@ -57,7 +57,9 @@ test('in a 320 px iframe without storage or origin, the page plays, accepts keys
   const errors = await openHost(page, host.url);
   const frame = page.frameLocator('iframe');
   await expect(
-    frame.getByRole('heading', { name: 'Figure 3.8 (the paper’s Figure 9): elections preserve committed entries' }),
+    frame.getByRole('heading', {
+      name: 'Figure 9 (the dissertation’s Figure 3.8): elections preserve committed entries',
+    }),
   ).toBeVisible();
   await expect(frame.locator('.server-node')).toHaveCount(5);
   await test.step('keys are ignored until a click', async () => {
@@ -185,7 +187,7 @@ test('the instructions for a reveal.js deck produce an iframe that a clicker con
   await expect(code).toHaveValue(/m=embed/);
   const pasted = (await code.inputValue()).replace(' src=', ' data-src=').replace('height="480"', 'height="600"');
   expect(pasted).toContain(
-    'title="Raftlight: Figure 3.8 (the paper’s Figure 9): elections preserve committed entries"',
+    'title="Raftlight: Figure 9 (the dissertation’s Figure 3.8): elections preserve committed entries"',
   );
   // The reveal.js folder is next to the deck.
   const beside = fileURLToPath(new URL('../..', import.meta.resolve('reveal.js')));
@@ -263,7 +265,9 @@ test('the single-file build works in an iframe of a deck opened from disk', { ta
   );
   const frame = page.frameLocator('iframe');
   await expect(
-    frame.getByRole('heading', { name: 'Figure 3.8 (the paper’s Figure 9): elections preserve committed entries' }),
+    frame.getByRole('heading', {
+      name: 'Figure 9 (the dissertation’s Figure 3.8): elections preserve committed entries',
+    }),
   ).toBeVisible();
   await frame.locator('.headline').click();
   await page.keyboard.press('PageDown');
@@ -280,7 +284,7 @@ test('a link gets a QR code that encodes it, or a message if it is too long', { 
   await expect(page.getByRole('img', { name: en.embed.qrImage(url) })).toBeVisible();
   await page.getByRole('button', { name: en.embed.qrLarge }).click();
   const large = page.getByRole('dialog', {
-    name: en.embed.qrOf('Figure 3.8 (the paper’s Figure 9): elections preserve committed entries'),
+    name: en.embed.qrOf('Figure 9 (the dissertation’s Figure 3.8): elections preserve committed entries'),
   });
   const box = await large.getByRole('img', { name: en.embed.qrImage(url) }).boundingBox();
   expect(box?.width).toBeGreaterThan(400);

@@ -92,7 +92,7 @@ test('a new version waits until the lecture is over', { tag: '@release' }, async
   await openScene(
     page,
     `${host.url}#/scene/figure-3-8`,
-    'Figure 3.8 (the paper’s Figure 9): elections preserve committed entries',
+    'Figure 9 (the dissertation’s Figure 3.8): elections preserve committed entries',
   );
   await expectControlled(page);
   await page.evaluate(() => document.body.setAttribute('data-untouched', ''));
@@ -244,7 +244,7 @@ test('the single-file build is self-contained and runs from disk', { tag: '@rele
   await openScene(
     page,
     `${file}#/scene/figure-3-8`,
-    'Figure 3.8 (the paper’s Figure 9): elections preserve committed entries',
+    'Figure 9 (the dissertation’s Figure 3.8): elections preserve committed entries',
   );
   const text = page.locator('.headline-main');
   await page.keyboard.press('ArrowRight');
