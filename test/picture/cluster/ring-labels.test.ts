@@ -106,3 +106,9 @@ it('names the configurations of a joint change alike in cells, badges and messag
   expect(readTexts(select(ring, /membership-badge/))).toEqual(names);
   expect(readTexts(select(ring, /message-body/))).toContain('new');
 });
+
+it('leaves a waiting client’s status out of a stop about an election', async () => {
+  const texts = readTexts(drawRing(await atStop('old-term-trap', 5), PHONE)).join();
+  expect(texts).toContain('2');
+  expect(texts).not.toContain('waiting');
+});
