@@ -6,7 +6,7 @@ import { en } from '../english.ts';
 import { sampleSize } from '../level.ts';
 import { demonstrate } from '../story/demonstration.ts';
 import { expect, test } from './fixture.ts';
-import { pressUntil, waitUntilIdle } from './idle.ts';
+import { waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';
 import { openPage } from './raftlight.ts';
 
@@ -78,18 +78,6 @@ test('a notice does not move the picture', async ({ page }) => {
     await expect(page.locator('.notice')).toBeHidden();
     expect(await picture.boundingBox()).toEqual(withNotice);
   }
-});
-
-test('the notice at the end of a presented script leaves the question and its answer free', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openPage(page, `#/run?script=${encodeURIComponent('A: 1 2\nB: 1\nC: 1\nwho can win?')}`);
-  await page.getByRole('button', { name: en.menus.present, exact: true }).click();
-  await page.getByRole('button', { name: en.present.presentation }).click();
-  await pressUntil(page, 'ArrowRight', () => page.getByText(en.scenePlayback.scriptEnded).first().isVisible());
-
-  const pictureBottom = await page.locator('.live').evaluate((live) => live.getBoundingClientRect().bottom);
-  expect((await page.locator('.notice-area').boundingBox())?.y).toBeGreaterThanOrEqual(pictureBottom);
 });
 
 for (const { name, width, hasTouch, command } of [

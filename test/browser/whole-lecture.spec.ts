@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
-import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '#scenario/library/playlist.ts';
+import { formatPlaylist, LECTURE_PLAYLIST, type SceneRef } from '#scenario/library/playlist.ts';
 import { thinCases } from '../level.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
@@ -27,7 +27,7 @@ interface Shown extends Stop {
 }
 
 /** Returns all stops of a playlist, as found by the engine without a browser. */
-async function listStops(list: Playlist): Promise<Stop[]> {
+async function listStops(list: readonly SceneRef[]): Promise<Stop[]> {
   const stops: Stop[] = [];
   for (const { id } of list) {
     const { scenario, stops: found } = await simulateSceneToLastStop(id);
@@ -171,7 +171,7 @@ class Lecture {
   }
 }
 
-async function giveLecture(browser: Browser, url: string, list: Playlist): Promise<Lecture> {
+async function giveLecture(browser: Browser, url: string, list: readonly SceneRef[]): Promise<Lecture> {
   const wanted = await listStops(list);
   const context = await browser.newContext({ viewport: SIZES[1] ?? null, serviceWorkers: 'allow' });
   const complaints: string[] = [];

@@ -10,7 +10,8 @@ import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
 import { leaveEditor } from '#languages/script/page/leaving.ts';
 import { locateNotes } from '#page/scene/note-moments.ts';
-import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { openItem } from '#page/scene/playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { serializeTab } from '#page/sharing/history-entry.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
@@ -18,6 +19,7 @@ import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { persistedPreferences } from '#page/store/view/preferences.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
+import type { SceneRef } from '#scenario/library/playlist.ts';
 import { app, playUntilPaused } from '../page/page.tsx';
 import { Tab } from '../page/tab.ts';
 import { startTestPage } from '../page/test-page.ts';
@@ -64,7 +66,7 @@ describe.each([
     expect(playlist.map(({ id }) => id)).toEqual(['too-far-behind', 'own-1']);
 
     await scriptRuntimePort.load();
-    for (const scene of playlist) await openSceneByRef(scene);
+    for (const scene of playlist) await openItem({ item: scene });
 
     const stops = getRunStops(app()).filter(({ isResult }) => isResult !== true);
     expect(stops.map(({ question }) => question !== undefined)).toEqual([false, false, false, true]);
@@ -78,7 +80,10 @@ it.each([
   ['0.9.0', STORED_BY_0_9],
 ])('keeps the unsaved edits, the solved labs and the side panes of version %s', (_, stored) => {
   fillStorage(stored);
-  expect(persistedUserPlaylist.get().map(findUnsavedEdit)).toEqual([null, expect.stringMatching(/time passes$/)]);
+  expect((persistedUserPlaylist.get() as SceneRef[]).map(findUnsavedEdit)).toEqual([
+    null,
+    expect.stringMatching(/time passes$/),
+  ]);
   expect(labRulesFoundByUser.get()).toEqual(['forgetVoteOnRestart', 'skipConsistencyCheck']);
   expect(persistedPanes.get().sidePanes).toEqual(['code']);
 });

@@ -4,7 +4,7 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { type PageLink, parseLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch } from '#scenario/links/link-screen.ts';
-import {type SceneRef, restorePlaylist } from '#scenario/library/playlist.ts';
+import {type PlaylistItem, restorePlaylist } from '#scenario/library/playlist.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { GOLDEN_LINK_SOURCES } from './links.ts';
@@ -25,7 +25,7 @@ async function openLink(name: string): Promise<Extract<PageLink, { kind: 'run' }
   return outcome.value;
 }
 
-function reduceScriptToText(ref: SceneRef): object {
+function reduceScriptToText(ref: PlaylistItem): object {
 const text = ref.own?.scenario.script?.text;
 return text === undefined ? ref : { id: ref.id, minutes: ref.own?.minutes, text };
 }
@@ -55,9 +55,9 @@ else expect(made && canonicalScenario(made.scenario)).toEqual(made?.playlist ? c
 
   const playlists = GOLDEN_LINK_SOURCES.flatMap(({ name, playlist }) => (playlist ? { name, playlist } : []));
   it.each(playlists)('still has all its scenes: $name', async ({ name, playlist }) => {
-    const { view, ownScene } = await openLink(name);
+    const { view } = await openLink(name);
     expect(restorePlaylist(view.list ?? '').map(reduceScriptToText)).toEqual(playlist.map(reduceScriptToText));
-    expect(ownScene).toBe(playlist.at(-1)?.id);
+    expect(view.item).toBe(playlist.length - 1);
   });
 
   const conversations = GOLDEN_LINK_SOURCES.flatMap(({ name, notes }) => (notes ? { name, notes } : []));

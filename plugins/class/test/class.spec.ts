@@ -184,6 +184,34 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   expect(sent).toEqual([]);
 });
 
+test('two rounds of results leave the picture its room on a 4:3 projector', async ({ browser, server }) => {
+  const viewport = { width: 1024, height: 768 };
+  const page = await (await browser.newContext({ viewport, serviceWorkers: 'block' })).newPage();
+  const code = await openClass(page, server, 'last-trap', en.menus.present);
+  await advanceToQuestion(page);
+  const phone = await openPhone(browser, server.phones + code);
+  for (const choice of [0, 3]) {
+    if (choice === 3) await expect(phone.getByText(words.secondRound)).toBeVisible();
+    await answer(phone, choice);
+    await expect(page.locator('.class-head')).toContainText(words.answers(1));
+    await page.keyboard.press('PageDown');
+  }
+  await pressUntil(page, 'PageDown', isRevealed(page));
+  await expect(page.locator('.class-bars[data-rounds="2"]')).toBeVisible();
+  await takeScreenshots('two-rounds', page);
+
+  const measure = (selector: string) =>
+    page.locator(selector).evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON() as DOMRect));
+  const discs = await measure('.cluster-drawing .server-disc');
+  expect(discs).toHaveLength(5);
+  const gaps = discs.flatMap((a, index) =>
+    discs.slice(index + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y) - a.width),
+  );
+  expect(Math.min(...gaps)).toBeGreaterThan(10);
+  const tableBottom = Math.max(...(await measure('.region-logs svg text')).map(({ bottom }) => bottom));
+  expect(tableBottom).toBeLessThanOrEqual(Math.min(...(await measure('.class-option')).map(({ top }) => top)));
+});
+
 test('groups with cards play the servers, and the page names the decisions that broke a rule', {
   tag: '@release',
 }, async ({ page }) => {

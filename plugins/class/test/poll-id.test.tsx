@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
-import { openSceneByRef } from '#page/scene/playlist.ts';
-import { seekToStop } from '#page/scene/presenting.ts';
+import { openPlaylist, openSceneByRef } from '#page/scene/playlist.ts';
+import { advanceScene, seekToStop } from '#page/scene/presenting.ts';
 import { appStore } from '#page/store/store.ts';
 import { getStops } from '#scenario/types.ts';
 import { INITIAL_CLASSROOM_STATE } from '../src/state/class-store.ts';
@@ -20,4 +20,19 @@ it.each(['first-election', 'old-term-trap'])("keeps the ID of %s's poll through 
   // A reload gives the scenario new objects, for which nothing is cached.
   appStore.getState().amendRun((now) => ({ ...now, scenario: structuredClone(now.scenario) }));
   expect(getPollId()).toBe(before);
+});
+
+it('gives each item of a repeated scene its own poll, and a skipped question none', async () => {
+  const item = { id: 'old-term-trap', variant: null, selection: { from: 7 } };
+  const list = [item, item, { ...item, selection: { from: 7, questions: false } }] as const;
+  const ids = [];
+  for (const index of [0, 1, 0, 2]) {
+    await openPlaylist(list, index);
+    ids.push(getPollId());
+  }
+  expect(ids).toEqual([expect.any(String), expect.any(String), ids[0], undefined]);
+  expect(ids[1]).not.toBe(ids[0]);
+
+  await advanceScene();
+  expect(getPollId()).toBeUndefined();
 });

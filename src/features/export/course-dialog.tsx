@@ -6,17 +6,18 @@ import { escapeHtml } from '#base/escape-html.ts';
 import type { AsyncWork } from '#base/work.ts';
 import { Button } from '#page/controls/button.tsx';
 import { ModalDialog, SandboxWarning } from '#page/controls/modal-dialog.tsx';
-import { toSceneOrigin } from '#page/scene/playlist.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { withReplacedScenario } from '#page/scene/quiz.ts';
 import { downloadFile, getCsvSeparator } from '#page/sharing/save-file.ts';
 import { buildPlaylistHash, titleToFileName } from '#page/sharing/share.ts';
+import { splitSlideText } from '#page/shell/slide/slide-blocks.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
+import { toItemOrigin } from '#page/store/scene/stop-selection.ts';
 import { appStore } from '#page/store/store.ts';
 import { createSceneTextLocalizer, type PageTextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
 import type { DialogRequest } from '#page/store/view/view-types.ts';
-import { formatSceneRef, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
+import { getItemName, type Playlist, type PlaylistItem } from '#scenario/library/playlist.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { runWork } from '#scheduler/run-work.ts';
@@ -32,7 +33,6 @@ type CourseRequest = Extract<DialogRequest, { readonly kind: 'course' }>;
 type SimulatedScene = Omit<PrintedScene, 'title'>;
 
 interface PlannedScene extends PrintedScene {
-  readonly ref: SceneRef;
   /** The scene's time slot in minutes from the start, such as `4–9`. */
   readonly minutes: string;
   readonly embedHash: string;
@@ -51,11 +51,11 @@ export default function CourseExportDialog({ request }: { readonly request: Cour
   const links = useCourseLinks(list);
   const [paper, setPaper] = useState<PrintJob | null>(null);
 
-  const scenes = buildPlaylistSchedule(list).map(({ ref, from, to }, index): PlannedScene => {
+  const scenes = usePlaylistSchedule(list).map(({ item, from, to }, index): PlannedScene => {
     const embedHash = links?.embeds[index] ?? '';
     return {
-      ref,
-      title: getTitle(ref),
+      slide: item.slide,
+      title: getTitle(item),
       minutes: `${from}–${to}`,
       embedHash,
       stops: [],
@@ -74,10 +74,13 @@ export default function CourseExportDialog({ request }: { readonly request: Cour
   const gift = (): string =>
     scenesWithQuestions.map((scene) => quizToGift(scene.title, getQuizItems(scene), quiz)).join('\n');
 
+  const hasQuestions = scenesWithQuestions.length > 0;
+  const hasHandout = hasQuestions || (simulated !== null && list.some(({ slide }) => slide !== undefined));
   const exportActions = [
-    [quiz.saveGift, () => downloadFile(`${file}.gift.txt`, gift())],
+    [quiz.saveGift, hasQuestions, () => downloadFile(`${file}.gift.txt`, gift())],
     [
       quiz.saveCsv,
+      hasQuestions,
       () =>
         downloadFile(
           `${file}.csv`,
@@ -85,8 +88,8 @@ export default function CourseExportDialog({ request }: { readonly request: Cour
           'text/csv',
         ),
     ],
-    [handout.print.handout, () => setPaper({ kind: 'handout', title: name, hash, scenes })],
-    [handout.print.key, () => setPaper({ kind: 'key', title: name, hash, scenes })],
+    [handout.print.handout, hasHandout, () => setPaper({ kind: 'handout', title: name, hash, scenes })],
+    [handout.print.key, hasQuestions, () => setPaper({ kind: 'key', title: name, hash, scenes })],
   ] as const;
   const savePage = (): void =>
     downloadFile(`${file}.html`, buildCoursePageHtml(name, url + hash, scenes, texts), 'text/html');
@@ -103,8 +106,8 @@ export default function CourseExportDialog({ request }: { readonly request: Cour
       </p>
       {linkedCount > 0 && <p className="window-note">{course.needLink(linkedCount)}</p>}
       <div className="share-row">
-        {exportActions.map(([label, onClick]) => (
-          <Button key={label} variant="secondary" disabled={scenesWithQuestions.length === 0} onClick={onClick}>
+        {exportActions.map(([label, isOffered, onClick]) => (
+          <Button key={label} variant="secondary" disabled={!isOffered} onClick={onClick}>
             {label}
           </Button>
         ))}
@@ -144,7 +147,7 @@ function SchedulePlan({
       </thead>
       <tbody>
         {scenes.map((scene) => (
-          <tr key={formatSceneRef(scene.ref)}>
+          <tr key={scene.minutes}>
             <td>{scene.minutes}</td>
             <td>{scene.title}</td>
             <td>{isCounted && getQuizItems(scene).length}</td>
@@ -210,12 +213,17 @@ function useSimulatedScenes(list: Playlist): readonly SimulatedScene[] | null {
 
 async function* simulateScenes(list: Playlist, context: PageTextContext): AsyncWork<readonly SimulatedScene[]> {
   const all: SimulatedScene[] = [];
-  for (const ref of list) {
-    const scene = await loadPlaylistScene(ref);
-    if (!scene.ok) throw new Error(`the library has no scene ${formatSceneRef(ref)}`);
+  for (const item of list) {
+    if (item.slide !== undefined) {
+      all.push({ stops: [], story: [] });
+      continue;
+    }
+
+    const scene = await loadPlaylistScene(item);
+    if (!scene.ok) throw new Error(`the library has no scene ${getItemName(item)}`);
     const state = appStore.getState();
     if (isSmallProtocol(scene.value)) await loadProtocolTexts(state.language);
-    const alone = { ...withReplacedScenario(state, scene.value), source: toSceneOrigin(ref), timestamps: null };
+    const alone = { ...withReplacedScenario(state, scene.value), source: toItemOrigin(item), timestamps: null };
     const localize = createSceneTextLocalizer(state.language, scene.value.about);
     const named = { ...context, localize, name: getHostNamer(scene.value) };
     all.push({ stops: await buildPrintedStops(alone, named, null, false), story: buildPrintedStory(alone, named) });
@@ -247,22 +255,34 @@ async function buildCourseLinks(list: Playlist): Promise<CourseLinks> {
     hash: await (first !== undefined && second === undefined
       ? buildSceneHash(first, view)
       : buildPlaylistHash(list, 'students', view)),
-    embeds: await Promise.all(list.map((ref) => buildSceneHash(ref, { ...view, mode: 'embed' }))),
+    embeds: await Promise.all(list.map((item) => buildSceneHash(item, { ...view, mode: 'embed' }))),
   };
 }
 
-async function buildSceneHash(ref: SceneRef, view: LinkViewOptions): Promise<string> {
-  if (ref.own !== undefined) return buildPlaylistHash([ref], 'students', view);
-  return formatSceneLink({ scene: ref.id, variant: ref.variant, position: null, view });
+async function buildSceneHash(item: PlaylistItem, view: LinkViewOptions): Promise<string> {
+  if (item.slide !== undefined || item.own !== undefined || item.selection !== undefined)
+    return buildPlaylistHash([item], 'students', view);
+  return formatSceneLink({ scene: item.id, variant: item.variant, position: null, view });
 }
 
-/** Builds the iframe code. An iframe shows one scene, so a list gets a heading and an iframe for each. */
+/** Builds the iframe code. An iframe shows one scene, so a list gets a heading and an iframe for each. A slide is text. */
 function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: PicturesTexts): string {
-  const frames = scenes.map(({ embedHash, title }) => {
+  const parts = scenes.map(({ embedHash, title, slide }) => {
+    const heading = `<h3>${escapeHtml(title)}</h3>\n`;
+    if (slide !== undefined) return heading + buildSlideHtml(slide.text);
+
     const frame = buildIframeHtml(getPageBaseUrl().url + embedHash, embed.frameTitle(title));
-    return scenes.length === 1 ? frame : `<h3>${escapeHtml(title)}</h3>\n${frame}`;
+    return scenes.length === 1 ? frame : heading + frame;
   });
-  return frames.join('\n');
+  return parts.join('\n');
+}
+
+function buildSlideHtml(slideText: string): string {
+  return splitSlideText(slideText)
+    .map(({ isCode, text }) =>
+      isCode ? `<pre>${escapeHtml(text)}</pre>` : `<p>${escapeHtml(text.trimEnd()).replaceAll('\n', '<br>')}</p>`,
+    )
+    .join('\n');
 }
 
 /** Builds a standalone HTML page with the link, the schedule and the embedded scenes. */

@@ -4,6 +4,7 @@ import { Button } from '#page/controls/button.tsx';
 import { SelectField } from '#page/controls/fields.tsx';
 import { openPrintDialog, PrintOnlyContent } from '#page/controls/print-layout.tsx';
 import { fitsInQrCode, QrCode } from '#page/sharing/qr-code.tsx';
+import { SlideText } from '#page/shell/slide/slide-view.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { sceneHasQuestions } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
@@ -98,13 +99,16 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
   }
 
   const parts = splitQuestionsIntoSheets(paper.scenes);
+  // Titles can repeat.
+  const scenes = paper.scenes.map((scene, key) => ({ key, scene }));
   return (
     <PrintOnlyContent className={paper.kind}>
       <PrintHeader {...paper} />
       {paper.kind === 'strip' && <StopStrip stops={paper.scenes.flatMap(({ stops }) => stops)} />}
       {paper.kind === 'key' && parts.flat().map((question) => <PrintedAnswer key={question.number} {...question} />)}
-      {paper.kind === 'key' && paper.scenes.map((scene) => <SceneFigures key={scene.title} {...scene} />)}
-      {paper.kind === 'key' && paper.scenes.map((scene) => <SceneStory key={scene.title} {...scene} />)}
+      {paper.kind === 'key' && scenes.map(({ key, scene }) => <SceneFigures key={key} {...scene} />)}
+      {paper.kind === 'key' && scenes.map(({ key, scene }) => <SceneStory key={key} {...scene} />)}
+      {paper.kind === 'handout' && scenes.map(({ key, scene }) => <PrintedSlide key={key} {...scene} />)}
       {paper.kind === 'handout' &&
         parts.map((part, index) => (
           <QuestionSheet
@@ -167,6 +171,17 @@ function Frames({ frames }: Pick<PrintedStop, 'frames'>) {
         </figure>
       ))}
     </div>
+  );
+}
+
+function PrintedSlide({ title, slide }: PrintedScene) {
+  return (
+    slide !== undefined && (
+      <section className="printed-slide">
+        <h2>{title}</h2>
+        <SlideText text={slide.text} />
+      </section>
+    )
   );
 }
 

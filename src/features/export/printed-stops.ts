@@ -6,6 +6,7 @@ import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { getTimestampMode } from '#page/scene/diagram-options.ts';
 import { findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
+import { getStopSelection, isStopKept } from '#page/store/scene/stop-selection.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import type { PageTextContext } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
@@ -16,6 +17,7 @@ import { listLogRows } from '#picture/logs/log-facts.ts';
 import { hasClocks } from '#picture/protocols/clock-chart.ts';
 import { buildStoryPages } from '#picture/story/export.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
+import type { Slide } from '#scenario/library/playlist.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from './formats/picture.ts';
@@ -62,7 +64,7 @@ export async function buildPrintedStops(
   const printed: PrintedStop[] = [];
   for (const [index, { stopIndex, step, atUs }] of stops.entries()) {
     const json = getRunStops(scene)[stopIndex];
-    if (json === undefined) continue;
+    if (json === undefined || !isStopKept(state, stopIndex)) continue;
 
     // A diagram covers the time since the previous stop, or a default span if almost nothing has happened since then. A
     // short run of one of the small teaching protocols is shown from its start.
@@ -128,11 +130,13 @@ function chooseHandoutFigures(stop: RunStop, subject: FigureInput, chosen: Figur
 /** The width in pixels of a story, which gives its sentences about 10 pt on paper. */
 const STORY_WIDTH = 760;
 
-/** Returns the story of the current scene's original run up to its last stop, as one SVG for each part. */
+/** Returns the story of the current scene's original run up to its last kept stop, as one SVG for each part. */
 export function buildPrintedStory(state: AppState, { texts }: PageTextContext): readonly string[] {
   const scene = withUnmodifiedScene(state);
   const timeline = currentTimeline(scene);
-  const end = findSceneEnd(simulateToLastStop(timeline, getRunStops(scene)));
+  const end = findSceneEnd(
+    simulateToLastStop(timeline, getRunStops(scene).slice(0, getStopSelection(state.source).to)),
+  );
   const input = { ...createFigureInput(scene.scenario, timeline, end, 0, texts), room: STORY_WIDTH };
   return buildStoryPages(input).map((figure) => figureToSvg(figure, 'light'));
 }
@@ -170,6 +174,8 @@ export interface PrintedScene {
   readonly stops: readonly PrintedStop[];
   /** The SVGs of its story, for the key. */
   readonly story: readonly string[];
+  /** A slide has this in place of stops and a story. */
+  readonly slide?: Slide | undefined;
 }
 
 /** A question on a handout. */

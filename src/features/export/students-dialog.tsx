@@ -1,26 +1,30 @@
 import { useState } from 'react';
-import { createOwnSceneId, estimateMinutes } from '#page/scene/own-scene.ts';
+import { createOwnSceneId, estimateMinutes, listScenarioStops } from '#page/scene/own-scene.ts';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
+import { getStopSelection } from '#page/store/scene/stop-selection.ts';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
-import type { SceneRef } from '#scenario/library/playlist.ts';
+import { type PlaylistItem, withSelection } from '#scenario/library/playlist.ts';
 import CourseExportDialog from './course-dialog.tsx';
 import { getPicturesTexts } from './texts/index.ts';
 
 /** Returns the open scene or script as a playlist would hold it. A what-if gives the one that it has left. */
-function getOpenScene(state: AppState): SceneRef {
+function getOpenScene(state: AppState): PlaylistItem {
   const { original } = getCurrentRun(state);
   const { source } = original?.setup ?? state;
-  if (source.kind === 'scene') return { id: source.id, variant: source.variant };
+  const selection = getStopSelection(source);
+  if (source.kind === 'slide') return { slide: source.slide };
+  if (source.kind === 'scene') return withSelection({ id: source.id, variant: source.variant }, selection);
 
   const branch = original ?? currentBranch(state);
   const run = toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
   const scenario = canonicalScenario({ title: getPicturesTexts(state.language).figures.course.untitled, ...run });
-  return { id: createOwnSceneId(scenario, []), variant: null, own: { minutes: estimateMinutes(scenario), scenario } };
+  const own = { minutes: estimateMinutes(listScenarioStops(scenario)), scenario };
+  return withSelection({ id: createOwnSceneId(scenario, []), variant: null, own }, selection);
 }
 
 /** The course material of the open scene or script. */

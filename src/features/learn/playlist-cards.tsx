@@ -1,12 +1,12 @@
 import { CheckboxField } from '#page/controls/fields.tsx';
 import './playlists.css';
-import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useState, useSyncExternalStore } from 'react';
 import { hasSpeakerNotes } from '#languages/script/model/writing/private-lines.ts';
 import { Button } from '#page/controls/button.tsx';
-import { focusInSight } from '#page/input/scrolling.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { getActivePlaylist, openPlaylist, persistedUserPlaylist, updateUserPlaylist } from '#page/scene/playlist.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { getActivePlaylist, openPlaylist } from '#page/scene/playlist.ts';
+import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { OpenFileButton } from '#page/sharing/open-file-button.tsx';
 import { downloadFile } from '#page/sharing/save-file.ts';
 import { buildPlaylistHash } from '#page/sharing/share.ts';
@@ -18,23 +18,19 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { LIBRARY_PART } from '#page/store/view/route.ts';
-import { Icon } from '#picture/svg/icons.tsx';
 import { isCoursePlaylist } from '#scenario/library/course.ts';
-import {
-  formatPlaylist,
-  formatSceneRef,
-  NAMED_PLAYLISTS,
-  type Playlist,
-  type SceneRef,
-} from '#scenario/library/playlist.ts';
+import { formatPlaylist, MAX_PLAYLIST_LENGTH, NAMED_PLAYLISTS, type Playlist } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { isLinkTooLong } from '#scenario/links/link.ts';
+import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { getTexts } from '#texts/index.ts';
 import { CardMenu } from './card-menu.tsx';
-import { editWithUndo } from './playlist-undo.ts';
-import { countMinutes } from './playlists.tsx';
+import { insertItem } from './playlist-edits.ts';
+import { PlaylistRows } from './playlist-rows.tsx';
+import { replacePlaylist } from './playlist-undo.ts';
+import { usePlaylistSummary } from './playlists.tsx';
+import { describeSelection } from './range-editor.tsx';
 import { getLearnTexts } from './texts/index.ts';
-import { useReorder } from './use-reorder.ts';
 
 interface CardProps {
   readonly name: string;
@@ -49,13 +45,17 @@ export function PlaylistCards() {
   const { lecture, 'short-lecture': shortLecture, 'short-lecture-2': secondLecture } = NAMED_PLAYLISTS;
   const isKnown = [[], own, shortLecture, secondLecture, lecture].map(formatPlaylist).includes(formatPlaylist(active));
   const isReceived = !isKnown && !isCoursePlaylist(formatPlaylist(active));
+  // The key keeps the card's state when its first item moves it to the top.
+  const ownCard = <OwnPlaylistCard key="own" name={messages.own} list={own} />;
+
   return (
     <>
+      {own.length > 0 && ownCard}
       {isReceived && (
         <FixedPlaylistCard
           name={messages.received}
           list={active}
-          picture={active.find((scene) => scene.own === undefined)?.id}
+          picture={active.find(({ own, slide }) => (own ?? slide) === undefined)?.id}
         />
       )}
       <FixedPlaylistCard
@@ -76,17 +76,17 @@ export function PlaylistCards() {
         list={secondLecture}
         picture="old-and-new"
       />
-      <OwnPlaylistCard name={messages.own} list={own} />
+      {own.length === 0 && ownCard}
     </>
   );
 }
 
-function copyPlaylistLink(list: Playlist, withSpeakerNotes: boolean): Promise<void> {
+function copyPlaylistLink(list: Playlist, withSpeakerNotes: boolean, view?: LinkViewOptions): Promise<void> {
   const { language } = appStore.getState();
   const { copiedLong } = getLearnTexts(language).playlistCards;
   const { copied } = getTexts(language).playlists;
 
-  const hash = buildPlaylistHash(list, withSpeakerNotes ? 'speaker' : 'recipient');
+  const hash = buildPlaylistHash(list, withSpeakerNotes ? 'speaker' : 'recipient', view);
   return copyLinkToClipboard(hash, (link) => (isLinkTooLong(link) ? copiedLong : copied));
 }
 
@@ -109,6 +109,11 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
   const actions = [
     { label: messages.openList(name), text: messages.open, run: () => openPlaylist(list) },
     { label: messages.copyList(name), text: messages.copy, run: () => copyPlaylistLink(list, withSpeakerNotes) },
+    {
+      label: messages.copyListToPresent(name),
+      text: messages.copyToPresent,
+      run: () => copyPlaylistLink(list, withSpeakerNotes, { mode: 'presentation' }),
+    },
   ];
 
   return (
@@ -136,9 +141,8 @@ function PlaylistButtons({ name, list, children }: CardProps & { readonly childr
   );
 }
 
-function PlaylistSummary({ list }: { readonly list: Playlist }) {
-  const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
-  return <p>{messages.about(list.length, countMinutes(list))}</p>;
+function PlaylistSummary({ list, role }: { readonly list: Playlist; readonly role?: 'status' }) {
+  return <p role={role}>{usePlaylistSummary(list)}</p>;
 }
 
 interface FixedPlaylistCardProps extends CardProps {
@@ -151,7 +155,7 @@ function FixedPlaylistCard({ name, list, picture, topics }: FixedPlaylistCardPro
   const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const [showsPlan, setShowsPlan] = useState(false);
   const copy = (): void =>
-    editWithUndo(() => list, persistedUserPlaylist.get().length === 0 ? messages.copied : messages.replaced);
+    replacePlaylist(list, persistedUserPlaylist.get().length === 0 ? messages.copied : messages.replaced);
 
   return (
     <li className="pane place-tile" aria-label={name}>
@@ -178,15 +182,16 @@ function FixedPlaylistCard({ name, list, picture, topics }: FixedPlaylistCardPro
 }
 
 function PlaylistPlan({ list }: Pick<CardProps, 'list'>) {
-  const { playlists } = useFeatureTexts(getLearnTexts);
+  const { playlists, playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
+  const schedule = usePlaylistSchedule(list);
 
   return (
     <ol className="playlist-rows">
-      {buildPlaylistSchedule(list).map(({ ref, from }, index) => (
-        <li key={formatSceneRef(ref)}>
+      {schedule.map(({ item, from }, index) => (
+        <li key={from}>
           <Button className="playlist-title" onClick={() => void openPlaylist(list, index)}>
-            {getTitle(ref)}
+            {getTitle(item)} {item.slide === undefined && <small>{describeSelection(item, messages)}</small>}
           </Button>
           <small>{playlists.from(from)}</small>
         </li>
@@ -199,21 +204,29 @@ function OwnPlaylistCard({ name, list }: CardProps) {
   const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
   const save = (): void => downloadFile('playlist.raftlight.json', formatPlaylistFile(list), 'application/json');
   const isEmpty = list.length === 0;
-  const pick = (
-    <RouteLink className={isEmpty ? 'button' : 'quiet'} route="teach" part={LIBRARY_PART}>
-      {messages.pick}
-    </RouteLink>
-  );
+  const [openIndex, setOpenIndex] = useState<number | null>(null);
 
-  return (
-    <li className="pane place-tile playlist-own" aria-label={name}>
+  // A slide follows the item that is being edited, if there is one.
+  const addSlide = (): void => {
+    const index = Math.min((openIndex ?? Infinity) + 1, list.length);
+    insertItem({ slide: { title: '', text: '' } }, index);
+    setOpenIndex(index);
+  };
+
+  const head = (
+    <>
       <h2>{name}</h2>
-      {isEmpty ? <p>{messages.empty}</p> : <PlaylistSummary list={list} />}
+      {isEmpty ? <p>{messages.empty}</p> : <PlaylistSummary list={list} role="status" />}
       {isEmpty && <p className="playlist-note">{messages.elsewhere}</p>}
       <div className="place-actions">
-        {isEmpty ? pick : <PresentButton name={name} list={list} />}
+        {!isEmpty && <PresentButton name={name} list={list} />}
+        <RouteLink className="button" route="teach" part={LIBRARY_PART}>
+          {messages.pick}
+        </RouteLink>
+        <Button variant="secondary" disabled={list.length >= MAX_PLAYLIST_LENGTH} onClick={addSlide}>
+          {messages.addSlide}
+        </Button>
         <CardMenu name={name}>
-          {!isEmpty && pick}
           <OpenFileButton
             className="quiet"
             onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}
@@ -225,97 +238,20 @@ function OwnPlaylistCard({ name, list }: CardProps) {
                   {messages.save}
                 </Button>
               </PlaylistButtons>
-              <Button variant="quiet" onClick={() => editWithUndo(() => [], messages.cleared)}>
+              <Button variant="quiet" onClick={() => replacePlaylist([], messages.cleared)}>
                 {messages.clear}
               </Button>
             </>
           )}
         </CardMenu>
       </div>
-      {!isEmpty && <EditableRows list={list} />}
-    </li>
-  );
-}
-
-const withoutScene = (list: Playlist, scene: SceneRef): Playlist =>
-  list.filter((other) => formatSceneRef(other) !== formatSceneRef(scene));
-
-/** Finds the scene by its name, since another tab may have changed, moved or removed it. */
-function moveScene(scene: SceneRef, to: number): void {
-  updateUserPlaylist((list) => {
-    const current = list.find((other) => formatSceneRef(other) === formatSceneRef(scene));
-    return current === undefined ? list : withoutScene(list, scene).toSpliced(to, 0, current);
-  });
-}
-
-function EditableRows({ list }: { readonly list: Playlist }) {
-  const { playlistCards: messages, playlists } = useFeatureTexts(getLearnTexts);
-  const getTitle = useSceneTitle();
-  const rows = useRef<HTMLOListElement>(null);
-  const [announcement, setAnnouncement] = useState('');
-
-  const move = (from: number, to: number): void => {
-    const scene = list[from];
-    if (scene === undefined) return;
-    moveScene(scene, to);
-    setAnnouncement(playlists.placeSaid(to + 1, list.length));
-  };
-  const remove = (scene: SceneRef, index: number): void => {
-    // The focused button is about to go away.
-    const neighbour = rows.current?.children[index + 1] ?? rows.current?.children[index - 1];
-    focusInSight(neighbour?.querySelector<HTMLElement>('.playlist-grip'));
-    editWithUndo((now) => withoutScene(now, scene), messages.removed(getTitle(scene)));
-  };
-
-  const { getRowProps, getHandleProps } = useReorder(list.length, move);
-  return (
-    <>
-      <ol ref={rows} className="playlist-rows">
-        {buildPlaylistSchedule(list).map(({ ref, from }, index) => {
-          const title = getTitle(ref);
-          const buttons = [
-            { icon: 'up', label: messages.earlier(title), to: index - 1 },
-            { icon: 'down', label: messages.later(title), to: index + 1 },
-          ] as const;
-          return (
-            <li key={formatSceneRef(ref)} {...getRowProps(index)}>
-              <Button
-                variant="icon"
-                className="playlist-grip"
-                aria-label={messages.move(title)}
-                title={messages.howToMove}
-                {...getHandleProps(index)}
-              >
-                <Icon name="grip" size={18} />
-              </Button>
-              <span className="playlist-title">
-                <Button onClick={() => void openPlaylist(list, index)}>{title}</Button>{' '}
-                {ref.own !== undefined && <small>{messages.yours}</small>}
-              </span>
-              <small>{playlists.from(from)}</small>
-              <FeatureSlot at="ownPlaylist" list={list} index={index} />
-              {buttons.map(({ icon, label, to }) => (
-                <Button
-                  key={icon}
-                  variant="icon"
-                  className={`playlist-${icon}`}
-                  aria-label={label}
-                  disabled={list[to] === undefined}
-                  onClick={() => move(index, to)}
-                >
-                  <Icon name={icon} size={18} />
-                </Button>
-              ))}
-              <Button variant="icon" aria-label={messages.remove(title)} onClick={() => remove(ref, index)}>
-                <Icon name="close" size={16} />
-              </Button>
-            </li>
-          );
-        })}
-      </ol>
-      <p className="visually-hidden" aria-live="polite">
-        {announcement}
-      </p>
     </>
+  );
+
+  return (
+    <li className="pane place-tile playlist-own" aria-label={name} data-empty={isEmpty}>
+      {isEmpty ? head : <div className="playlist-head">{head}</div>}
+      {!isEmpty && <PlaylistRows list={list} openIndex={openIndex} onOpen={setOpenIndex} />}
+    </li>
   );
 }

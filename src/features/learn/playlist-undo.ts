@@ -1,30 +1,53 @@
 import { LIBRARY } from 'virtual:library';
 import { isDeepEqual } from '#base/deep-equal.ts';
-import { persistedUserPlaylist, updateUserPlaylist } from '#page/scene/playlist.ts';
-import { mergeLists } from '#page/store/persisted-work.ts';
+import { updateUserPlaylist } from '#page/scene/update-playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { savedPlaylists, savedScenes, savePiece, saveScript } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import type { Notice } from '#page/store/view/view-types.ts';
-import { formatSceneRef, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
+import { MAX_PLAYLIST_LENGTH, type Playlist, type PlaylistItem } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { getStops } from '#scenario/types.ts';
+import { findItem } from './playlist-edits.ts';
 import { getLearnTexts } from './texts/index.ts';
 
 const undoNotices = new WeakSet<Notice>();
 
-/** Makes an edit that may delete the user's work, and offers to undo it. Edits in a row are undone one by one. */
-export function editWithUndo(edit: (list: Playlist) => Playlist, text: string): void {
-  const { language, notice: earlier, setNotice } = appStore.getState();
+/** Replaces the user's playlist, and offers to undo that. What the old one held stays in "Your work". */
+export function replacePlaylist(list: Playlist, text: string): void {
   const before = persistedUserPlaylist.get();
-  updateUserPlaylist(edit);
-  const after = persistedUserPlaylist.get();
-  for (const scene of before) if (!after.some((other) => isDeepEqual(other, scene))) keepInYourWork(scene);
-  if (!isAtMostOneRemoval(before, after)) keepPlaylist(before);
+  updateUserPlaylist(() => list);
+  for (const item of listMissing(before, list)) keepInYourWork(item);
+  if (before.length > 0 && !isDeepEqual(before, list)) keepPlaylist(before);
 
+  // Items that have been added since stay.
+  offerUndo(text, (now) => [...before, ...listMissing(listMissing(now, list), before)]);
+}
+
+/** Removes an item, and offers to undo that. */
+export function removeItem(item: PlaylistItem, index: number, text: string): void {
+  const before = persistedUserPlaylist.get();
+  updateUserPlaylist((list) => {
+    const found = findItem(list, item, index);
+    return list.filter((_, position) => position !== found);
+  });
+  keepInYourWork(item);
+  // Only its playlist can hold a slide, and the offer to undo does not last.
+  if (item.slide !== undefined && item.slide.title + item.slide.text !== '') keepPlaylist(before);
+
+  // The user may have added the same scene again.
+  const count = (list: Playlist): number => list.filter((other) => isDeepEqual(other, item)).length;
+  offerUndo(text, (now) =>
+    count(now) >= count(before) || now.length >= MAX_PLAYLIST_LENGTH ? now : now.toSpliced(index, 0, item),
+  );
+}
+
+/** Edits in a row are undone one by one. */
+function offerUndo(text: string, revert: (list: Playlist) => Playlist): void {
+  const { language, notice: earlier, setNotice } = appStore.getState();
   const undo = (): void => {
-    // Scenes that have been added since stay.
-    updateUserPlaylist((now) => mergeLists(listMissing(now, after), before, formatSceneRef));
+    updateUserPlaylist(revert);
     setNotice(earlier !== null && undoNotices.has(earlier) ? earlier : null);
   };
   const notice: Notice = {
@@ -41,28 +64,24 @@ export function restoreSavedPlaylist(text: string): void {
   const { language, setNotice } = appStore.getState();
   const list = parsePlaylistFile(text);
   openRoute('teach');
-  if (list.ok) editWithUndo(() => list.value, getLearnTexts(language).playlistCards.restored);
+  if (list.ok) replacePlaylist(list.value, getLearnTexts(language).playlistCards.restored);
   else setNotice({ kind: 'problem', text: list.error });
-}
-
-function isAtMostOneRemoval(before: Playlist, after: Playlist): boolean {
-  return before.length === 0 || (listMissing(after, before).length === 0 && after.length >= before.length - 1);
 }
 
 function keepPlaylist(list: Playlist): void {
   const titles = list.map(
-    ({ id, own }) => own?.scenario.title ?? LIBRARY.find((scene) => scene.id === id)?.title ?? id,
+    ({ id, own, slide }) =>
+      slide?.title ?? own?.scenario.title ?? LIBRARY.find((scene) => scene.id === id)?.title ?? id,
   );
   savePiece(savedPlaylists, { text: formatPlaylistFile(list), title: titles.join(' · ') }, '');
 }
 
 function listMissing(list: Playlist, other: Playlist): Playlist {
-  const names = new Set(other.map(formatSceneRef));
-  return list.filter((scene) => !names.has(formatSceneRef(scene)));
+  return list.filter((item) => !other.some((each) => isDeepEqual(each, item)));
 }
 
 /** The playlist may have had the only copy of an own scene, and the offer to undo does not last. */
-function keepInYourWork({ own }: SceneRef): void {
+function keepInYourWork({ own }: PlaylistItem): void {
   if (own === undefined) return;
   const { scenario } = own;
   if (scenario.script !== undefined && getStops(scenario).length === 0) saveScript(scenario.script.text, '');

@@ -1,13 +1,9 @@
 import { useSyncExternalStore } from 'react';
 import { Button } from '#page/controls/button.tsx';
-import {
-  getPlaylistPosition,
-  isCourseActive,
-  openSceneByRef,
-  persistedUserPlaylist,
-  updateUserPlaylist,
-} from '#page/scene/playlist.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { getPlaylistPosition, isCourseActive, openItem } from '#page/scene/playlist.ts';
+import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { updateUserPlaylist } from '#page/scene/update-playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { RouteLink } from '#page/shell/top-bar.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -38,13 +34,27 @@ export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef
       >
         {isIn ? messages.isIn : messages.add}
       </Button>
-      {isIn && <small>{messages.total(messages.about(own.length, countMinutes(own)))}</small>}
+      {isIn && <RunningTotal list={own} />}
     </>
   );
 }
 
-export function countMinutes(list: Playlist): number {
-  return buildPlaylistSchedule(list).at(-1)?.to ?? 0;
+/** Leads back to the playlist, where the scenes can be shortened. */
+function RunningTotal({ list }: { readonly list: Playlist }) {
+  const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
+  return (
+    <RouteLink className="quiet" route="teach">
+      {messages.total(usePlaylistSummary(list))}
+    </RouteLink>
+  );
+}
+
+/** Returns the numbers of scenes, slides and minutes as text. */
+export function usePlaylistSummary(list: Playlist): string {
+  const { playlistCards: messages } = useFeatureTexts(getLearnTexts);
+  const minutes = usePlaylistSchedule(list).at(-1)?.to ?? 0;
+  const slides = list.filter(({ slide }) => slide !== undefined).length;
+  return messages.about(list.length - slides, minutes, slides);
 }
 
 /** Shows the position in the course or in the current playlist. */
@@ -86,17 +96,17 @@ function PlaylistNavigation() {
 function AdjacentSceneButton(props: { readonly list: Playlist; readonly to: number; readonly isNext: boolean }) {
   const { playlistCards: messages, playlists } = useFeatureTexts(getLearnTexts);
   const getTitle = useSceneTitle();
-  const ref = props.list[props.to];
+  const item = props.list[props.to];
   const label =
-    ref === undefined
+    item === undefined
       ? playlists[props.isNext ? 'noNext' : 'noPrevious']
-      : (props.isNext ? playlists.next : messages.previous)(getTitle(ref));
+      : (props.isNext ? playlists.next : messages.previous)(getTitle(item));
   return (
     <Button
       aria-label={label}
       title={label}
-      disabled={ref === undefined}
-      onClick={() => ref !== undefined && void openSceneByRef(ref)}
+      disabled={item === undefined}
+      onClick={() => item !== undefined && void openItem({ item, index: props.to })}
     >
       <Icon name={props.isNext ? 'next' : 'previous'} size={16} />
     </Button>

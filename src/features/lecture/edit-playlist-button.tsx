@@ -10,7 +10,7 @@ export default function EditPlaylistButton({ list, index }: FeatureSlotProps['ow
   const labels = useFeatureTexts(getLectureLabels);
   const getTitle = useSceneTitle();
   const scene = list[index];
-  if (scene === undefined) return null;
+  if (scene?.id === undefined) return null;
 
   const edit = (): void => void loadEditing().then((editing) => editing.editPlaylistScene(list, index));
   const hasUnsavedEdit = findUnsavedEdit(scene) !== null;

@@ -2,20 +2,21 @@ import { validateScene } from '#analysis/questions/check.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
 import { usToMs } from '#base/time.ts';
-import { createOwnSceneId, estimateMinutes } from '#page/scene/own-scene.ts';
+import { loadSceneStops, peekSceneStops } from '#page/scene/item-stops.ts';
+import { createOwnSceneId, estimateMinutes, listScenarioStops } from '#page/scene/own-scene.ts';
 import {
   activatePlaylist,
   getActivePlaylist,
+  getPlaylistPosition,
   getSourceSceneRef,
   openPlaylist,
-  persistedUserPlaylist,
-  toSceneOrigin,
-  updateUserPlaylist,
 } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { withUnmodifiedScene } from '#page/scene/quiz.ts';
 import { inheritsOpenRun, openTool } from '#page/scene/tools.ts';
+import { updateUserPlaylist } from '#page/scene/update-playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { findForkStep } from '#page/scene/what-if-changes.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
@@ -24,6 +25,7 @@ import { beginNavigation } from '#page/store/navigation.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
+import { toItemOrigin } from '#page/store/scene/stop-selection.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
 import { appStore, createInitialSnapshot, currentTimeline } from '#page/store/store.ts';
 import { getScenarioTitle } from '#page/store/texts.ts';
@@ -32,7 +34,15 @@ import { openRoute } from '#page/store/view/route.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
-import { formatSceneRef, MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '#scenario/library/playlist.ts';
+import {
+  formatSceneRef,
+  getItemName,
+  MAX_PLAYLIST_LENGTH,
+  type Playlist,
+  type PlaylistItem,
+  type SceneItem,
+  withSelection,
+} from '#scenario/library/playlist.ts';
 import { parseScenario, parseScenarioText } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
@@ -74,7 +84,7 @@ export function openSceneEditor(tool: 'sceneEditor' | 'stopEditor' = 'sceneEdito
 /** Opens a scene of a playlist in its editor, with the changes that the user has not saved yet. */
 export async function editPlaylistScene(list: Playlist, index: number): Promise<void> {
   const scene = list[index];
-  if (scene === undefined) return;
+  if (scene?.id === undefined) return;
 
   const unsaved = findUnsavedEdit(scene);
   const savedText = getSavedScriptText(scene);
@@ -84,6 +94,8 @@ export async function editPlaylistScene(list: Playlist, index: number): Promise<
   const unsavedScenario = parsed?.ok === true ? parsed.value.scenario : null;
   if (unsavedScenario !== null) await loadProtocol(unsavedScenario);
 
+  // Saving compares the edited scene with this one.
+  await loadSceneStops(scene);
   await openPlaylist(list, index);
   // The user may have opened something else meanwhile.
   if (getSourceSceneRef(appStore.getState().source)?.id !== scene.id) return;
@@ -329,8 +341,10 @@ export function findSaveTarget(
 ): { readonly list: Playlist; readonly index: number } {
   const origin = toEditedOrigin(state);
   const editOf = getSourceSceneRef(origin);
-  const find = (list: Playlist): number =>
-    editOf === null ? -1 : list.findIndex((other) => formatSceneRef(other) === formatSceneRef(editOf));
+  const isEdited = (item?: PlaylistItem): boolean =>
+    editOf !== null && item !== undefined && getItemName(item) === formatSceneRef(editOf);
+  const openIndex = getPlaylistPosition(state)?.index ?? -1;
+  const find = (list: Playlist): number => (isEdited(list[openIndex]) ? openIndex : list.findIndex(isEdited));
   const active = getActivePlaylist(state);
   const list = own.length === 0 && find(active) >= 0 ? active : own;
   return { list, index: mode === 'replace' ? find(list) : -1 };
@@ -339,12 +353,32 @@ export function findSaveTarget(
 /** Whether an edited scene takes the place of its original in the playlist, or is added beside it. */
 export type SaveMode = 'replace' | 'add';
 
-/** An edited scene starts from its time slot, so that a small edit does not shift the lecture's plan. */
+/** An edited scene starts from the whole scene's time slot, so that a small edit does not shift the lecture's plan. */
 function planMinutes(scenario: Scenario, list: Playlist, index: number): number {
-  const slot = buildPlaylistSchedule(list)[index];
-  if (slot === undefined) return estimateMinutes(scenario);
-  const growth = estimateMinutes(scenario) - estimateMinutes(slot.ref.own?.scenario ?? scenario);
-  return Math.max(1, slot.to - slot.from + growth);
+  const estimate = estimateMinutes(listScenarioStops(scenario));
+  const replaced = list[index];
+  if (replaced?.id === undefined) return estimate;
+
+  const slot = buildPlaylistSchedule(list.with(index, withSelection(replaced, {})))[index]?.estimate ?? estimate;
+  const growth = estimate - estimateMinutes(listSavedStops(replaced) ?? listScenarioStops(scenario));
+  return Math.max(1, slot + growth);
+}
+
+/** Those of a library's scene have been loaded by the editor. */
+function listSavedStops(item: SceneItem): readonly StopJson[] | undefined {
+  return item.own === undefined ? peekSceneStops(item)?.stops : listScenarioStops(item.own.scenario);
+}
+
+/**
+ * Puts a saved scene in the place of the item that was edited, and of every repetition of an own scene. A range names its
+ * stops by number, so it stays only if their count does.
+ */
+function withSavedScene(list: Playlist, index: number, saved: SceneItem, keepsRanges: boolean): Playlist {
+  return list.map((item, position) => {
+    if (item.slide !== undefined || (position !== index && item.id !== saved.id)) return item;
+    const replaced = { ...item, ...saved };
+    return keepsRanges ? replaced : withSelection(replaced, { questions: item.selection?.questions ?? true });
+  });
 }
 
 /** Saves the current branch in the user's playlist, which becomes the active one, and closes the editor. */
@@ -385,20 +419,26 @@ function save(fullTitle = '', mode?: SaveMode): void {
   const scenario = canonicalScenario(
     toScenarioWithActions({ ...state.scenario, ...(title && { title }) }, currentTimeline(state)),
   );
-  const replaced = list[index];
-  const saved: SceneRef = {
+  const replaced = list[index] as SceneItem | undefined;
+  const saved: SceneItem = {
     id: replaced?.own === undefined ? createOwnSceneId(scenario, list) : replaced.id,
     variant: null,
     own: { minutes: planMinutes(scenario, list, index), scenario },
   };
+  const keepsRanges = replaced === undefined || listSavedStops(replaced)?.length === listScenarioStops(scenario).length;
 
+  let savedIndex = index;
   persistedUserPlaylist.update((stored) => {
     // If this write fails, it is repeated on whatever another tab has stored meanwhile.
-    const scenes = stored.length === 0 ? list : stored;
-    const place = replaced === undefined ? -1 : scenes.map(formatSceneRef).indexOf(formatSceneRef(replaced));
-    return place < 0 ? [...scenes, saved] : scenes.with(place, saved);
+    const items = stored.length === 0 ? list : stored;
+    const isReplaced = (item?: PlaylistItem): boolean =>
+      replaced !== undefined && item !== undefined && getItemName(item) === getItemName(replaced);
+    const place = isReplaced(items[index]) ? index : items.findIndex(isReplaced);
+    savedIndex = place < 0 ? items.length : place;
+    return place < 0 ? [...items, saved] : withSavedScene(items, place, saved, keepsRanges);
   });
-  activatePlaylist(persistedUserPlaylist.get());
+  const savedList = persistedUserPlaylist.get();
+  activatePlaylist(savedList, savedIndex);
   const edited = getSourceSceneRef(state.source);
   if (edited !== null) setUnsavedEdit(edited, null);
 
@@ -406,12 +446,17 @@ function save(fullTitle = '', mode?: SaveMode): void {
   const offsetUs = atUs - currentTimeline(state).index.atUs(step);
   const { shell } = getLectureTexts(state.language);
   state.reviseRun(
-    (_, { notes }) => ({ ...createInitialSnapshot(scenario, toSceneOrigin(saved), shell), notes }),
+    (_, { notes }) => ({
+      ...createInitialSnapshot(scenario, toItemOrigin(savedList[savedIndex] ?? saved), shell),
+      notes,
+    }),
     false,
   );
   state.openAt(step, offsetUs);
 
-  announceSaved(index < 0 ? list.length : index);
+  const hasRange = ({ selection }: PlaylistItem): boolean => (selection?.from ?? selection?.to) !== undefined;
+  const hasLostRange = savedList.filter(hasRange).length < list.filter(hasRange).length;
+  announceSaved(savedIndex, hasLostRange);
 }
 
 /** Adds a run that is not open. If the playlist has it already, the notice only says where. */
@@ -424,14 +469,15 @@ export function addToPlaylist(run: Scenario): void {
   if (list.length >= MAX_PLAYLIST_LENGTH)
     return setNotice({ kind: 'problem', text: getLectureTexts(language).author.full });
 
-  const own = { minutes: estimateMinutes(scenario), scenario };
+  const own = { minutes: estimateMinutes(listScenarioStops(scenario)), scenario };
   updateUserPlaylist((scenes) => [...scenes, { id: createOwnSceneId(scenario, scenes), variant: null, own }]);
   announceSaved(list.length);
 }
 
-function announceSaved(index: number): void {
+function announceSaved(index: number, hasLostRange = false): void {
   const { language, setNotice } = appStore.getState();
-  const { author } = getLectureTexts(language);
+  const { author, betweenSentences } = getLectureTexts(language);
+  const text = author.saved(index + 1) + (hasLostRange ? betweenSentences + author.rangeLost : '');
   const action = { label: author.showPlaylist, run: () => openRoute('teach') };
-  setNotice({ kind: 'info', text: author.saved(index + 1), action });
+  setNotice({ kind: 'info', text, action });
 }

@@ -2,9 +2,10 @@ import { isDeepEqual } from '#base/deep-equal.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import { getActivePlaylist, getPlaylistPosition, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { getActivePlaylist, getPlaylistPosition } from '#page/scene/playlist.ts';
 import { confirmPresenting, startPresenting } from '#page/scene/presenting.ts';
 import { getDisplayedQuestion } from '#page/scene/quiz.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { RouteCard } from '#page/shell/route-card.tsx';
 import { replayBlockedReason } from '#page/store/command.ts';
@@ -15,7 +16,7 @@ import { appStore, isEmbedded, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
-import { isSelfStudyPlaylist, type Playlist } from '#scenario/library/playlist.ts';
+import { isSelfStudyPlaylist, type SceneRef } from '#scenario/library/playlist.ts';
 import type * as Editing from './editing.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { listUnsavedScenes } from './unsaved-edits.ts';
@@ -23,7 +24,7 @@ import { loadEditing, withEditor } from './with-editor.ts';
 
 declare module '#page/store/view/view-types.ts' {
   interface DialogParams {
-    unsavedScenes: { readonly scenes: Playlist; readonly present: () => void };
+    unsavedScenes: { readonly scenes: readonly SceneRef[]; readonly present: () => void };
   }
 }
 

@@ -1,3 +1,4 @@
+import { useLoadedStops } from '#page/scene/playlist-schedule.ts';
 import '#page/styles/controls.css';
 import './author.css';
 import { useState, useSyncExternalStore } from 'react';
@@ -5,8 +6,8 @@ import { Button } from '#page/controls/button.tsx';
 import { CheckboxField } from '#page/controls/fields.tsx';
 import { ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { PaneHeader } from '#page/controls/pane-header.tsx';
-import { persistedUserPlaylist } from '#page/scene/playlist.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { downloadScenario } from '#page/sharing/save-file.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
@@ -88,13 +89,13 @@ function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
               <span>
                 {openStop === index ? formatPosition(stop) : localize(stop.question ?? '') || localize(stop.text)}
               </span>
+              {openStop !== index && <Icon name="down" size={16} />}
             </Button>
             {openStop === index && (
               <Button variant="quiet" onClick={() => deleteStop(index)}>
                 {author.remove}
               </Button>
             )}
-            {openStop !== index && <Icon name="down" size={16} />}
           </div>
           {openStop === index && (
             <StopEditor
@@ -114,7 +115,13 @@ function Footer() {
   const problems = useAppState((state) => state.sceneEditor?.problems) ?? [];
   const scenario = useAppState((state) => state.scenario);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
-  const isReplacing = useAppState((state) => findSaveTarget(state, own).index >= 0);
+  const replaced = useAppState((state) => {
+    const { list, index } = findSaveTarget(state, own);
+    return list[index];
+  });
+  const isReplacing = replaced !== undefined;
+  // Saving compares the edited scene with the one that it replaces.
+  useLoadedStops(replaced?.id === undefined ? [] : [replaced]);
   const [approved, setApproved] = useState<Scenario | null>(null);
 
   const checkAndPlay = (): void => {

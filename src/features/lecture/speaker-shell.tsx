@@ -10,22 +10,28 @@ import { listServerAddresses } from '#page/commands/topology.ts';
 import { Button } from '#page/controls/button.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { openAudienceWindow, syncPresentationWindows } from '#page/scene/audience.ts';
-import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '#page/scene/playlist.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { getAdjacentItem, getPresentationPosition, openItem } from '#page/scene/playlist.ts';
+import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { findStopAtOrBeforeCursor, seekToStop } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
 import { PresentationPicture } from '#page/shell/presentation/presentation-view.tsx';
-import { getCurrentRun } from '#page/store/current-run.ts';
+import { getCurrentRun, getOpenSlide } from '#page/store/current-run.ts';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useScenarioTitle, useSceneTextLocalizer, useTextContext } from '#page/store/texts.ts';
-import { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '#page/store/view/presentation-overlay.ts';
-import { formatSceneRef } from '#scenario/library/playlist.ts';
+import {
+  clearPenStrokes,
+  toggleAnnotationTool,
+  toggleBlank,
+  updateOverlay,
+} from '#page/store/view/presentation-overlay.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { getLectureTexts } from './texts/index.ts';
+
+const NO_STOPS: readonly RunStop[] = [];
 
 /** The speaker's window: a preview of the audience's display, notes, the expected answer, the next stop and a clock. */
 export default function SpeakerView() {
@@ -33,7 +39,8 @@ export default function SpeakerView() {
   const isHeld = useAppState((state) => state.overlay.frozen);
   const [status, setStatus] = useState('');
   const index = useAppState(() => findStopAtOrBeforeCursor()?.stopIndex ?? -1);
-  const stops = useAppState((state) => getRunStops(state));
+  // The stop of a slide has nothing to say.
+  const stops = useAppState((state) => (getOpenSlide(state) === null ? getRunStops(state) : NO_STOPS));
 
   useEffect(() => syncPresentationWindows(), []);
   useEffect(() => appStore.subscribe(({ cursor }, before) => cursor.step !== before.cursor.step && setStatus('')), []);
@@ -92,7 +99,7 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
     [speaker.previous, () => navigateByArrowKey(-1)],
     [speaker.next, () => navigateByArrowKey(1)],
     [speaker.back, () => returnToOriginal()],
-    [isBlank ? speaker.unblank : speaker.blank, () => updateOverlay({ blank: !isBlank }), isBlank],
+    [isBlank ? speaker.unblank : speaker.blank, toggleBlank, isBlank],
     [speaker.pointer, () => toggleAnnotationTool('pointer'), hand === 'pointer'],
     [speaker.pen, () => toggleAnnotationTool('pen'), hand === 'pen'],
     [speaker.wipe, clearPenStrokes],
@@ -208,13 +215,14 @@ function SpeakerPlaylist() {
   const source = useAppState((state) => state.source);
   const here = getPresentationPosition({ view, source });
   const title = useScenarioTitle();
+  const plan = usePlaylistSchedule(here?.list ?? []);
   if (here === null) return <h2>{title}</h2>;
 
-  const plan = buildPlaylistSchedule(here.list);
   const due = plan[here.index];
   const open = ({ target }: ChangeEvent<HTMLSelectElement>): void => {
-    const ref = here.list[target.selectedIndex];
-    if (ref !== undefined) void openSceneByRef(ref);
+    const index = target.selectedIndex;
+    const item = here.list[index];
+    if (item !== undefined) void openItem({ item, index });
   };
 
   return (
@@ -225,9 +233,10 @@ function SpeakerPlaylist() {
         onChange={open}
         onKeyDown={forwardClickerKeys}
       >
-        {plan.map(({ ref }, index) => (
-          <option key={formatSceneRef(ref)} value={index}>
-            {`${index + 1} / ${plan.length} · ${getTitle(ref)}`}
+        {plan.map(({ item }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: an item is identified by its index
+          <option key={index} value={index}>
+            {`${index + 1} / ${plan.length} · ${getTitle(item)}`}
           </option>
         ))}
       </select>
@@ -240,6 +249,8 @@ const CLICKER_KEYS: { readonly [key: string]: 1 | -1 } = { ArrowRight: 1, PageDo
 
 /** The list keeps the focus after a choice. A clicker must then go to the next stop, not to the next scene. */
 function forwardClickerKeys(event: KeyboardEvent): void {
+  if (/^[b.]$/i.test(event.key)) toggleBlank();
+
   const direction = CLICKER_KEYS[event.key];
   if (direction === undefined) return;
   event.preventDefault();
@@ -338,8 +349,9 @@ function useAfterLastStopText(): string {
   const getTitle = useSceneTitle();
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
-  const next = getAdjacentScene({ view, source }, 1);
-  return next === null ? speaker.nothingNext : playlists.next(getTitle(next));
+  const next = getAdjacentItem({ view, source }, 1);
+  if (next === null) return speaker.nothingNext;
+  return (next.item.slide === undefined ? playlists.next : playlists.nextSlide)(getTitle(next.item));
 }
 
 /** Shows the correct answer to a stop's question, as determined by the run. */

@@ -1,4 +1,5 @@
-import { getPlaylistPosition, getSourceSceneRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { getPlaylistPosition, getSourceSceneRef } from '#page/scene/playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
@@ -7,7 +8,7 @@ import { savedScenes, savePiece } from '#page/store/saved-work.ts';
 import { hasSceneWork } from '#page/store/scene/edited-scene.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
-import { formatPlaylist, formatSceneRef, type SceneRef } from '#scenario/library/playlist.ts';
+import { formatPlaylist, formatSceneRef, getItemName, type SceneRef } from '#scenario/library/playlist.ts';
 import { getStops } from '#scenario/types.ts';
 
 /** Keeps the changes to the scenes of the user's playlist until they are saved or discarded, and each draft in "Your work". */
@@ -36,14 +37,20 @@ export function listUnsavedScenes(state: AppState): SceneRef[] {
   if (position === null || state.view.list !== formatPlaylist(own)) return [];
 
   // A scene that is open with its changes is presented with them.
-  const editedIndex = state.source.kind === 'custom' ? position.index : -1;
-  return own.filter((scene, index) => index !== editedIndex && findUnsavedEdit(scene) !== null);
+  const edited = state.source.kind === 'custom' ? getItemName(position.item) : null;
+  return listOwnPlaylistScenes().filter((scene) => formatSceneRef(scene) !== edited && findUnsavedEdit(scene) !== null);
+}
+
+/** Has a scene once, however often the playlist repeats it. */
+function listOwnPlaylistScenes(): SceneRef[] {
+  const scenes = persistedUserPlaylist.get().filter((item) => item.slide === undefined);
+  return [...new Map(scenes.map((scene) => [formatSceneRef(scene), scene])).values()];
 }
 
 /** Null forgets the edit. Those of scenes that have left the playlist are dropped too. */
 export function setUnsavedEdit(scene: SceneRef, edit: string | null): void {
   const key = formatSceneRef(scene);
-  const listed = persistedUserPlaylist.get().map(formatSceneRef);
+  const listed = listOwnPlaylistScenes().map(formatSceneRef);
 
   unsavedEdits.update((edits) => {
     const others = new Map([...edits].filter(([other]) => other !== key && listed.includes(other)));
@@ -54,7 +61,7 @@ export function setUnsavedEdit(scene: SceneRef, edit: string | null): void {
 function findOpenScene({ source }: AppState): SceneRef | undefined {
   const open = getSourceSceneRef(source);
   if (open === null) return undefined;
-  return persistedUserPlaylist.get().find((scene) => formatSceneRef(scene) === formatSceneRef(open));
+  return listOwnPlaylistScenes().find((scene) => formatSceneRef(scene) === formatSceneRef(open));
 }
 
 function recordEdit(state: AppState, before: AppState): void {

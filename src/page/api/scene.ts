@@ -3,8 +3,10 @@
 export { navigateByArrowKey } from '../commands/arrow-keys.ts';
 export { hasSceneMovedOn } from '../headline/headline-content.ts';
 export { takeWindowSyncLead } from '../scene/audience.ts';
-export { openSceneByRef } from '../scene/playlist.ts';
+export { getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
 export { hasJustAutoPaused, startPresenting } from '../scene/presenting.ts';
 export { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '../scene/quiz.ts';
 export { openTool } from '../scene/tools.ts';
 export { findLatestViolation } from '../store/hooks.ts';
+export { skipsQuestions, toSceneStopIndex } from '../store/scene/stop-selection.ts';
+export { toggleBlank } from '../store/view/presentation-overlay.ts';

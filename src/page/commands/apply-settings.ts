@@ -56,7 +56,7 @@ function describeProblems(problems: readonly ScenarioProblem[], before: Scenario
   const misfit = problems.find(({ path }) => /^(servers|configuration)/.test(path));
   if (misfit === undefined || serverCount(after) === serverCount(before)) return problems.map(formatScenarioProblem);
 
-  return [startDoesNotFit(serverCount(after)), formatScenarioProblem(misfit)];
+  return [startDoesNotFit(serverCount(after))];
 }
 
 function reportProblems(problems: readonly string[]): void {

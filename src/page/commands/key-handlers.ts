@@ -26,7 +26,9 @@ export function findKeyHandler({ key, typed }: KeyPress): (() => void) | null {
   // A clicker's start button sends F5, which must not reload a full-screen presentation.
   if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
   if (isAudienceWindow(state) && state.overlay.frozen && key !== 'F') return null;
-  const answer = getAnswerKeyHandler(isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
+  // A clicker's blank button sends B, so only digits answer in a presentation.
+  const letters = isPresenting ? '' : 'ABCDEFGHI';
+  const answer = getAnswerKeyHandler(isCharacter(key) ? letters.indexOf(key) + 1 || Number(key) : 0);
   return answer ?? findCommandHandler(key, state);
 }
 

@@ -24,10 +24,11 @@ import {
 import { getLayout } from '../layout/use-layout.ts';
 import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
-import { getAdjacentScene, getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
+import { getAdjacentItem, getPlaylistPosition, openItem } from '../scene/playlist.ts';
 import { exitPresentationMode } from '../scene/presentation-exit.ts';
 import { isAtSceneEnd, togglePresentationMode } from '../scene/presenting.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { canReplay, replayWayToStop } from '../scene/replay.ts';
 import { startScriptFromLogs, toggleScriptEditor } from '../script/open.ts';
 import { findOtherVersion } from '../store/branches/branching.ts';
 import {
@@ -37,7 +38,7 @@ import {
   type UiCommand,
   withOptions,
 } from '../store/command.ts';
-import { hasStops } from '../store/current-run.ts';
+import { getOpenSlide, hasStops } from '../store/current-run.ts';
 import { getFeatures, isPaneProvided } from '../store/feature.ts';
 import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { withLoadError } from '../store/resource-loading.ts';
@@ -45,7 +46,7 @@ import { appStore, currentTimeline, isEmbedded, isPresentationMode, MAX_UNDO_DEP
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';
-import { toggleAnnotationTool, updateOverlay } from '../store/view/presentation-overlay.ts';
+import { toggleAnnotationTool, toggleBlank, updateOverlay } from '../store/view/presentation-overlay.ts';
 import { closeRoute } from '../store/view/route.ts';
 import { chooseTimestamps } from '../store/view/view-actions.ts';
 import type { QueryKind } from '../store/view/view-types.ts';
@@ -242,6 +243,7 @@ function presentationCommands({ store, item, why }: CommandContext): readonly Ui
   return [
     item('goOn', () => navigateByArrowKey(1), { keys: ['Enter'] }),
     item('goBack', () => navigateByArrowKey(-1), { keys: ['Backspace'] }),
+    item('again', replayWayToStop, { keys: ['A'], reasonIfNot: canReplay(store) ? null : why.nothingToReplay }),
     item('pen', () => toggleAnnotationTool('pen'), { keys: ['I'] }),
     item('pointer', () => toggleAnnotationTool('pointer'), { keys: ['L'] }),
     item('storySoFar', () => updateOverlay({ showsStory: !store.overlay.showsStory }), { keys: ['T'] }),
@@ -299,9 +301,9 @@ function playlistCommands({ store, texts }: CommandContext): readonly UiCommand[
   const { playlists } = texts;
   const isIn = getPlaylistPosition(store) !== null;
   const navigate = (direction: 1 | -1, label: string, atEnd: string): UiCommand => {
-    const ref = isIn ? getAdjacentScene(store, direction) : null;
-    const reasonIfNot = ref === null ? (isIn ? atEnd : playlists.notIn) : null;
-    return createCommand(`playlist.${direction}`, label, () => ref !== null && void openSceneByRef(ref), {
+    const target = isIn ? getAdjacentItem(store, direction) : null;
+    const reasonIfNot = target === null ? (isIn ? atEnd : playlists.notIn) : null;
+    return createCommand(`playlist.${direction}`, label, () => target !== null && void openItem(target), {
       reasonIfNot,
     });
   };
@@ -359,7 +361,7 @@ export function toggleCurrentEventSelection(store: AppStore): void {
 function togglePlay(): void {
   const state = appStore.getState();
   if (state.playing) state.pause();
-  else if (isPresentationMode(state) ? !hasStops(state) : isAtSceneEnd(state)) state.play();
+  else if (isPresentationMode(state) ? !hasStops(state) : isAtSceneEnd(state) && !getOpenSlide(state)) state.play();
   else navigateByArrowKey(1);
 }
 
@@ -384,10 +386,6 @@ function closeOrLeave(): void {
   else if (isPresentationMode(appStore.getState())) exitPresentationMode();
   else appStore.getState().select(null);
   if (appStore.getState().whyNot !== null) closeWhyNotPanel();
-}
-
-function toggleBlank(): void {
-  updateOverlay({ blank: !appStore.getState().overlay.blank });
 }
 
 function toggleTheme(): void {

@@ -3,7 +3,7 @@ import { toggleDebugger } from '../layout/panes.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { leaveScriptEditor, openScriptEditor } from '../script/open.ts';
 import type { CommandContext } from '../store/command.ts';
-import { getCodeExercise } from '../store/current-run.ts';
+import { getCodeExercise, getOpenSlide } from '../store/current-run.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
@@ -18,6 +18,7 @@ export function getWorkspace(state: AppState): Workspace {
 /** Returns why the script editor cannot open in this run, or null. Over a route page, it does not concern the run. */
 export function findScriptBlockedReason(state: AppState, why: CommandContext['why']): string | null {
   if (state.route !== null || state.scriptDraft !== null) return null;
+  if (getOpenSlide(state) !== null) return why.slideIsOpen;
   if (getCodeExercise(state) !== undefined) return why.noScriptInLab;
   return isSmallProtocol(state.scenario) ? why.onlyRaft : null;
 }

@@ -19,6 +19,7 @@ export default function KeyboardHelpDialog() {
   // These keys are no commands: what they do depends on the question or on the focused element.
   const otherRows: Readonly<Record<string, readonly Row[]>> = {
     time: [[['A … E', '1 … 5'], rows.answer]],
+    presentation: [[['1 … 5'], rows.answerByDigit]],
     page: [
       [['Tab', '← ↑ → ↓'], rows.around],
       [['Shift F10'], rows.menu],

@@ -22,7 +22,7 @@ import {
   submitGuess,
 } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow, useWorldAtCursor } from '../store/hooks.ts';
-import { appStore } from '../store/store.ts';
+import { appStore, isPresentationMode } from '../store/store.ts';
 import { useTextContext } from '../store/texts.ts';
 import { listWrongGuessFeedback } from './headline-content.ts';
 import { keepEquationsWhole } from './sentence.tsx';
@@ -160,6 +160,7 @@ function Choices({
 }: DisplayedQuestion & { readonly guessed: QuestionGuess; readonly right: QuestionGuess | null }) {
   const { localize } = useTextContext();
   const labels = useAppState(({ scenario }) => getChoiceLabels(scenario));
+  const isPresenting = useAppState(isPresentationMode);
   const getVerdict = (index: number): keyof typeof VERDICT_SIGNS | null => {
     if (right === index) return 'right';
     return right !== null && guessed === index ? 'wrong' : null;
@@ -180,7 +181,7 @@ function Choices({
         className={verdict === null ? 'answer' : `answer ${verdict}`}
         aria-pressed={guessed === index}
         aria-disabled={stage !== 'asked'}
-        aria-keyshortcuts={labels === 'numbers' ? label : `${label} ${index + 1}`}
+        aria-keyshortcuts={labels === 'numbers' || isPresenting ? String(index + 1) : `${label} ${index + 1}`}
         onClick={() => stage === 'asked' && submitGuess(stopIndex, index)}
       >
         <b aria-hidden="true">{verdict === null ? label : VERDICT_SIGNS[verdict]}</b>

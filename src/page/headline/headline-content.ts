@@ -187,10 +187,11 @@ function describeScene(state: AppStore, context: PageTextContext): HeadlineConte
 }
 
 function describeStop(
-  { text: main, outcome = '', isAttempt }: RunStop,
+  { text, question, outcome = '', isAttempt }: RunStop,
   { localize, texts }: PageTextContext,
 ): HeadlineContent {
-  const content: HeadlineContent = { kind: 'stop', main: localize(main) };
+  // A question that is skipped may have no other text.
+  const content: HeadlineContent = { kind: 'stop', main: localize(text) || localize(question ?? '') };
   if (isAttempt === true) return { ...content, tag: texts.scenePlayback.attempt, below: outcome };
   return outcome === '' ? content : { ...content, below: outcome };
 }

@@ -5,7 +5,7 @@ import { recordTap } from '../input/stray-taps.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { useFollowUp } from '../scene/follow-up.ts';
-import { getNextSceneForReader, openSceneByRef } from '../scene/playlist.ts';
+import { getNextItemForReader, openItem } from '../scene/playlist.ts';
 import { advanceScene, isAtSceneEnd } from '../scene/presenting.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import type { FollowUp } from '../store/feature.ts';
@@ -42,8 +42,8 @@ export function NextButton() {
     if (!isEnd) return { label: isStart ? scenePlayback.start : scenePlayback.goOn, open: advanceScene };
     if (source === null) return null;
     if (followUp !== null) return followUp;
-    const scene = getNextSceneForReader({ source, view });
-    return scene && { label: <NextSceneLabel scene={scene} />, open: () => openSceneByRef(scene) };
+    const next = getNextItemForReader({ source, view });
+    return next && { label: <NextSceneLabel item={next.item} />, open: () => openItem(next) };
   };
 
   const step = findStep();

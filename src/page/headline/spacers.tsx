@@ -13,6 +13,7 @@ import type { SceneSurvey } from '../scene/survey-scene.ts';
 import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { countGradedQuestions } from '../store/scene/homework-stops.ts';
+import { skipsQuestions } from '../store/scene/stop-selection.ts';
 import { appStore, currentBranch } from '../store/store.ts';
 import { type PageTextContext, useTextContext } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
@@ -72,9 +73,10 @@ function renderHeadline(content: HeadlineContent, world: World, { texts, name }:
 
 type Moment = Pick<AppState, 'cursor' | 'guesses'>;
 
-/** Lists the opening and each stop without a question. */
+/** Lists the opening and each stop that asks no question. */
 function listOrdinaryMoments({ stops, positions }: SceneSurvey): Moment[] {
-  const ordinary = positions.filter((_, stopIndex) => stops[stopIndex]?.question === undefined);
+  const isSkipping = skipsQuestions(appStore.getState());
+  const ordinary = positions.filter((_, stopIndex) => isSkipping || stops[stopIndex]?.question === undefined);
   const cursors = [{ step: 0, atUs: 0 }, ...ordinary.flatMap(({ asked }) => asked ?? [])];
   return cursors.map((cursor) => ({ cursor, guesses: {} }));
 }

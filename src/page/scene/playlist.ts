@@ -1,41 +1,49 @@
 import { SCENES } from 'virtual:scenes';
-import { hash64 } from '#base/hash.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { lazyModule } from '#base/lazy-module.ts';
 import { COURSE_CHAPTERS, isCoursePlaylist } from '#scenario/library/course.ts';
 import {
   findSceneByName,
   formatPlaylist,
   formatSceneRef,
-  indexInPlaylist,
+  getItemName,
   LECTURE_PLAYLIST,
-  MAX_PLAYLIST_LENGTH,
   type Playlist,
+  type PlaylistItem,
   restorePlaylist,
   type SceneRef,
 } from '#scenario/library/playlist.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { getCurrentRun } from '../store/current-run.ts';
 import { beginNavigation } from '../store/navigation.ts';
-import { mergeLists, persistedWork } from '../store/persisted-work.ts';
+import { pickPlaylist } from '../store/place.ts';
 import { findScriptRefusal } from '../store/ports.ts';
 import { withLoadError } from '../store/resource-loading.ts';
+import { toItemOrigin } from '../store/scene/stop-selection.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
 import { enterPlaylist, leavePlaylist } from '../store/view/page-actions.ts';
 import { closeRoute } from '../store/view/route.ts';
+import { loadScriptStops } from './script-stops.ts';
 import { openTool } from './tools.ts';
 
-/** A position within a playlist. */
-interface PlaylistPosition {
-  readonly list: Playlist;
-  readonly index: number;
+/** An item to open, and its index in the active playlist if it comes from there. */
+export interface ItemTarget {
+  readonly item: PlaylistItem;
+  readonly index?: number;
 }
 
-/**
- * Returns the current scene's position in the active playlist. Null if there is no playlist or the scene is not in it.
- */
-export function getPlaylistPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
-  const ref = getSourceSceneRef(state.source);
-  return ref === null ? null : findInList(getActivePlaylist(state), ref);
+export interface PlaylistPosition extends Required<ItemTarget> {
+  readonly list: Playlist;
+}
+
+type ListedState = Pick<AppState, 'view' | 'source'>;
+
+/** Returns the open item's position in the active playlist. Null if there is no playlist or the run is not in it. */
+export function getPlaylistPosition(state: ListedState): PlaylistPosition | null {
+  return findInList(getActivePlaylist(state), state.source, state.view.item);
 }
 
 /** Returns the scene whose place in a playlist a scenario takes, or null. The result has no `own`. */
@@ -45,19 +53,37 @@ export function getSourceSceneRef(source: ScenarioOrigin): SceneRef | null {
   return source.kind === 'custom' ? (source.editOf ?? null) : null;
 }
 
-function findInList(list: Playlist, ref: SceneRef): PlaylistPosition | null {
-  const index = indexInPlaylist(list, ref);
-  return index < 0 ? null : { list, index };
+/** Whether a run is this item, or the user's edit of its scene. */
+export function isRunOfItem(source: ScenarioOrigin, item: PlaylistItem): boolean {
+  if (source.kind !== 'custom') return isDeepEqual(source, toItemOrigin(item));
+  return source.editOf !== undefined && formatSceneRef(source.editOf) === getItemName(item);
 }
 
-/** Returns the link options that preserve the active playlist. Empty if the current scene is not in one. */
-export function getPlaylistLinkView(state: Pick<AppState, 'view' | 'source'>): LinkViewOptions {
-  const { list } = state.view;
-  return list !== undefined && (getPlaylistPosition(state) !== null || isUnlistedCourseStep(state)) ? { list } : {};
+/**
+ * The place keeps its index when another run opens, so the index counts only while that item is the run. A scene that was
+ * opened by its name is the first such item. A variant that is not listed takes the position of its scene.
+ */
+function findInList(list: Playlist, source: ScenarioOrigin, openIndex = -1): PlaylistPosition | null {
+  const isOpen = (item: PlaylistItem | undefined): boolean => item !== undefined && isRunOfItem(source, item);
+  let index = isOpen(list[openIndex]) ? openIndex : list.findIndex(isOpen);
+
+  const ref = getSourceSceneRef(source);
+  if (index < 0 && ref !== null && ref.variant !== null)
+    index = list.findIndex(({ id, variant, selection }) => id === ref.id && variant === null && !selection);
+
+  const item = list[index];
+  return item === undefined ? null : { list, index, item };
+}
+
+/** Returns the link options that preserve the active playlist. Empty unless the run is in one, or is a what-if of an item. */
+export function getPlaylistLinkView(state: AppState): LinkViewOptions {
+  const { view } = state;
+  const { source } = getCurrentRun(state).original?.setup ?? state;
+  return getPlaylistPosition({ view, source }) !== null || isUnlistedCourseStep(state) ? pickPlaylist(view) : {};
 }
 
 /** The course's playlists have neither its tasks nor all of its sequels. */
-function isUnlistedCourseStep({ view, source }: Pick<AppState, 'view' | 'source'>): boolean {
+function isUnlistedCourseStep({ view, source }: ListedState): boolean {
   if (!isCourseActive({ view })) return false;
   if (source.kind === 'task') return COURSE_CHAPTERS.some(({ task }) => task === source.name);
   return source.kind === 'scene' && COURSE_CHAPTERS.some(({ sequel }) => sequel === source.id);
@@ -75,72 +101,92 @@ export function getActivePlaylist({ view: { list: text = '' } }: Pick<AppState, 
  * Returns the current scene's position in the active playlist or, if there is none, in the 90-minute lecture. Null if
  * the scene is not in that list.
  */
-export function getPresentationPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
+export function getPresentationPosition(state: ListedState): PlaylistPosition | null {
   const { view, source } = state;
   if (view.list !== undefined || source.kind !== 'scene') return getPlaylistPosition(state);
   return findInList(LECTURE_PLAYLIST, source);
 }
 
-/** Returns the next or previous scene of the presentation. Null at either end of the list, or if there is no list. */
-export function getAdjacentScene(state: Pick<AppState, 'view' | 'source'>, direction: 1 | -1): SceneRef | null {
+/** Returns the next or previous item of the presentation. Null at either end of the list, or if there is no list. */
+export function getAdjacentItem(state: ListedState, direction: 1 | -1): ItemTarget | null {
   const position = getPresentationPosition(state);
-  return position === null ? null : (position.list[position.index + direction] ?? null);
+  if (position === null) return null;
+
+  const index = position.index + direction;
+  const item = position.list[index];
+  return item === undefined ? null : { item, index };
 }
 
-/** Returns the next scene in the playlist or, without one, in the library. Null after the last scene. */
-export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>): SceneRef | null {
+/** Returns the next item in the playlist or, without one, the next scene in the library. Null after the last. */
+export function getNextItemForReader(state: ListedState): ItemTarget | null {
   const { source } = state;
-  const position = getPlaylistPosition(state);
-  if (position !== null) return position.list[position.index + 1] ?? null;
+  if (getPlaylistPosition(state) !== null) return getAdjacentItem(state, 1);
   if (source.kind !== 'scene') return null;
   const scene = findSceneByName(source.id);
   if (scene === undefined) return null;
   const parts = [null, ...(scene.then ?? [])];
   const part = parts.indexOf(source.variant) + 1;
   const variant = part > 0 ? parts[part] : undefined;
-  if (variant !== undefined) return { id: scene.id, variant };
+  if (variant !== undefined) return { item: { id: scene.id, variant } };
   const next = SCENES[SCENES.findIndex(({ id }) => id === scene.id) + 1];
-  return next === undefined ? null : { id: next.id, variant: null };
+  return next === undefined ? null : { item: { id: next.id, variant: null } };
 }
 
-/** Loads and opens a scene, and calls `onOpened`. Does nothing if the user opens something else meanwhile. */
-export async function openSceneByRef(ref: SceneRef, onOpened?: () => void): Promise<void> {
+/** Loads and opens a whole scene, like `openItem`. */
+export function openSceneByRef(ref: SceneRef, onOpened?: () => void): Promise<void> {
+  return openItem({ item: ref }, onOpened);
+}
+
+/** Loads an item, opens it at its start, and calls `onOpened`. Does nothing if the user opens something else meanwhile. */
+export async function openItem({ item, index }: ItemTarget, onOpened?: () => void): Promise<void> {
   const navigation = beginNavigation();
   // The scenario parser is not in the first chunk.
-  const loading = import('#scenario/library/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(ref));
+  const loading = import('#scenario/library/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(item));
   const found = await withLoadError('scene', loading);
-  if (navigation.isSuperseded()) return;
 
   const { language, setNotice } = appStore.getState();
   const refusal = found.ok && found.value.script !== undefined ? findScriptRefusal(language) : null;
+  const showStart = found.ok && refusal === null ? await prepareItemStart(item, found.value) : undefined;
+  if (navigation.isSuperseded()) return;
   if (refusal !== null) {
     setNotice({ kind: 'problem', text: refusal });
     return;
   }
 
-  if (found.ok) openTool('scene', { scenario: found.value, source: toSceneOrigin(ref) });
+  if (found.ok) openTool('scene', { scenario: found.value, source: toItemOrigin(item) });
   else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });
   closeRoute();
-  if (found.ok) onOpened?.();
+  if (!found.ok) return;
+
+  const { list } = appStore.getState().view;
+  if (list !== undefined) enterPlaylist(list, index);
+  onOpened?.();
+  showStart?.();
 }
 
-export function toSceneOrigin({ id, variant, own }: SceneRef): ScenarioOrigin {
-  return own === undefined ? { kind: 'scene', id, variant } : { kind: 'own', id };
+/** Loads what a range of stops needs. Returns the function that goes to its first stop once the item is open, if it has one. */
+export async function prepareItemStart(item: PlaylistItem, scenario: Scenario): Promise<(() => void) | undefined> {
+  if (item.selection === undefined) return undefined;
+  const { showRangeStart } = await withLoadError('scene', itemStops.load());
+  await loadScriptStops(scenario);
+  return showRangeStart;
 }
 
-/** Makes a playlist the active one and opens the scene at `index`, like `openSceneByRef`. */
+const itemStops = lazyModule(() => import('./item-stops.ts'));
+
+/** Makes a playlist the active one and opens the item at `index`, like `openItem`. */
 export async function openPlaylist(list: Playlist, index = 0, onOpened?: () => void): Promise<void> {
-  const ref = list[index];
-  if (ref === undefined) return;
-  await openSceneByRef(ref, () => {
-    activatePlaylist(list);
+  const item = list[index];
+  if (item === undefined) return;
+  await openItem({ item }, () => {
+    activatePlaylist(list, index);
     onOpened?.();
   });
 }
 
-export function activatePlaylist(list: Playlist): void {
+export function activatePlaylist(list: Playlist, index?: number): void {
   if (list.length === 0) leavePlaylist();
-  else enterPlaylist(formatPlaylist(list));
+  else enterPlaylist(formatPlaylist(list), index);
 }
 
 export function isCourseActive({ view }: Pick<AppState, 'view'>): boolean {
@@ -150,30 +196,4 @@ export function isCourseActive({ view }: Pick<AppState, 'view'>): boolean {
 /** Deactivates the course, so that an exercise opened next does not offer the course's next step. */
 export function leaveCourse(): void {
   if (isCourseActive(appStore.getState())) leavePlaylist();
-}
-
-/** The playlist that the user has put together. */
-export const persistedUserPlaylist = persistedWork<Playlist>('playlist', {
-  read: (text) => restorePlaylist(text ?? ''),
-  write: formatPlaylist,
-  merge: mergePlaylists,
-});
-
-/** Two versions of an own scene both stay. A list that is too long could not be read again, so library scenes give way. */
-function mergePlaylists(stored: Playlist, copy: Playlist): Playlist {
-  const getContent = (scene: SceneRef): string => JSON.stringify(scene.own?.scenario ?? formatSceneRef(scene));
-  return mergeLists(stored, copy, getContent)
-    .map((scene, index) =>
-      index >= copy.length && scene.own !== undefined && copy.some(({ id }) => id === scene.id)
-        ? { ...scene, id: `own-${hash64(getContent(scene))}` }
-        : scene,
-    )
-    .filter(({ own }, index) => index < MAX_PLAYLIST_LENGTH || own !== undefined);
-}
-
-/** Edits the user's playlist. If it is the active one, the run goes on with the edited list. */
-export function updateUserPlaylist(edit: (list: Playlist) => Playlist): void {
-  const isActive = appStore.getState().view.list === formatPlaylist(persistedUserPlaylist.get());
-  persistedUserPlaylist.update(edit);
-  if (isActive) activatePlaylist(persistedUserPlaylist.get());
 }

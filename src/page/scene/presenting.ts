@@ -1,13 +1,14 @@
-import type { SceneRef } from '#scenario/library/playlist.ts';
+import { isArranged } from '#scenario/library/playlist.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { getTexts } from '#texts/index.ts';
 import type { SceneStop } from '#timeline/stop-finder.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
-import { getCurrentRun } from '../store/current-run.ts';
+import { getOpenSlide } from '../store/current-run.ts';
 import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
+import { watchStore } from '../store/page-store.ts';
 import { withLoadError } from '../store/resource-loading.ts';
-import { dismissAnswer, showAnswerAgain, withdrawGuess } from '../store/scene/scene-actions.ts';
+import { dismissAnswer, showAnswerAgain, showClosingScreen, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
+import { getStopSelection } from '../store/scene/stop-selection.ts';
 import {
   appStore,
   currentTimeline,
@@ -21,27 +22,29 @@ import {
 import type { AppState } from '../store/types.ts';
 import { enterViewMode } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
+import { takeWayBack } from '../store/ways-back.ts';
 import { playStep } from './played-step.ts';
-import { getAdjacentScene, openSceneByRef } from './playlist.ts';
+import { getActivePlaylist, getAdjacentItem, type ItemTarget, openItem } from './playlist.ts';
 import { exitPresentationMode, isFullScreenPending, toggleFullScreen } from './presentation-exit.ts';
 import { type ActiveQuestion, getActiveQuestion, REVEALED_WITHOUT_GUESS, revealAnswerWithoutGuess } from './quiz.ts';
+import { loadScriptStops } from './script-stops.ts';
 
 /**
  * Enters presentation mode, and moves through a scene with the two keys of a clicker.
  *
  * Take a scene whose stop 2 asks a question that is resolved at stop 3, its last. From stop 1, successive presses of the
- * forward key play to the question, reveal its answer, show the text of stop 3, and open the playlist's next scene. A press
- * during playback skips to where that would pause.
+ * forward key play to the question, reveal its answer, show the text of stop 3, and open the playlist's next item or
+ * the closing screen. A press during playback skips to where that would pause.
  */
 
 /** Further key presses are ignored while the next scene is loading. */
 const nextScene = pageState(() => ({ isLoading: false }));
 
-async function openOnce(ref: SceneRef): Promise<void> {
+async function openOnce(target: ItemTarget): Promise<void> {
   nextScene().isLoading = true;
   // The story was the recap of the scene that ends here.
   const showPicture = (): void => updateOverlay({ showsStory: false, showsCode: false });
-  await openSceneByRef(ref, showPicture).finally(() => (nextScene().isLoading = false));
+  await openItem(target, showPicture).finally(() => (nextScene().isLoading = false));
 }
 
 /** If a feature generated the current scene, opens the next one that it generates. */
@@ -91,9 +94,13 @@ export function hasJustAutoPaused(): boolean {
 export function stepByStop(direction: 1 | -1): boolean {
   const state = appStore.getState();
   const isPresenting = isPresentationMode(state);
-  if (direction === 1 && !isPresenting && isAtSceneEnd(state)) return false;
+  // A reader of an arranged playlist gets the chosen stops too, and not the rest of each run.
+  const isArrangedItem = isArranged(getActivePlaylist(state)) && getAdjacentItem(state, direction) !== null;
+  const leadsOn = isPresenting || isArrangedItem || getOpenSlide(state) !== null;
+  if (direction === 1 && !leadsOn && isAtSceneEnd(state)) return false;
 
-  if (direction === -1 && !isPresenting && isAtFirstStop()) playStep(() => state.seekStep(0));
+  const hasOpening = !leadsOn && getStopSelection(state.source).from === undefined;
+  if (direction === -1 && hasOpening && isAtFirstStop()) playStep(() => state.seekStep(0));
   else if (direction === -1) void rewindToPreviousStop();
   else if (!isPresenting || !hasJustAutoPaused()) void advanceScene();
   return true;
@@ -149,17 +156,25 @@ export function isAtSceneEnd(state: AppState): boolean {
   return stops.length === getRunStops(state).length && stops.every((stop) => compareCursors(stop, state.cursor) <= 0);
 }
 
-/** Opens the next generated or playlist scene. If there is none, resumes playback, unless a script has ended. */
+/** Opens the next generated scene or item. A presentation without one returns to its lecture, or ends. */
 async function openNextScene(): Promise<void> {
   const state = appStore.getState();
   if (findNextSceneGenerator(state.source) !== null) return openNextGeneratedScene();
 
-  const next = getAdjacentScene(state, 1);
+  const next = getAdjacentItem(state, 1);
   if (next !== null) return openOnce(next);
+  if (!isPresentationMode(state)) return;
 
-  if (getCurrentRun(state).base !== 'script') state.play();
-  else state.setNotice({ kind: 'info', text: getTexts(state.language).scenePlayback.scriptEnded });
+  if (state.wayBack?.reason === 'lecture') takeWayBack('lecture');
+  else showClosingScreen(true);
 }
+
+// Whatever else the presenter does in the run takes the closing screen away.
+watchStore(appStore, (state, before) => {
+  if (!state.isAtClosingScreen || !before.isAtClosingScreen || state.runId !== before.runId) return;
+  const hasMoved = compareCursors(state.cursor, before.cursor) !== 0 || state.branchId !== before.branchId;
+  if (hasMoved || state.playing || !isPresentationMode(state)) showClosingScreen(false);
+});
 
 /** Jumps to where playback would pause: the question's answer or the next stop, whichever comes first. */
 function skipToNextStop(): void {
@@ -179,7 +194,8 @@ function skipToNextStop(): void {
  */
 export async function rewindToPreviousStop(): Promise<void> {
   if (nextScene().isLoading) return;
-  const { dismissedStop, playing, pause } = appStore.getState();
+  const { dismissedStop, isAtClosingScreen, playing, pause } = appStore.getState();
+  if (isAtClosingScreen) return showClosingScreen(false);
 
   // If playback is still at the stop that it started from, pause there instead of going back further.
   if (playing && getStopFinder(appStore.getState()).at(appStore.playhead.position()) !== null) {
@@ -193,7 +209,7 @@ export async function rewindToPreviousStop(): Promise<void> {
     return;
   }
 
-  const before = isAtFirstStop() ? getAdjacentScene(appStore.getState(), -1) : null;
+  const before = isAtFirstStop() ? getAdjacentItem(appStore.getState(), -1) : null;
   if (before !== null) {
     await openPreviousScene(before);
     reopenQuestion();
@@ -215,8 +231,9 @@ function isAtFirstStop(): boolean {
   );
 }
 
-async function openPreviousScene(before: SceneRef): Promise<void> {
+async function openPreviousScene(before: ItemTarget): Promise<void> {
   await openOnce(before);
+  await loadScriptStops(appStore.getState().scenario);
   const stops = getRunStops(appStore.getState());
   if (stops.length > 0) seekToStop(stops.length - 1);
 }

@@ -11,6 +11,7 @@ import { runAnalysis } from '../store/run-analysis.ts';
 import { schedulePause, storeGuess, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { findStopList } from '../store/scene/stop-list.ts';
+import { skipsQuestions, toSceneStopIndex, withAllStops } from '../store/scene/stop-selection.ts';
 import {
   appStore,
   createTimeline,
@@ -73,12 +74,14 @@ export interface DisplayedQuestion extends ActiveQuestion {
 }
 
 /**
- * Returns the displayed question and its stop. Null once the answer is dismissed, so that the reveal stop's text shows.
+ * Returns the displayed question and its stop. Null once the answer is dismissed, so that the reveal stop's text shows. A
+ * skipped question shows only its answer.
  */
 export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null {
   const active = getActiveQuestion(state);
   const json = active === null ? undefined : getRunStops(state)[active.stopIndex];
   if (active === null || json === undefined) return null;
+  if (active.stage !== 'resolved' && skipsQuestions(state)) return null;
   return active.stage === 'resolved' && (state.dismissedStop === active.stopIndex || state.playing)
     ? null
     : { ...active, json };
@@ -137,10 +140,11 @@ export function computeCorrectAnswer(state: AppState, stopIndex: number): Correc
 }
 
 /**
- * Returns the state with only the scene as its link opens it, without branches or user actions. For a scene being
+ * Returns the state with only the scene as its link opens it: with all stops, and without branches or user actions. For a scene being
  * authored, the user's actions are part of it.
  */
-export function withUnmodifiedScene(state: AppState): AppState {
+export function withUnmodifiedScene(shown: AppState): AppState {
+  const state = withAllStops(shown);
   const { base, original } = getCurrentRun(state);
   if (base === 'script') {
     const script = original === null ? state.scenario : getBranchScenario(state, original);
@@ -176,7 +180,7 @@ function recordGuess(stopIndex: number, guessed: GuessesByStop[number], answer: 
   const state = appStore.getState();
   const { source } = state;
   if (source.kind === 'scene' && answer !== null && !isEmbedded(state)) {
-    saveAnswerResult(source.id, source.variant, stopIndex, isGuessCorrect(answer, guessed));
+    saveAnswerResult(source.id, source.variant, toSceneStopIndex(state, stopIndex), isGuessCorrect(answer, guessed));
   }
   if (answer !== null)
     for (const { onAnswered } of getFeatures()) onAnswered?.(source, isGuessCorrect(answer, guessed));
@@ -217,7 +221,7 @@ export function resetQuestion(stopIndex: number): void {
  */
 export function getAnswerKeyHandler(number: number): (() => void) | null {
   const state = appStore.getState();
-  const active = getActiveQuestion(state);
+  const active = getDisplayedQuestion(state);
   if (active?.stage !== 'asked') return null;
   const choice = getRunStops(state)[active.stopIndex]?.choices?.[number - 1];
   return choice === undefined ? null : () => submitGuess(active.stopIndex, number - 1);

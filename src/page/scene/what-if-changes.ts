@@ -133,6 +133,9 @@ export function describeWhatIf(
 
   // The actions of a counterexample, or of a scene that is replayed under other code, are not the speaker's.
   const presentsEdit = isShownToOthers(state) && timeline.spec.code?.text !== original.timeline.spec.code?.text;
+  const { source } = state;
+  const isNewCluster = isDetour && isRaft && source.kind === 'custom' && source.example === undefined;
+  if (isNewCluster && !presentsEdit) return toLine(changes([texts.scenePlayback.newCluster(timeline.spec.servers)]));
   if (isDetour || presentsEdit) return { tag: isRaft ? whatIf : texts.topbar.notRaft, above: title };
 
   const isFixed = ([branch, parent]: readonly [Branch, Branch]): boolean =>

@@ -1,4 +1,3 @@
-import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { watchStore } from '../store/page-store.ts';
@@ -10,14 +9,6 @@ import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { followPlayback } from './playback.ts';
 
 /** The ways into a script. The runtime, which needs the parser, loads on demand. */
-
-/** Resolves once the stops of this scenario are known, without blocking the page for a long script. */
-export async function loadScriptStops(scenario: Scenario): Promise<void> {
-  const { script } = scenario;
-  if (script === undefined) return;
-  const runtime = await loadWithRetry('rest', scriptRuntimePort.load);
-  await runtime.prepareDraft(script.text, undefined, scenario);
-}
 
 /** The user's inputs that wait for the chunk, in order. */
 const waitingInputs = pageState<((runtime: ScriptRuntime) => void)[]>(() => []);

@@ -1,6 +1,6 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
-import { formatPlaylist, hasOwnScenes, type Playlist } from '#scenario/library/playlist.ts';
+import { formatPlaylist, needsListLink, type Playlist } from '#scenario/library/playlist.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import { getActivePlaylist } from '../scene/playlist.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
@@ -77,16 +77,16 @@ async function discloseBranch({ stops, setup, ...branch }: Branch, audience: Aud
 
 /** An active playlist holds its own scenes whole. */
 async function discloseView(state: AppState, audience: Audience): Promise<AppState['view']> {
-  if (!hasOwnScenes(state.view.list ?? '')) return state.view;
+  if (!needsListLink(state.view.list ?? '')) return state.view;
   return { ...state.view, list: formatPlaylist(await disclosePlaylist(getActivePlaylist(state), audience)) };
 }
 
 export function disclosePlaylist(list: Playlist, audience: Audience): Promise<Playlist> {
   return Promise.all(
-    list.map(async ({ own, ...scene }) =>
-      own === undefined
-        ? scene
-        : { ...scene, own: { ...own, scenario: await discloseScenario(own.scenario, audience) } },
+    list.map(async (item) =>
+      item.own === undefined
+        ? item
+        : { ...item, own: { ...item.own, scenario: await discloseScenario(item.own.scenario, audience) } },
     ),
   );
 }

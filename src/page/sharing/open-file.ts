@@ -9,6 +9,7 @@ import { formatScenarioProblem } from '#scenario/problem.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts } from '#texts/index.ts';
+import { findRangeProblem } from '../scene/item-stops.ts';
 import { openPlaylist } from '../scene/playlist.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
 import { getFeatures } from '../store/feature.ts';
@@ -39,6 +40,8 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   if (isPlaylistFile(text)) {
     const list = parsePlaylistFile(text);
     if (!list.ok) return { kind: 'problem', message: list.error };
+    const rangeProblem = await findRangeProblem(list.value);
+    if (rangeProblem !== null) return { kind: 'problem', message: rangeProblem };
     if (navigation.isSuperseded()) return SUPERSEDED;
     await openPlaylist(list.value);
     return { kind: 'fine' };

@@ -1,4 +1,5 @@
 import { focusInSight } from '../input/scrolling.ts';
+import { getActivePlaylist, getPlaylistPosition } from '../scene/playlist.ts';
 import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
 import type { AppState } from '../store/types.ts';
@@ -24,7 +25,7 @@ import { NoteEditor } from './note-editor.tsx';
 import { OpenFileButton } from './open-file-button.tsx';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 import { downloadScenario } from './save-file.ts';
-import { buildShareUrl, type ShareUrl } from './share.ts';
+import { buildShareUrl, type ShareUrl, sharesPlaylist } from './share.ts';
 
 /** Dialog for sharing what is on the screen. A page has a link and a QR code, and a run also an iframe and a file. */
 export default function ShareDialog({ request }: { readonly request: DialogParams['share'] }) {
@@ -59,7 +60,7 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
       >
         {shareUrl?.tooLong === true && <p className="window-note">{hasNotes ? labels.notes.tooLong : tooLong}</p>}
       </CopyField>
-      {isPage && <PageLinkNote />}
+      {isPage ? <PageLinkNote /> : <PlaylistNote />}
       {isLocalUrl(getPageBaseUrl().url) && (
         <p className="window-note">
           {embed.onlyHere} {hasScenario && embed.sendInstead}
@@ -123,6 +124,14 @@ function PageLinkNote() {
   const { page } = useTexts().dialogs.share;
   const hasResult = useAppState(({ resultLinks }) => resultLinks.length > 0);
   return <p className="window-note">{hasResult ? page.withResult : page.withoutOwnData}</p>;
+}
+
+function PlaylistNote() {
+  const { withoutPlaylist } = useTexts().dialogs.share;
+  const isLeftOut = useAppState(
+    (state) => getPlaylistPosition(state) !== null && getActivePlaylist(state).length > 1 && !sharesPlaylist(state),
+  );
+  return isLeftOut && <p className="window-note">{withoutPlaylist}</p>;
 }
 
 interface RunOptionsProps {

@@ -3,7 +3,14 @@ import { US_PER_MS } from '#base/time.ts';
 import type { AsyncWork } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { formatScenario } from '#scenario/format.ts';
-import { formatPlaylist, hasOwnScenes, type Playlist } from '#scenario/library/playlist.ts';
+import {
+  formatPlaylist,
+  isArranged,
+  needsListLink,
+  type Playlist,
+  type PlaylistItem,
+  withSelection,
+} from '#scenario/library/playlist.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type {
   HandwrittenLink,
@@ -17,6 +24,7 @@ import {
   appendLinkMoment,
   appendLinkNotes,
   appendLinkOriginal,
+  appendLinkPlaylist,
   appendLinkScreen,
   encodeListLink,
   encodeRunLinkIncrementally,
@@ -39,9 +47,9 @@ import { getTexts, matchLanguageTag } from '#texts/index.ts';
 import { listLanguages } from '#texts/languages.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { resolveLinkVariant } from '#timeline/older-links/former-run.ts';
-import { getPlaylistLinkView, getPlaylistPosition } from '../scene/playlist.ts';
+import { getActivePlaylist, getPlaylistLinkView, getPlaylistPosition, prepareItemStart } from '../scene/playlist.ts';
 import { seekToStop } from '../scene/presenting.ts';
-import { loadScriptStops } from '../script/open.ts';
+import { loadScriptStops } from '../scene/script-stops.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getComparedBranches } from '../store/branches/comparison.ts';
@@ -51,10 +59,11 @@ import { loadQueryParser } from '../store/breakpoints/load-query-parser.ts';
 import { findOriginalSceneBranch, getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
-import { selectQueries } from '../store/place.ts';
+import { selectQueries, withoutPlaylist } from '../store/place.ts';
 import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
+import { toItemOrigin } from '../store/scene/stop-selection.ts';
 import { appStore, beginLink, currentBranch, waitForSeekToFinish } from '../store/store.ts';
 import type { AppState, Branch, Disclosed, RunCursor, ScenarioOrigin } from '../store/types.ts';
 import { getPageBaseUrl } from '../store/view/page-url.ts';
@@ -159,6 +168,7 @@ export async function buildScenarioLinkHash(view: LinkViewOptions, content: Disc
     pair === null &&
     code === undefined &&
     run === named &&
+    !isArranged(getActivePlaylist({ view })) &&
     findTitleAtCursor(state) === null &&
     getCurrentRun(state).kind === 'script';
   if (script === undefined || !isOnlyScript || !isLinkTooLong(getPageBaseUrl().url + exact)) return exact;
@@ -175,7 +185,8 @@ async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCurso
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
   const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
   const { source } = id === state.branchId ? state : (setup ?? state);
-  const isScene = ['scene', 'own'].includes(source.kind) && parent === null && hasOnlyOwnActions(own, timeline);
+  const isScene =
+    ['scene', 'own', 'slide'].includes(source.kind) && parent === null && hasOnlyOwnActions(own, timeline);
   const atStart = position.step === 0 && position.offsetUs === 0;
   // A scene link has no version, which a comparison with edited code needs.
   const comparesCode = getComparedBranches(state)?.some((each) => each.timeline.spec.code !== undefined) === true;
@@ -186,30 +197,48 @@ async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCurso
   if (short !== null) return short;
   const scenario = toScenarioWithActions(own, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
-  return runWork(encodeRunLinkIncrementally(link, deflateCompression));
+  const hash = await runWork(encodeRunLinkIncrementally(link, deflateCompression));
+
+  const listed = getPlaylistPosition({ view, source: (getCurrentRun(state).original?.setup ?? state).source });
+  const keepsList = listed !== null && isArranged(listed.list) && view.mode !== 'embed';
+  return keepsList ? appendLinkPlaylist(hash, listed, deflateCompression) : hash;
 }
 
 /**
- * Links to an unchanged scene, together with its playlist unless that is too long. Null for an own scene without its
- * playlist, which needs a run link.
+ * Links to an unchanged scene or a slide. An arranged playlist always comes with it, and any other unless it is too long.
+ * Null if that needs a run link, as an own scene without its playlist does.
  */
 async function buildSceneHash(
   source: ScenarioOrigin,
   link: Pick<SceneLink, 'position' | 'fingerprint' | 'view'>,
 ): Promise<string | null> {
-  const { list = '', ...unlisted } = link.view;
-  const listed = hasOwnScenes(list) ? getPlaylistPosition({ view: link.view, source }) : null;
+  const isJson = needsListLink(link.view.list ?? '');
+  const listed = isJson ? getPlaylistPosition({ view: link.view, source }) : null;
   // A variant that is not listed has the position of its scene, which a list link would open instead.
-  if (listed !== null && (source.kind !== 'scene' || listed.list[listed.index]?.variant === source.variant)) {
-    const hash = await encodeListLink({ ...listed, ...link }, deflateCompression);
-    if (!isLinkTooLong(getPageBaseUrl().url + hash)) return hash;
+  if (listed !== null && (source.kind !== 'scene' || listed.item.variant === source.variant)) {
+    // A frame shows one item.
+    const isAlone = link.view.mode === 'embed';
+    const shown = isAlone ? { list: [listed.item], index: 0 } : listed;
+    const hash = await encodeListLink({ ...shown, ...link }, deflateCompression);
+    if (isArranged(shown.list) || !isLinkTooLong(getPageBaseUrl().url + hash)) return hash;
   }
-  if (source.kind !== 'scene') return null;
-  const view = hasOwnScenes(list) ? unlisted : link.view;
+
+  // The item may have outlasted its playlist.
+  const alone = toUnlistedItem(source);
+  if (alone !== null) return encodeListLink({ list: [alone], index: 0, ...link }, deflateCompression);
+
+  if (source.kind !== 'scene' || (listed !== null && isArranged(listed.list))) return null;
+  const view = isJson ? withoutPlaylist(link.view) : link.view;
   return formatSceneLink({ ...link, scene: source.id, variant: source.variant, view });
 }
 
-/** Returns the URL hash that opens a playlist at its first scene. With own scenes, it may be too long for a mail. */
+/** Returns a slide, or a range of a library's scene, as an item. Null for any other run. */
+function toUnlistedItem(source: ScenarioOrigin): PlaylistItem | null {
+  if (source.kind === 'slide') return { slide: source.slide };
+  return source.kind === 'scene' && source.selection !== undefined ? (omit(source, 'kind') as PlaylistItem) : null;
+}
+
+/** Returns the URL hash that opens a playlist at its first item. With own scenes, it may be too long for a mail. */
 export async function buildPlaylistHash(
   whole: Playlist,
   audience: Audience,
@@ -219,7 +248,8 @@ export async function buildPlaylistHash(
   const [first] = list;
   if (first === undefined) throw new Error('an empty playlist has no link');
   const formatted = formatPlaylist(list);
-  if (hasOwnScenes(formatted)) return encodeListLink({ list, index: 0, position: null, view }, deflateCompression);
+  if (first.slide !== undefined || needsListLink(formatted))
+    return encodeListLink({ list, index: 0, position: null, view }, deflateCompression);
   const listView = { ...view, list: formatted };
   return formatSceneLink({ scene: first.id, variant: first.variant, position: null, view: listView });
 }
@@ -247,11 +277,17 @@ export async function buildShareUrl(
   };
   if (state.route !== null) return toShareUrl(formatRouteLink(state.route, state.resultLinks.at(-1), view.language));
 
-  // A frame shows one scene, and a list with own scenes would carry all of them.
-  const keepsList = view.mode !== 'embed' && !hasOwnScenes(state.view.list ?? '');
   const content = await discloseMoment(view, options);
-  const hash = await buildDisclosedHash(keepsList ? { ...view, ...getPlaylistLinkView(state) } : view, content);
+  const hash = await buildDisclosedHash(
+    sharesPlaylist(state, view) ? { ...view, ...getPlaylistLinkView(state) } : view,
+    content,
+  );
   return { ...toShareUrl(hash), script: content.state.scenario.script?.text };
+}
+
+/** A frame shows one scene, and a list with own scenes would carry all of them. Only an arranged list is needed either way. */
+export function sharesPlaylist(state: AppState, { mode }: LinkViewOptions = {}): boolean {
+  return isArranged(getActivePlaylist(state)) || (mode !== 'embed' && !needsListLink(state.view.list ?? ''));
 }
 
 /** Opens a URL hash. If the link is invalid, the page is left unchanged. */
@@ -386,7 +422,11 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
     if (!scene.ok) return { kind: 'problem', message: scene.error.map(formatScenarioProblem).join(' ') };
     const refusal = scene.value.script && refuseScript();
     if (refusal) return refusal;
-    if (!navigation.open(scene.value, { kind: 'scene', id: link.scene, variant })) return SUPERSEDED;
+
+    const item = withSelection({ id: link.scene, variant }, getLinkedItem(link)?.selection ?? {});
+    const showStart = await prepareItemStart(item, scene.value);
+    if (!navigation.open(scene.value, toItemOrigin(item))) return SUPERSEDED;
+    showStart?.();
     if (link.position === null) return { kind: 'fine' };
     appStore.getState().openAt(link.position.step, link.position.offsetUs);
     return yield* verifyFingerprint(link.position.step, link.fingerprint ?? '', getMismatchCause(link));
@@ -394,8 +434,12 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
   return yield* openRunLink(link, navigation);
 }
 
-function getOrigin({ ownScene, scenario, screen, details }: Extract<PageLink, RunLink>): ScenarioOrigin {
-  if (ownScene !== undefined) return { kind: 'own', id: ownScene };
+/** Returns the playlist's item that a link opens, or that its what-if returns to. */
+function getLinkedItem({ view }: SceneLink | RunLink): PlaylistItem | undefined {
+  return getActivePlaylist({ view })[view.item ?? -1];
+}
+
+function getOrigin({ scenario, screen, details }: Extract<PageLink, RunLink>): ScenarioOrigin {
   const showsEditedCode = scenario.code !== undefined && screen !== 'damaged' && screen?.panes?.isOpen === true;
   const isDebugged = showsEditedCode || (details !== 'damaged' && details?.hasNoStops === true);
   return { kind: 'link', ...(isDebugged && { isDebugged }) };
@@ -413,18 +457,31 @@ async function* openRunLink(link: RunLink, navigation: Navigation): AsyncWork<Op
   // Both versions of an edited script are shown as the sender saw them.
   const isOtherText = shown !== null && shown.scenario.script?.text !== link.scenario.script?.text;
   const original = isOtherText && shown.source.kind === 'link' ? { ...shown, source: getOrigin(link) } : shown;
-  if (!navigation.open(original?.scenario ?? link.scenario, original?.source ?? getOrigin(link))) return SUPERSEDED;
-  if (original !== null) branchFromOriginal(original, link);
-  else if (link.branch !== null) appStore.getState().renameBranch(1, link.branch, true);
-  const { step, offsetUs } = link.position;
-  appStore.getState().openAt(step, offsetUs);
+  if (!(await showLinkedRun(link, original, navigation))) return SUPERSEDED;
 
+  const { step } = link.position;
   const cause = getMismatchCause(link);
   const result = yield* verifyFingerprint(step, link.fingerprint, cause);
   if (result.kind !== 'fine') return result;
   if (link.choicesDiffer === true) return { kind: 'differs', step, cause };
   if (loaded === 'differs' && cause === 'correction') return { kind: 'originalCorrected' };
   return loaded === 'differs' || loaded === 'damaged' ? { kind: 'badOriginal' } : result;
+}
+
+/** Opens the run at its moment, as a what-if if it has an original. Returns false if the navigation is superseded. */
+async function showLinkedRun(link: RunLink, original: OriginalRun | null, navigation: Navigation): Promise<boolean> {
+  const scenario = original?.scenario ?? link.scenario;
+  const item = link.isListed === true || original !== null ? getLinkedItem(link) : undefined;
+  const source = item === undefined ? (original?.source ?? getOrigin(link)) : toItemOrigin(item);
+  const showStart = item && (await prepareItemStart(item, scenario));
+  if (!navigation.open(scenario, source)) return false;
+
+  if (original !== null) branchFromOriginal({ ...original, source }, link);
+  else if (link.branch !== null) appStore.getState().renameBranch(1, link.branch, true);
+  const { step, offsetUs } = link.position;
+  appStore.getState().openAt(step, offsetUs);
+  if (original === null) showStart?.();
+  return true;
 }
 
 async function* loadValidOriginal({

@@ -1,4 +1,4 @@
-import { hasRemarks } from '../store/current-run.ts';
+import { getOpenSlide, hasRemarks } from '../store/current-run.ts';
 import './shell.css';
 // A link's preview needs these before any script has loaded them.
 import '../preview/preview.css';
@@ -35,6 +35,7 @@ const NoteStrip = lazyComponent(
   () => null,
 );
 const EmbedBar = lazyComponent(() => import('./embedding/embed-bar.tsx'));
+const SlideScreen = lazyComponent(() => import('./slide/slide-screen.tsx'));
 const PresentationView = lazyComponent(() => import('./presentation/presentation-view.tsx'));
 
 /** Root component. Shows the picture in desktop, presentation or embedded mode, or a route page. */
@@ -44,6 +45,8 @@ export function AppShell() {
   const isFirstVisit = useAppState((state) => state.firstVisit);
   const hasNotes = useAppState(hasRemarks);
   const isLegendOpen = useAppState((state) => state.isLegendOpen);
+  const slide = useAppState(getOpenSlide);
+  const isForReader = kind === 'app' || kind === 'embed';
 
   return (
     <div
@@ -66,7 +69,8 @@ export function AppShell() {
       {kind === 'place' && <RoutePage />}
       {kind === 'presentation' && <PresentationView />}
       {kind === 'speaker' && <FeatureSlot at="speaker" />}
-      {(kind === 'app' || kind === 'embed') && (
+      {isForReader && slide !== null && <SlideScreen slide={slide} />}
+      {isForReader && slide === null && (
         <>
           <main className="work" data-script-dominant={isScriptDominant ? screen : undefined} data-verdicts={verdicts}>
             <SidePanes />

@@ -1,3 +1,4 @@
+import { getOpenSlide } from '../store/current-run.ts';
 import './workspace-switch.css';
 import { findScriptBlockedReason, getWorkspace, switchWorkspace, type Workspace } from '../commands/workspace.ts';
 import { Button } from '../controls/button.tsx';
@@ -13,6 +14,7 @@ export function WorkspaceSwitch() {
   const features = useFeatures();
   const current = useAppState(getWorkspace);
   const isFrame = useAppState(isEmbedded);
+  const slideReason = useAppState(getOpenSlide) === null ? null : menus.why.slideIsOpen;
   const scriptReason = useAppState((state) => findScriptBlockedReason(state, menus.why));
 
   const hasDebugger = isPaneProvided('story', features);
@@ -40,7 +42,7 @@ export function WorkspaceSwitch() {
   return (
     <fieldset className="workspace-switch" aria-label={topbar.workspace}>
       {renderPosition('watch', topbar.watch)}
-      {hasDebugger && renderPosition('debug', topbar.debug, 'P')}
+      {hasDebugger && renderPosition('debug', topbar.debug, 'P', slideReason)}
       {!isFrame && isPaneProvided('script', features) && renderPosition('script', actionBar.script, 'J', scriptReason)}
       {!isFrame && (
         <Button

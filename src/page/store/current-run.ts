@@ -1,4 +1,5 @@
 import { at } from '#base/assert.ts';
+import type { Slide } from '#scenario/library/playlist.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { hasStopList } from './scene/stop-list.ts';
@@ -67,6 +68,12 @@ export function getCurrentRun(state: RunState): CurrentRun {
   const detourPosition = listLineage(state).findIndex(({ isDetour }) => isDetour);
   const parent = ancestors[Math.max(0, detourPosition)];
   return parent !== undefined && isStandaloneRun(state) ? whatIf('free', parent) : plain('free');
+}
+
+/** Returns the slide that is shown in place of the run, or null. A what-if that starts at a slide shows its run. */
+export function getOpenSlide(state: RunState): Slide | null {
+  const { source } = state;
+  return source.kind === 'slide' && getSnapshotBranch(state).parent === null ? source.slide : null;
 }
 
 /** Returns the scene or recording that the user has changed, or null. Its headline and its repairs say so. */

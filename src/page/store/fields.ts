@@ -67,6 +67,7 @@ export const FIELDS = {
   runId: row('view', 'audience', 0),
   wayBack: row('view', 'audience', null),
   view: row('view', 'audience', {}),
+  isAtClosingScreen: row('view', 'audience', false),
   selection: row('view', 'recipient', null),
   whyNot: row('view', 'recipient', null),
   panes: row('view', 'recipient', null),
@@ -101,6 +102,7 @@ export const FIELDS = {
   playing: row('transient', 'audience', false),
   speed: row('transient', 'audience', null),
   hasStepped: row('transient', 'audience', false),
+  isReplaying: row('transient', 'audience', false),
   playUntil: row('transient', 'audience', null),
   glide: row('transient', 'audience', null),
   overlay: row('transient', 'audience', {

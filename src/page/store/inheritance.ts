@@ -1,5 +1,4 @@
-import { omit } from '#base/omit.ts';
-import { withoutSavedDebugger } from './place.ts';
+import { withoutPlaylist, withoutSavedDebugger } from './place.ts';
 import type { AppState, Place } from './types.ts';
 
 /**
@@ -37,7 +36,7 @@ export function inherits(tool: Tool, part: Inheritable): boolean {
 
 /** Returns the fields with which a tool's fresh place starts. */
 export function getInheritedFields(state: AppState, tool: Tool): Partial<Place> {
-  const view = inherits(tool, 'playlist') ? state.view : omit(state.view, 'list');
+  const view = inherits(tool, 'playlist') ? state.view : withoutPlaylist(state.view);
   if (!inherits(tool, 'panes')) return { view, panes: withoutSavedDebugger(state) };
 
   // A link without the debugger stays without it in the scenes that follow, until the user chooses panes.

@@ -30,8 +30,16 @@ export function toPlaceUpdate(state: AppState, place: Place): Place & DebugQueri
 
 /** Returns a place with its own playlist, in the mode that the page is in: presenting, embedded or neither. */
 export function inCurrentMode(place: Place, { view }: Pick<AppState, 'view'>): Place {
-  const { list } = place.view;
-  return { ...place, view: { ...omit(view, 'list'), ...(list !== undefined && { list }) } };
+  return { ...place, view: { ...withoutPlaylist(view), ...pickPlaylist(place.view) } };
+}
+
+export function pickPlaylist({ list, item }: Place['view']): Place['view'] {
+  if (list === undefined) return {};
+  return item === undefined ? { list } : { list, item };
+}
+
+export function withoutPlaylist(view: Place['view']): Place['view'] {
+  return omit(view, 'list', 'item');
 }
 
 /** Returns the `panes` that keep a debugger, which the user once left open, out of a place. The saved choice stays. */

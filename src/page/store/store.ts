@@ -273,7 +273,7 @@ function navigationActions() {
     stopProgress: () => appStore.playhead.stopTask(),
     play: () => {
       appStore.playhead.settle();
-      appStore.setState({ playing: true, hasStepped: false, notice: null, playUntil: null });
+      appStore.setState({ playing: true, hasStepped: false, notice: null, playUntil: null, isReplaying: false });
     },
     pause: () => {
       const cursor = appStore.playhead.settle();

@@ -50,6 +50,8 @@ const listJoins = weakMemoize(({ actions }: Timeline['spec']) => actions.filter(
 
 /** Returns the scenario's title. The default title counts the servers, so it is dropped once another one joins. */
 export function getScenarioTitle(state: AppState): string | undefined {
+  if (state.source.kind === 'slide') return state.source.slide.title || getTexts(state.language).presentation.slide;
+
   const title = state.scenario.title ?? getCodeExercise(state)?.title;
   const isOutdated = title === defaultScenario.title && listJoins(currentTimeline(state).spec).length > 0;
   return isOutdated ? undefined : title;

@@ -1,7 +1,7 @@
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
-import type { SceneRef } from '#scenario/library/playlist.ts';
+import type { SceneRef, Slide, StopSelection } from '#scenario/library/playlist.ts';
 import type { LinkDebug, LinkNote } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
@@ -48,9 +48,11 @@ export interface Branch {
  */
 export interface ScenarioOriginParams {
   first: object;
-  scene: { readonly id: string; readonly variant: string | null };
+  /** `selection` is what the playlist's item keeps of the scene. Stop indexes then count only the kept stops. */
+  scene: { readonly id: string; readonly variant: string | null; readonly selection?: StopSelection };
   /** An own scene of the active playlist. */
-  own: { readonly id: string };
+  own: { readonly id: string; readonly selection?: StopSelection };
+  slide: { readonly slide: Slide };
   /** `isDebugged`: its sender saw a script's run without stops. */
   link: { readonly isDebugged?: true };
   /** A practice task. It is declared here, not in the feature that opens it, because playback checks for it. */

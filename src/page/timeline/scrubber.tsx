@@ -21,6 +21,7 @@ import { useHasStarted } from '../store/feature.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
+import { getStopSelection, selectStops } from '../store/scene/stop-selection.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../store/store.ts';
 import { formatStepPosition, useHostNamer, useTexts } from '../store/texts.ts';
 import { usePins } from './pin-list.ts';
@@ -66,7 +67,11 @@ export function useSceneProgress(): SceneProgress | null {
   );
   const current = useAppState(currentBranch);
   const { id: branchId, timeline } = original ?? current;
-  const stops = useAppState((state) => original?.stops ?? (hasStops(state) ? getRunStops(state) : undefined));
+  const stops = useAppState((state) => {
+    if (original?.stops !== undefined)
+      return selectStops(original.stops, getStopSelection((original.setup ?? state).source));
+    return hasStops(state) ? getRunStops(state) : undefined;
+  });
   const ahead = useWork(
     useMemo(() => (stops === undefined ? null : () => locateStops(timeline, stops)), [timeline, stops]),
   );

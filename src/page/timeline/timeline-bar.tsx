@@ -1,5 +1,5 @@
 import './timeline-bar.css';
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { US_PER_MS } from '#base/time.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { formatScriptLine } from '#texts/describe/phrases.ts';
@@ -20,7 +20,7 @@ import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubb
 const CLOCK_UPDATE_INTERVAL_MS = 60;
 
 /** The playback controls and timeline at the bottom of the page. Their positions and widths never depend on the run. */
-export function PlaybackBar() {
+export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
   const { transport } = useTexts();
   const plan = useSceneProgress();
   const playing = useAppState((state) => state.playing);
@@ -53,6 +53,7 @@ export function PlaybackBar() {
       <Position plan={plan} />
       <TimelineScrubber plan={plan} />
       <SpeedButton />
+      {children}
       <p className="visually-hidden" aria-live="polite">
         {!hasStops && (playing ? transport.isPlaying : transport.isPaused)}
       </p>

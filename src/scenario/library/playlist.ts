@@ -17,18 +17,47 @@ export interface SceneRef {
   readonly own?: OwnScene;
 }
 
-/** Scenes in presentation order, without duplicates. */
-export type Playlist = readonly SceneRef[];
+/** What a playlist keeps of a scene. Stops are numbered from 1, and both ends are included. */
+export interface StopSelection {
+  readonly from?: number;
+  readonly to?: number;
+  /** The run shows the outcome and the explanation of each question, without asking it. */
+  readonly questions?: false;
+}
+
+export interface SceneItem extends SceneRef {
+  /** Absent for a whole scene with its questions. */
+  readonly selection?: StopSelection;
+  /** Overrides the estimate. */
+  readonly minutes?: number;
+  readonly slide?: never;
+}
+
+/** Plain text. An indented line is code. */
+export interface Slide {
+  readonly title: string;
+  readonly text: string;
+}
+
+export interface SlideItem extends Partial<Record<keyof SceneRef | 'selection', never>> {
+  readonly slide: Slide;
+  readonly minutes?: number;
+}
+
+export type PlaylistItem = SceneItem | SlideItem;
+
+/** Items in presentation order. A scene may appear more than once, so only its index identifies an item. */
+export type Playlist = readonly PlaylistItem[];
 
 /** Longer playlists would make links too long to send. */
 export const MAX_PLAYLIST_LENGTH = 80;
 
 /** The scenes of the 90-minute lecture. The remaining scenes are for homework and labs. */
-export const LECTURE_PLAYLIST: Playlist = SCENES.filter(({ lectureMinutes }) => lectureMinutes !== undefined).map(
-  ({ id }) => ({ id, variant: null }),
-);
+export const LECTURE_PLAYLIST: readonly SceneRef[] = SCENES.filter(
+  ({ lectureMinutes }) => lectureMinutes !== undefined,
+).map(({ id }) => ({ id, variant: null }));
 
-const toPlaylist = (...ids: readonly string[]): Playlist => ids.map((id) => ({ id, variant: null }));
+const toPlaylist = (...ids: readonly string[]): readonly SceneRef[] => ids.map((id) => ({ id, variant: null }));
 
 /** The playlists that links can refer to by name, so their scenes never change. No scene has one of these names. */
 export const NAMED_PLAYLISTS = {
@@ -100,18 +129,65 @@ export function formatSceneRef({ id, variant }: SceneRef): string {
 
 export const PLAYLIST_VERSION = 1;
 
+type SceneJson = string | (OwnScene & { readonly id: string });
+export type ItemJson =
+  | SceneJson
+  | SlideItem
+  | (StopSelection & { readonly scene: SceneJson; readonly minutes?: number });
+
 interface PlaylistJson {
   readonly raftlightPlaylist: typeof PLAYLIST_VERSION;
-  readonly scenes: readonly (string | (OwnScene & { readonly id: string }))[];
+  readonly scenes: readonly ItemJson[];
 }
 
 export function playlistToJson(list: Playlist): PlaylistJson {
-  const scenes = list.map((ref) => (ref.own === undefined ? formatSceneRef(ref) : { id: ref.id, ...ref.own }));
-  return { raftlightPlaylist: PLAYLIST_VERSION, scenes };
+  return { raftlightPlaylist: PLAYLIST_VERSION, scenes: list.map(itemToJson) };
 }
 
-/** Returns whether a formatted playlist has own scenes. It then does not fit into the query of a scene link. */
-export function hasOwnScenes(formatted: string): boolean {
+function itemToJson(item: PlaylistItem): ItemJson {
+  if (item.slide !== undefined) return item;
+
+  const { id, own, selection, minutes } = item;
+  const scene = own === undefined ? formatSceneRef(item) : { id, ...own };
+  return hasOptions(item) ? { scene, ...selection, ...(minutes !== undefined && { minutes }) } : scene;
+}
+
+/** Returns null for a scene that is not in the library. */
+export function itemFromJson(json: ItemJson): PlaylistItem | null {
+  if (typeof json === 'string') return parseSceneRef(json);
+  if ('slide' in json) return json;
+  if ('id' in json) return { id: json.id, variant: null, own: { minutes: json.minutes, scenario: json.scenario } };
+
+  const { scene, minutes, ...selection } = json;
+  const ref = itemFromJson(scene) as SceneRef | null;
+  return ref && withSelection({ ...ref, ...(minutes !== undefined && { minutes }) }, selection);
+}
+
+/** Leaves out the defaults, so that two items that mean the same are equal. */
+export function withSelection(
+  { selection: _, ...item }: SceneItem,
+  { from = 1, to, questions = true }: { from?: number; to?: number | undefined; questions?: boolean },
+): SceneItem {
+  const selection = { ...(from > 1 && { from }), ...(to !== undefined && { to }), ...(!questions && { questions }) };
+  return Object.keys(selection).length === 0 ? item : { ...item, selection };
+}
+
+function hasOptions({ slide, selection, minutes }: PlaylistItem): boolean {
+  return (slide ?? selection ?? minutes) !== undefined;
+}
+
+/** Returns the name of an item's scene, or `slide`. Several items can have the same name. */
+export function getItemName(item: PlaylistItem): string {
+  return item.slide === undefined ? formatSceneRef(item) : 'slide';
+}
+
+/** Whether a playlist is more than a sequence of different scenes: it has a range, a slide, own minutes or a repetition. */
+export function isArranged(list: Playlist): boolean {
+  return list.some(hasOptions) || new Set(list.map(getItemName)).size < list.length;
+}
+
+/** Returns whether a formatted playlist is JSON, which does not fit into the query of a scene link. */
+export function needsListLink(formatted: string): boolean {
   return formatted.startsWith('{');
 }
 
@@ -120,24 +196,17 @@ export function hasOwnScenes(formatted: string): boolean {
  * opened, and a scene that has left the library is dropped, so that it does not take the user's own scenes with it.
  */
 export function restorePlaylist(formatted: string): Playlist {
-  if (!hasOwnScenes(formatted)) {
+  if (!needsListLink(formatted)) {
     const read = parsePlaylist(formatted);
     return read.ok ? read.value : [];
   }
-  return (JSON.parse(formatted) as PlaylistJson).scenes.flatMap((item) =>
-    typeof item === 'string'
-      ? (parseSceneRef(item) ?? [])
-      : { id: item.id, variant: null, own: { minutes: item.minutes, scenario: { ...item.scenario } } },
-  );
+  return (JSON.parse(formatted) as PlaylistJson).scenes.flatMap((json) => itemFromJson(json) ?? []);
 }
 
-/**
- * Formats a playlist as text: a name such as `lecture`, a list such as `same-log,old-term-trap/off`, or JSON if it has
- * own scenes.
- */
+/** Formats a playlist as text: a name such as `lecture`, a list such as `same-log,old-term-trap/off`, or else JSON. */
 export function formatPlaylist(list: Playlist): string {
-  if (list.some(({ own }) => own !== undefined)) return JSON.stringify(playlistToJson(list));
-  const written = list.map(formatSceneRef).join(',');
+  if (isArranged(list) || list.some(({ own }) => own !== undefined)) return JSON.stringify(playlistToJson(list));
+  const written = list.map(getItemName).join(',');
   return (
     Object.entries(NAMED_PLAYLISTS).find(([, named]) => named.map(formatSceneRef).join(',') === written)?.[0] ?? written
   );
@@ -165,7 +234,7 @@ export function parsePlaylist(text: string): Result<Playlist, string> {
       );
     }
     if (list.some((other) => formatSceneRef(other) === formatSceneRef(found))) {
-      return fail(`The playlist in this link lists “${word}” twice. A scene can appear only once.`);
+      return fail(`The playlist in this link lists “${word}” twice. To repeat a scene, build the list under Teach.`);
     }
     list.push(found);
   }
@@ -185,20 +254,11 @@ export function resolveMergedScene(ref: SceneRef, scenes: readonly SceneEntry[] 
   return ref;
 }
 
-export function parseSceneRef(word: string): SceneRef | null {
+function parseSceneRef(word: string): SceneRef | null {
   const [written = '', part = null, ...more] = word.split('/');
   const { id: name, variant } = resolveMergedScene({ id: written, variant: part });
   const scene = findSceneByName(name);
   if (scene === undefined || more.length > 0) return null;
   if (variant !== null && scene.variants?.includes(variant) !== true) return null;
   return { id: scene.id, variant };
-}
-
-/**
- * Returns the index of a scene in a playlist, or -1. A variant that is not listed falls back to the index of its base
- * scene.
- */
-export function indexInPlaylist(list: Playlist, { id, variant }: SceneRef): number {
-  const exact = list.findIndex((other) => other.id === id && other.variant === variant);
-  return exact >= 0 ? exact : list.findIndex((other) => other.id === id && other.variant === null);
 }

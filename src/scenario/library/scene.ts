@@ -1,8 +1,9 @@
 import { SCENES, type SceneEntry } from 'virtual:scenes';
-import { fail } from '#base/result.ts';
+import { fail, ok } from '#base/result.ts';
 import { prepareScenario } from '../checks/check-code.ts';
 import { type ParsedScenario, validateScenario } from '../validate.ts';
-import { findSceneByName, resolveMergedScene, type SceneRef } from './playlist.ts';
+import { findSceneByName, type PlaylistItem, resolveMergedScene } from './playlist.ts';
+import { SLIDE_SCENARIO } from './slide.ts';
 
 /** A scene file of the library: a scenario plus the overrides of each variant. */
 interface SceneFile {
@@ -46,11 +47,11 @@ export async function loadSceneScenario(
   return prepareScenario(parsed);
 }
 
-/** Loads a scene of a playlist, which may be the user's own. */
-export async function loadPlaylistScene({ id, variant, own }: SceneRef): Promise<ParsedScenario> {
-  if (own === undefined) return loadSceneScenario(id, variant);
-  const parsed = validateScenario(own.scenario);
-  return prepareScenario(parsed);
+/** Loads the scenario of a playlist's item, which may be the user's own scene or a slide. */
+export async function loadPlaylistScene(item: PlaylistItem): Promise<ParsedScenario> {
+  if (item.slide !== undefined) return ok(SLIDE_SCENARIO);
+  if (item.own === undefined) return loadSceneScenario(item.id, item.variant);
+  return prepareScenario(validateScenario(item.own.scenario));
 }
 
 /** Each property of the variant replaces the scene's property entirely; null removes it. */

@@ -66,7 +66,7 @@ export interface HandwrittenLink {
 }
 
 /** A page that gets a link of a later version looks for an update of itself. */
-export const LATEST_LINK_VERSION = 5;
+export const LATEST_LINK_VERSION = 6;
 /** A link with only a script's text never has code, so pages that know nothing of code can open it. */
 const SCRIPT_LINK_VERSION = 3;
 

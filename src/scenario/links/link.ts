@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { canonicalJson, canonicalJsonChunks, type Json } from '#base/canonical.ts';
 import type { Compression } from '#base/compression.ts';
 import { hash64 } from '#base/hash.ts';
+import { omit } from '#base/omit.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { type AsyncWork, runToCompletionAsync, type Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
@@ -9,8 +10,8 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '../checks/check-code.ts';
 import { NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { canonicalScenario } from '../format.ts';
-import { formatPlaylist, type Playlist, playlistToJson } from '../library/playlist.ts';
-import { validatePlaylist } from '../library/validate-playlist.ts';
+import { formatPlaylist, isArranged, type Playlist, type PlaylistItem, playlistToJson } from '../library/playlist.ts';
+import { SLIDE_SCENARIO } from '../library/slide.ts';
 import { formatScenarioProblem } from '../problem.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
 import { scenarioToSpec } from '../spec.ts';
@@ -52,7 +53,7 @@ import {
 /**
  * Links keep all their data after the `#`, so that none of it is sent to a server (docs/reference/links.md).
  * `#/scene/<id>` opens a scene of the library; `#/run/v1.<payload>.<checksum>` carries a scenario and a position in its
- * run; `#/list/v1.<payload>.<checksum>` carries a playlist with own scenes. Compression is injected,
+ * run; `#/list/v1.<payload>.<checksum>` carries a playlist that is more than names. Compression is injected,
  * so that this layer stays pure.
  */
 
@@ -72,6 +73,8 @@ const LINK_VERSION_WITH_NARRATION = 3;
 const LINK_VERSION_WITH_CODE = 4;
 /** A link in which a stop has a figure. An older page would refuse that member, instead of updating itself. */
 const LINK_VERSION_WITH_FIGURE = 5;
+/** A link whose playlist has a range, a slide or a repetition. An older page would refuse the list, or drop it. */
+const LINK_VERSION_WITH_ARRANGED_LIST = 6;
 
 /**
  * The maximum length of a whole URL in characters. A longer link may not survive being sent, so a file is offered
@@ -96,8 +99,8 @@ export interface RunLink {
   readonly view: LinkViewOptions;
   /** True if replaying the link's manually chosen steps gives a different state than it did in the original engine. */
   readonly choicesDiffer?: boolean;
-  /** The id of the run in `view.list`, if it is an own scene of a list link. */
-  readonly ownScene?: string;
+  /** Whether the run is the item of a list link: an own scene or a slide. */
+  readonly isListed?: true;
   /** The way back from a what-if. If that part is damaged, the run still opens. */
   readonly original?: LinkOriginal | 'damaged';
 }
@@ -142,7 +145,7 @@ export async function* encodeRunLinkIncrementally(
   compression: Compression,
 ): AsyncWork<string> {
   const { position, fingerprint, branch } = link;
-  const { list: _, ...view } = toStoredView(link.view);
+  const view = omit(toStoredView(link.view), 'list', 'item');
   const scenario = yield* canonicalizeInBatches(link.scenario);
   const packedChoices = yield* packChoices(scenario);
 
@@ -192,13 +195,24 @@ interface ListLink extends Pick<SceneLink, 'position' | 'fingerprint' | 'view'> 
 
 /** Returns the URL hash of a link that embeds a playlist. It parses as a scene or run link with `view.list`. */
 export async function encodeListLink(link: ListLink, compression: Compression): Promise<string> {
-  const { list: _, ...view } = toStoredView(link.view);
+  const view = omit(toStoredView(link.view), 'list', 'item');
   const { index, position, fingerprint } = link;
   const moment = position === null ? {} : { position, fingerprint };
   const json = JSON.stringify(await withPackedCode({ playlist: playlistToJson(link.list), index, ...moment, view }));
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
   const scenarios = link.list.flatMap(({ own }) => own?.scenario ?? []);
-  return `#/list/v${chooseVersion(scenarios, false)}.${packed}.${computeChecksum(packed)}`;
+  const version = isArranged(link.list) ? LINK_VERSION_WITH_ARRANGED_LIST : chooseVersion(scenarios, false);
+  return `#/list/v${version}.${packed}.${computeChecksum(packed)}`;
+}
+
+/** Appends the `playlist` parameter to the run link of a what-if, which then returns to its item. It must come first. */
+export async function appendLinkPlaylist(
+  hash: string,
+  { list, index }: Pick<ListLink, 'list' | 'index'>,
+  compression: Compression,
+): Promise<string> {
+  const appended = await appendPart(hash, 'playlist', { playlist: playlistToJson(list), index }, compression);
+  return raiseVersion(appended, LINK_VERSION_WITH_ARRANGED_LIST);
 }
 
 /**
@@ -240,7 +254,7 @@ export async function appendLinkMoment(
   return Object.keys(details).length === 0 ? hash : appendPart(hash, 'moment', details, compression);
 }
 
-type PartName = 'moment' | 'notes' | 'debug' | 'original' | 'show';
+type PartName = 'playlist' | 'moment' | 'notes' | 'debug' | 'original' | 'show';
 
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
   const json = canonicalJson((await withPackedCode(value)) as Json);
@@ -349,12 +363,19 @@ export async function* parseLinkIncrementally(
   const [beforeOriginal, original] = splitOffPart(beforeScreen, 'original');
   const [beforeDebug, debug] = splitOffPart(beforeOriginal, 'debug');
   const [beforeNotes, notes] = splitOffPart(beforeDebug, 'notes');
-  const [run, details] = splitOffPart(beforeNotes, 'moment');
+  const [beforeMoment, details] = splitOffPart(beforeNotes, 'moment');
+  const [run, playlist] = splitOffPart(beforeMoment, 'playlist');
 
   const parsed = yield* parseRunAndMoment(original === undefined ? run : `${run}?original${original}`, compression);
   if (!parsed.ok) return parsed;
 
   let link = parsed.value;
+  if (playlist !== undefined && link.kind === 'run') {
+    const part = await parsePart(playlist, listPartSchema, compression);
+    const listed = part === 'damaged' ? failWithLinkProblem('changed') : await readListPart(part);
+    if (!listed.ok) return listed;
+    link = { ...link, view: { ...link.view, ...listed.value.view } };
+  }
   if (details !== undefined) link = { ...link, details: await parsePart(details, linkMomentSchema, compression) };
   if (notes !== undefined) link = { ...link, notes: await parsePart(notes, linkNotesSchema, compression) };
   if (debug !== undefined) link = { ...link, debug: await parsePart(debug, linkDebugSchema, compression) };
@@ -448,9 +469,10 @@ const packedChoicesSchema = objectSchema({
 
 const fingerprintSchema = v.custom<string>((value) => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value));
 
+const listPartSchema = objectSchema({ playlist: plainObjectSchema, index: integerSchema(0, MAX_STEP) });
+
 const listPayloadSchema = objectSchema({
-  playlist: plainObjectSchema,
-  index: integerSchema(0, MAX_STEP),
+  ...listPartSchema.members,
   position: v.exactOptional(
     objectSchema({ step: integerSchema(0, MAX_STEP), offsetUs: integerSchema(0, MAX_OFFSET_US) }),
   ),
@@ -463,18 +485,34 @@ async function parseListLink(received: string, compression: Compression): Promis
   if (!inflated.ok) return inflated;
   const payload = v.safeParse(listPayloadSchema, inflated.value.json);
   if (!payload.success) return failWithLinkProblem('foreign');
-  const { playlist, index, position = null, fingerprint = '' } = payload.output;
-  const list = validatePlaylist(playlist);
-  if (!list.ok) return fail({ kind: 'scenario', message: list.error });
-  const ref = list.value[index];
-  if (ref === undefined) return failWithLinkProblem('foreign');
-  const common = { fingerprint, view: { ...payload.output.view, list: formatPlaylist(list.value) } };
-  if (ref.own === undefined) return ok({ ...common, kind: 'scene', scene: ref.id, variant: ref.variant, position });
-  const { scenario } = ref.own;
+  const listed = await readListPart(payload.output);
+  if (!listed.ok) return listed;
+
+  const { item } = listed.value;
+  const { position = null, fingerprint = '' } = payload.output;
+  const common = { fingerprint, view: { ...payload.output.view, ...listed.value.view } };
+  if (item.slide === undefined && item.own === undefined)
+    return ok({ ...common, kind: 'scene', scene: item.id, variant: item.variant, position });
+
+  const scenario = item.own?.scenario ?? SLIDE_SCENARIO;
   const prepared = toLinkedScenario(await prepareScenario(ok(scenario)));
   if (!prepared.ok) return fail({ kind: 'scenario', message: prepared.error });
   const run = { scenario, position: position ?? { step: 0, offsetUs: 0 }, engine: FIRST_ENGINE_VERSION, branch: null };
-  return ok({ ...common, ...run, kind: 'run', ownScene: ref.id });
+  return ok({ ...common, ...run, kind: 'run', isListed: true });
+}
+
+async function readListPart({
+  playlist,
+  index,
+}: v.InferOutput<typeof listPartSchema>): Promise<Result<{ item: PlaylistItem; view: LinkViewOptions }, LinkProblem>> {
+  // Other links should not wait for it.
+  const { validatePlaylist } = await import('../library/validate-playlist.ts');
+  const list = validatePlaylist(playlist);
+  if (!list.ok) return fail({ kind: 'scenario', message: list.error });
+
+  const item = list.value[index];
+  if (item === undefined) return failWithLinkProblem('foreign');
+  return ok({ item, view: { list: formatPlaylist(list.value), item: index } });
 }
 
 const payloadSchema = objectSchema({

@@ -19,8 +19,10 @@ export interface LinkViewOptions {
   readonly mode?: string;
   /** Forces the theme of an embedded frame to match its host page, regardless of the reader's preference. */
   readonly theme?: 'light' | 'dark';
-  /** The playlist that the scene belongs to, as formatted by `formatPlaylist`. Not in run links. */
+  /** The playlist that the scene belongs to, as formatted by `formatPlaylist`. */
   readonly list?: string;
+  /** The index of the open item in `list`. A scene link needs none, because its list has each scene once. */
+  readonly item?: number;
   /** The experiment to open, as serialized by the experiment dialog. Only in run links. */
   readonly experiment?: string;
   /** The task that the run's actions attempt to solve. Only in run links. */

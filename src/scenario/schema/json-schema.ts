@@ -1,3 +1,4 @@
+import { playlistItemSchema } from '../library/playlist-schema.ts';
 import { scenarioSchema } from './schema.ts';
 import type { JsonSchema } from './schema-builders.ts';
 import type { SchemaNode } from './schema-walk.ts';
@@ -14,6 +15,20 @@ export function scenarioJsonSchema(): JsonSchema {
     title: 'A Raftlight scenario',
     ...schema,
     properties: { $schema: { type: 'string' }, ...properties },
+    definitions: shared.definitions(),
+  };
+}
+
+/** Returns the playlist format as JSON Schema. Names of scenes and embedded scenarios are checked when the file is opened. */
+export function playlistJsonSchema(): JsonSchema {
+  const shared = new JsonSchemaBuilder();
+  const scenes = { type: 'array', minItems: 1, items: shared.convert(playlistItemSchema) };
+  return {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: 'A Raftlight playlist',
+    type: 'object',
+    properties: { raftlightPlaylist: { const: 1 }, scenes },
+    required: ['raftlightPlaylist', 'scenes'],
     definitions: shared.definitions(),
   };
 }

@@ -231,6 +231,7 @@ export const dialogs = {
     open: 'Open a file',
     failed: 'The link could not be created. Save a file instead.',
     aboutFile: 'A file has the whole run, and opens at its start. Only a link opens at this moment.',
+    withoutPlaylist: 'This link opens only this scene. To send the whole playlist, copy its link under Teach.',
     withSpeakerNotes: 'Include the speaker notes in the link',
     momentTitle: 'Title',
     leadUp: {
@@ -296,6 +297,7 @@ export const dialogs = {
     groups: { time: 'Time', page: 'Page', panels: 'Panels', presentation: 'Presenting' },
     singleKeys: 'Single-key shortcuts',
     rows: {
+      answerByDigit: 'Answer the question (letters do not answer here)',
       answer: 'Answer the question',
       around: 'Move to another server or log entry',
       menu: 'Open its menu',

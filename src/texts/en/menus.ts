@@ -129,6 +129,7 @@ export const menus = {
   debugger: 'Open or close the debugger',
   goOn: 'Continue',
   goBack: 'Go back',
+  again: 'Replay the way to this stop at half the speed',
   pen: 'Draw with the pen',
   pointer: 'Point',
 
@@ -154,6 +155,8 @@ export const menus = {
     notCut: 'nothing is cut',
     slowAlready: 'they are already slow',
     usualSpeed: 'their speed has not changed',
+    nothingToReplay: 'no part of a scene leads here',
+    slideIsOpen: 'a slide has no run',
     questionIsOpen: 'the question is still open',
     noBreakpoint: 'no breakpoints are enabled',
     arrived: 'it is no longer in flight',

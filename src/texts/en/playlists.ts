@@ -8,10 +8,13 @@ export const playlists = {
   from: (minute: number) => `minute ${minute}`,
   placeSaid: (place: number, all: number) => `Scene ${place} of ${all} in the playlist`,
   next: (title: string) => `Next scene: ${title}`,
+  nextSlide: (title: string) => `Next slide: ${title}`,
   noPrevious: 'This is the first scene in the playlist',
   noNext: 'This is the last scene in the playlist',
   nextScene: 'Next scene in the playlist',
   previousScene: 'Previous scene in the playlist',
+  noSuchStop: (item: number, stop: number, count: number) =>
+    `Item ${item} of the playlist names stop ${stop}, but its scene ends at stop ${count}. Correct its range.`,
   leave: 'Leave the playlist',
   notIn: 'The page was not opened with a playlist.',
 };

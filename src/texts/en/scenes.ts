@@ -134,7 +134,6 @@ export const scenePlayback = {
   arrowToScript: 'The next → returns to the script.',
   attempt: 'Attempt',
   frameEnded: 'That was the last stop. Click outside this frame to return to the slides or the page.',
-  scriptEnded: 'That was the last line of the script.',
   toOwnRun: 'Back to your run',
   toLecture: 'Back to the lecture',
   toOriginal: 'Back to the original',
@@ -151,6 +150,7 @@ export const scenePlayback = {
   },
   /** Where "Not Raft" takes the place of "What if". */
   inFull: (question: string) => `What if ${question}`,
+  newCluster: (servers: number) => `start a new cluster of ${servers} servers`,
   withSettings: (settings: string) => `run it with “${settings}”`,
   /** What a what-if has come to. */
   outcomes: {
@@ -171,4 +171,10 @@ export const presentation = {
   fullScreen: 'F: full screen, ?: all keys',
   leave: 'Leave',
   next: 'Next',
+  slide: 'Slide',
+  again: 'Again',
+  pen: 'Pen',
+  pointer: 'Pointer',
+  end: 'The end',
+  afterEnd: 'Press ← to go back, or Q to leave.',
 };

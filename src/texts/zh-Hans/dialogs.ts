@@ -220,6 +220,7 @@ export const dialogs: Texts['dialogs'] = {
     open: '打开文件',
     failed: '无法生成链接。请改为存成文件。',
     aboutFile: '文件包含整次运行，打开时从头开始。只有链接才会打开此刻。',
+    withoutPlaylist: '此链接只打开这个场景。要发送整个播放列表，请在“教学”页复制它的链接。',
     withSpeakerNotes: '在链接中包含备注',
     momentTitle: '标题',
     leadUp: {
@@ -284,6 +285,7 @@ export const dialogs: Texts['dialogs'] = {
     groups: { time: '时间', page: '页面', panels: '面板', presentation: '演示时' },
     singleKeys: '字母键作为快捷键',
     rows: {
+      answerByDigit: '回答问题（演示时字母键不作答）',
       answer: '回答问题',
       around: '绕环移动，在日志间移动',
       menu: '可对它做的操作',

@@ -130,6 +130,7 @@ export const menus: Texts['menus'] = {
   debugger: '打开或关闭调试器',
   goOn: '继续',
   goBack: '后退',
+  again: '以一半的速度重放到达这一站的过程',
   pen: '用画笔画',
   pointer: '指示',
 
@@ -155,6 +156,8 @@ export const menus: Texts['menus'] = {
     notCut: '没有切断任何链路',
     slowAlready: '链路已经很慢',
     usualSpeed: '链路的速度没有改变',
+    nothingToReplay: '此前没有可重放的场景片段',
+    slideIsOpen: '幻灯片没有运行',
     questionIsOpen: '问题尚未揭晓',
     noBreakpoint: '没有启用断点',
     arrived: '它已不在途中',

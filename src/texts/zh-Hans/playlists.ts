@@ -8,10 +8,13 @@ export const playlists: Texts['playlists'] = {
   from: (minute) => `第 ${minute} 分钟起`,
   placeSaid: (place, all) => `播放列表的第 ${place} 个场景，共 ${all} 个`,
   next: (title) => `下一个场景：${title}`,
+  nextSlide: (title) => `下一张幻灯片：${title}`,
   noPrevious: '这是播放列表的第一个场景',
   noNext: '这是播放列表的最后一个场景',
   nextScene: '播放列表的下一个场景',
   previousScene: '播放列表的上一个场景',
+  noSuchStop: (item, stop, count) =>
+    `播放列表的第 ${item} 项用到第 ${stop} 站，但该场景只有 ${count} 站。请修改它的范围。`,
   leave: '离开播放列表',
   notIn: '本页不是随播放列表打开的。',
 };

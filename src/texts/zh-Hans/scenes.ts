@@ -111,7 +111,6 @@ export const scenePlayback: Texts['scenePlayback'] = {
   arrowToScript: '再按 → 就回到脚本。',
   attempt: '尝试',
   frameEnded: '这是最后一站。点击此框之外，即可回到幻灯片或页面。',
-  scriptEnded: '这是脚本的最后一行。',
   toOwnRun: '回到您的运行',
   toLecture: '回到讲课',
   toOriginal: '回到原来的运行',
@@ -122,6 +121,7 @@ export const scenePlayback: Texts['scenePlayback'] = {
   moreChanges: (count) => `另加 ${count} 处改动`,
   bugs: (rules, actions) => `${[...rules, ...actions].join('，')}，会怎样？`,
   inFull: (question) => normalizeCjkSpacing(`假如${question}`),
+  newCluster: (servers) => `新建一个有 ${servers} 台服务器的集群`,
   withSettings: (settings) => `改用“${settings}”`,
   outcomes: {
     violated: (rule) => `这次运行违反了安全规则“${rule}”。`,
@@ -140,4 +140,10 @@ export const presentation: Texts['presentation'] = {
   fullScreen: 'F：全屏，?：全部按键',
   leave: '离开',
   next: '前进',
+  slide: '幻灯片',
+  again: '重放',
+  pen: '画笔',
+  pointer: '指示',
+  end: '结束',
+  afterEnd: '按 ← 返回，按 Q 离开。',
 };

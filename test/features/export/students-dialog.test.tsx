@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest';
 import { figures } from '#features/export/texts/en/figures.ts';
 import { labels } from '#features/export/texts/en/labels.ts';
 import { addStopAtCursor } from '#features/lecture/editing.ts';
-import { loadScriptStops } from '#page/script/open.ts';
+import { loadScriptStops } from '#page/scene/script-stops.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { showLinkedRemarks } from '#page/store/view/view-actions.ts';

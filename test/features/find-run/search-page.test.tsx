@@ -10,7 +10,7 @@ import {
 } from '#features/find-run/state/search-store.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
-import { persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { openUrlHash } from '#page/sharing/share.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { currentBranch } from '#page/store/store.ts';

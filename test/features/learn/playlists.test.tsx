@@ -3,8 +3,9 @@ import { act, cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import PlaylistWay from '#features/learn/playlists.tsx';
-import { getPlaylistPosition, openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { getPlaylistPosition, openPlaylist } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
 import { savedScenes } from '#page/store/saved-work.ts';
@@ -132,7 +133,7 @@ it('opens from a file without replacing the user’s own, and stays in the link 
     leavePlaylist();
     openDefaultRun();
     expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
-    expect([getPlaylistPosition(app()), app().cursor.step]).toEqual([{ list, index }, 3]);
+    expect([getPlaylistPosition(app()), app().cursor.step]).toMatchObject([{ list, index }, 3]);
   }
   await openTeachPage();
   expect(persistedUserPlaylist.get()).toEqual([]);

@@ -18,11 +18,13 @@ import { author } from '#features/lecture/texts/en/author.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
-import { openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { openPlaylist } from '#page/scene/playlist.ts';
 import { seekToStop, togglePresentationMode } from '#page/scene/presenting.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { editActions } from '#page/store/branches/action-edit.ts';
 import { savedScenes } from '#page/store/saved-work.ts';
 import { appStore, capturePlace, openPlace } from '#page/store/store.ts';
+import type { SceneRef } from '#scenario/library/playlist.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { getStops, type StopJson } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
@@ -42,7 +44,7 @@ const QUESTION = { question: { en: 'Who leads?' }, choices: [{ en: 'S1' }, { en:
 
 const stops = () => getStops(app().scenario);
 const listTexts = (list = stops()) => list.map(({ text }) => text.en);
-const getSaved = () => at(persistedUserPlaylist.get(), 0);
+const getSaved = () => at(persistedUserPlaylist.get(), 0) as SceneRef;
 const setThreeServers = () => applySettings((scenario) => ({ ...scenario, servers: 3 }), 'three');
 
 function addStop(fields: StopJson): void {

@@ -7,13 +7,15 @@ import { labels } from '#features/lecture/texts/en/labels.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { editScript, openText } from '#languages/script/page/editing.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { openPlaylist, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { openPlaylist } from '#page/scene/playlist.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { togglePresentationMode } from '#page/scene/presenting.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { buildPlaylistHash, openUrlHash } from '#page/sharing/share.ts';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
+import type { SceneRef } from '#scenario/library/playlist.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, timeline } from '../../page/page.tsx';
 import { ANY, patternOf } from '../../text-patterns.ts';
@@ -22,7 +24,7 @@ const SAVED = 'S1 wins\nS1 commits k=1';
 const CHANGED = `${SAVED}\nS1 crashes`;
 
 const edit = (): Promise<void> => editPlaylistScene(persistedUserPlaylist.get(), 0);
-const getSavedScene = () => at(persistedUserPlaylist.get(), 0);
+const getSavedScene = () => at(persistedUserPlaylist.get(), 0) as SceneRef;
 
 beforeEach(async () => {
   await scriptRuntimePort.load();

@@ -7,16 +7,12 @@ import SceneEditorPane from '#features/lecture/scene-editor-pane.tsx';
 import { messages as lectureTexts } from '#features/lecture/texts/en/index.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getCrashCommand } from '#page/commands/bar-commands.ts';
-import {
-  getAdjacentScene,
-  getPlaylistPosition,
-  openPlaylist,
-  openSceneByRef,
-  persistedUserPlaylist,
-} from '#page/scene/playlist.ts';
+import { getAdjacentItem, getPlaylistPosition, type ItemTarget, openItem, openPlaylist } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { computeCorrectAnswer, getDisplayedQuestion } from '#page/scene/quiz.ts';
-import { loadScriptStops, startScriptFromLogs } from '#page/script/open.ts';
+import { loadScriptStops } from '#page/scene/script-stops.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
+import { startScriptFromLogs } from '#page/script/open.ts';
 import { buildLinkHash, buildScenarioFile, openUrlHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
@@ -24,7 +20,7 @@ import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { closeScriptEditor } from '#page/store/script/script.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { usePins } from '#page/timeline/pin-list.ts';
-import { NAMED_PLAYLISTS, type SceneRef } from '#scenario/library/playlist.ts';
+import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -99,8 +95,7 @@ it('puts an edited scene of a prepared lecture in its place, and the lecture pla
     );
   }
   expect(buildPlaylistSchedule(persistedUserPlaylist.get()).at(-1)?.to).toBe(45);
-  for (const direction of [-1, 1] as const)
-    await act(() => openSceneByRef(getAdjacentScene(app(), direction) as SceneRef));
+  for (const direction of [-1, 1] as const) await act(() => openItem(getAdjacentItem(app(), direction) as ItemTarget));
   expect(app().scenario.title).toBe('My second try');
 });
 

@@ -2,7 +2,7 @@ import { render } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
-import { loadScriptStops } from '#page/script/open.ts';
+import { loadScriptStops } from '#page/scene/script-stops.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { resizeViewport } from '#page/store/view/page-actions.ts';

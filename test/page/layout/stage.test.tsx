@@ -6,7 +6,7 @@ import StopFigureView from '#page/diagrams/stop-figure.tsx';
 import { arrangeStage } from '#page/layout/stage.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
-import { loadScriptStops } from '#page/script/open.ts';
+import { loadScriptStops } from '#page/scene/script-stops.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { getStops } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';

@@ -3,6 +3,8 @@ import { openOwnWork } from '#features/build-raft/state/session.ts';
 import { tryOwnBug } from '#features/debugger/code/editing/edit-actions.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { typeIntoDraft } from '#features/debugger/code/editing/follow-program.ts';
+import { insertItem, writeSlide } from '#features/learn/playlist-edits.ts';
+import { removeItem, replacePlaylist } from '#features/learn/playlist-undo.ts';
 import { changeScene, startOwnRun } from '#features/lecture/editing.ts';
 import { openTaskByName } from '#features/practise/state/task-attempt.ts';
 import { changeRule, closeEditor, openExercise, setSource } from '#features/rules/state/editor.ts';
@@ -11,6 +13,8 @@ import { editScript, getExample, openText } from '#languages/script/page/editing
 import { startNewCluster } from '#page/commands/improvise-commands.ts';
 import { askWhyNot } from '#page/layout/panes.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
+import { openPlaylist } from '#page/scene/playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { isEditorShown } from '#page/store/script/script.ts';
 import { isPresentationMode } from '#page/store/store.ts';
@@ -24,6 +28,7 @@ import {
 } from '#page/store/view/view-actions.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
+import type { SlideItem } from '#scenario/library/playlist.ts';
 import { getStops, type StopJson } from '#scenario/types.ts';
 import { app } from '../page.tsx';
 import { choose } from './inputs.ts';
@@ -39,6 +44,13 @@ export const OPENERS = {
 
 export const TOOLS = {
   ...OPENERS,
+  ownPlaylist: () => openPlaylist(persistedUserPlaylist.get()),
+  addRange: () => insertItem({ id: 'split-vote', variant: null, selection: { from: 2, to: 4 } }, 0),
+  removeItem: () => {
+    const [item] = persistedUserPlaylist.get();
+    if (item !== undefined) removeItem(item, 0, '');
+  },
+  clearPlaylist: () => replacePlaylist([], ''),
   lab: () => openOwnWork(1),
   codeEditor: () => tryOwnBug(),
   newScene: startOwnRun,
@@ -55,6 +67,18 @@ export const TOOLS = {
   unfoldTable,
   removeWhatIf: () => app().removeBranch(app().branches.find(({ parent }) => parent !== null)?.id ?? app().branchId),
 } as const satisfies Record<string, () => unknown>;
+
+/** The slide's editor is on the Teach page, which covers any run. */
+function typeIntoSlide(member: 'title' | 'text', text: string): boolean {
+  if (isShownToOthers(app())) return false;
+  if (persistedUserPlaylist.get().every(({ slide }) => slide === undefined))
+    insertItem({ slide: { title: '', text: '' } }, 0);
+
+  const index = persistedUserPlaylist.get().findIndex(({ slide }) => slide !== undefined);
+  const item = persistedUserPlaylist.get()[index] as SlideItem;
+  writeSlide(item, index, member, `${item.slide[member]} ${text}`);
+  return true;
+}
 
 /** Each adds a text to a field that holds work, and returns whether that field was on the screen. */
 export const WORK_FIELDS = {
@@ -95,6 +119,8 @@ export const WORK_FIELDS = {
     editShareDraft({ titleDraft: `${app().titleDraft ?? ''} ${text}` });
     return true;
   },
+  slideTitle: (text: string): boolean => typeIntoSlide('title', text),
+  slideText: (text: string): boolean => typeIntoSlide('text', text),
   whatIfName: (text: string): boolean => {
     const { id = 0, name = '' } = choose(app().branches, text.length) ?? {};
     app().renameBranch(id, `${name} ${text}`, false);

@@ -67,6 +67,15 @@ it('gives the reason for a refusal in the sticky footer', async () => {
   expect(problems.parentElement?.tagName).toBe('FOOTER');
 });
 
+it.each(['committing-own-term', 'old-term-trap', 'two-leaders', 'old-and-new', 'joint-consensus', 'asked-twice'])(
+  'names no path of the file if %s refuses three servers',
+  async (id) => {
+    await tab.load(`#/scene/${id}`);
+    const alert = within(await runWithServers(3)).queryByRole('alert');
+    expect(alert?.textContent ?? '').not.toMatch(/\w\[\d|\w\.\w/);
+  },
+);
+
 describe('the speed of a scene’s what-if', () => {
   beforeEach(async () => {
     await tab.load('#/scene/first-election?stop=2');

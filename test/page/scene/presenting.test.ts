@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { getNextSceneForReader, openPlaylist, openSceneByRef } from '#page/scene/playlist.ts';
+import { getNextItemForReader, openItem, openPlaylist, openSceneByRef } from '#page/scene/playlist.ts';
 import { advanceScene, rewindToPreviousStop } from '#page/scene/presenting.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
 import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
@@ -130,10 +130,10 @@ it('leads a reader through the variants that continue a scene, and then to the n
   await openSceneByRef({ id: 'who-has-the-file', variant: null });
   const seen: string[] = [];
   while (seen.length < 5) {
-    const next = getNextSceneForReader(appStore.getState());
+    const next = getNextItemForReader(appStore.getState());
     if (next === null) break;
-    await openSceneByRef(next);
-    seen.push([next.id, next.variant ?? []].flat().join('/'));
+    await openItem(next);
+    seen.push([next.item.id, next.item.variant ?? []].flat().join('/'));
   }
   const file = 'who-has-the-file';
   expect(seen).toEqual([`${file}/flooding`, `${file}/super-peers`, `${file}/tracker`, 'chord', 'finger-tables']);

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
-import { persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { persistedValue } from '#page/store/persisted.ts';
 import { appStore } from '#page/store/store.ts';
 

@@ -4,13 +4,14 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { openOwnWork } from '#features/build-raft/state/session.ts';
 import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
-import { editWithUndo, restoreSavedPlaylist } from '#features/learn/playlist-undo.ts';
+import { replacePlaylist, restoreSavedPlaylist } from '#features/learn/playlist-undo.ts';
 import { changeRule, closeEditor, setSource } from '#features/rules/state/editor.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
-import { openSceneByRef, persistedUserPlaylist } from '#page/scene/playlist.ts';
+import { openSceneByRef } from '#page/scene/playlist.ts';
+import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { markDraftAsSent, writeNoteDraft } from '#page/sharing/share-draft.ts';
 import { createCommandContext } from '#page/store/command.ts';
@@ -130,7 +131,7 @@ describe('in a tab', () => {
     await tab.load('#/teach');
     await play(
       () => persistedUserPlaylist.update(() => own),
-      () => editWithUndo(() => LECTURE_PLAYLIST, ''),
+      () => replacePlaylist(LECTURE_PLAYLIST, ''),
       { kind: 'reload' },
     );
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { formatPlaylist, type Playlist, playlistToJson, restorePlaylist } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile, isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { appendLinkScreen, encodeListLink, parseLink } from '#scenario/links/link.ts';
+import { playlistJsonSchema } from '#scenario/schema/json-schema.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 
@@ -43,13 +44,61 @@ describe('a playlist with own scenes', () => {
     ['null', /not a playlist/],
     [fileWith(), /scenes: expected a list of 1 to 80/],
     [fileWith('same-log', 'gone'), /Scene 2 .*“gone” is not in the library/],
-    [fileWith(own, own), /“own-1” twice/],
+    [fileWith(own, { ...own, minutes: 2 }), /two different scenes with the id “own-1”/],
+    [fileWith({ scene: 'gone', from: 2 }), /Scene 1 .*“gone” is not in the library/],
+    [fileWith({ scene: 'same-log', from: 3, to: 2 }), /"from" is 3, which is after "to", 2/],
+    [fileWith({ scene: 'same-log', from: 0 }), /from: expected a whole number from 1/],
+    [fileWith({ scene: 'same-log', form: 2 }), /form: unknown field; valid fields are scene, from, to/],
+    [fileWith({ scene: 'same-log', questions: 'no' }), /questions: expected true or false/],
+    [fileWith({ from: 2 }), /scene: this field is missing/],
+    [fileWith({ slide: { text: ['a', 'b'] } }), /slide\.text: expected a string/],
+    [fileWith({ slide: { html: '<b>' } }), /slide\.html: unknown field; valid fields are title, text/],
+    [fileWith(null), /Scene 1 .*expected an object/],
     [fileWith({ ...own, id: 'same-log' }), /Scene 1 .*id: /],
     [fileWith({ ...own, scenario: { ...scenario, servers: 99 } }), /Scene 1 .*servers/],
     [fileWith({ ...own, scenario: badFormula }), /Scene 1 .*beats\[0\]\.tap\.index/],
   ])('says what is wrong with a bad file (%#)', (text, message) => {
     const read = parsePlaylistFile(text);
     expect(read.ok ? '' : read.error).toMatch(message);
+  });
+});
+
+describe('a playlist with ranges, slides and repetitions', () => {
+  const slide = { title: '投票 <b>', text: 'if a < b:\n\tvote\n\n  "done"' };
+  const arranged: Playlist = [
+    { id: 'old-term-trap', variant: null, selection: { from: 13 } },
+    { slide, minutes: 4 },
+    { id: 'old-term-trap', variant: null, selection: { from: 3, to: 9, questions: false }, minutes: 5 },
+    { id: 'own-1', variant: null, own: { minutes: 2, scenario }, selection: { questions: false } },
+    ...list,
+  ];
+
+  it('comes back unchanged from a file, from storage and from a link', async () => {
+    expect(parsePlaylistFile(formatPlaylistFile(arranged))).toEqual({ ok: true, value: arranged });
+    expect(restorePlaylist(formatPlaylist(arranged))).toEqual(arranged);
+
+    const hash = await encodeListLink({ list: arranged, index: 2, position: null, view: {} }, deflateCompression);
+    expect(hash).toMatch(/^#\/list\/v6\./);
+    expect(await parseLink(hash, deflateCompression)).toMatchObject({
+      value: { scene: 'old-term-trap', view: { list: formatPlaylist(arranged), item: 2 } },
+    });
+  });
+
+  it('reads what a person types: aliases, defaults, a slide without a title, and Windows line ends', () => {
+    const file = fileWith({ scene: 'figure-8', from: 1, questions: true }, { slide: { text: 'a\r\n b' } });
+    expect(parsePlaylistFile(file)).toEqual({
+      ok: true,
+      value: [{ id: 'old-term-trap', variant: null }, { slide: { title: '', text: 'a\n b' } }],
+    });
+  });
+
+  it('has a JSON Schema that names the members of each shape', () => {
+    const shapes = Object.values(playlistJsonSchema()['definitions'] as Record<string, { properties: object }>);
+    expect(shapes.map(({ properties }) => Object.keys(properties).join()).sort()).toEqual([
+      'id,minutes,scenario',
+      'scene,from,to,questions,minutes',
+      'slide,minutes',
+    ]);
   });
 });
 
@@ -67,7 +116,7 @@ describe('a list link', () => {
     const screen = { selection: { kind: 'server', id: 2 } } as const;
     const hash = await appendLinkScreen(await encode(1), screen, deflateCompression);
     expect(await parseLink(hash, deflateCompression)).toMatchObject({
-      value: { ...common, kind: 'run', scenario, ownScene: 'own-1', screen },
+      value: { ...common, kind: 'run', scenario, isListed: true, screen },
     });
   });
 

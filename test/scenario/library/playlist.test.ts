@@ -1,13 +1,7 @@
 import { LIBRARY } from 'virtual:library';
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import {
-  formatPlaylist,
-  indexInPlaylist,
-  LECTURE_PLAYLIST,
-  MAX_PLAYLIST_LENGTH,
-  parsePlaylist,
-} from '#scenario/library/playlist.ts';
+import { formatPlaylist, LECTURE_PLAYLIST, MAX_PLAYLIST_LENGTH, parsePlaylist } from '#scenario/library/playlist.ts';
 import { parseLink } from '#scenario/links/link.ts';
 import { formatSceneLink } from '#scenario/links/scene-link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -57,16 +51,6 @@ describe('a playlist', () => {
   ])('“%s” yields an error message', (text, sentence) => {
     const read = parsePlaylist(text);
     expect(read.ok ? '' : read.error).toMatch(sentence);
-  });
-
-  it('finds the index of a scene, and uses it for an unlisted variant of that scene', () => {
-    const list = [
-      { id: 'same-log', variant: null },
-      { id: 'old-term-trap', variant: 'off' },
-    ];
-    expect(indexInPlaylist(list, { id: 'old-term-trap', variant: 'off' })).toBe(1);
-    expect(indexInPlaylist(list, { id: 'same-log', variant: 'x' })).toBe(0);
-    expect(indexInPlaylist(list, { id: 'old-term-trap', variant: null })).toBe(-1);
   });
 });
 

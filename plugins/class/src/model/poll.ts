@@ -34,6 +34,11 @@ export function countVotesPerOption({ kind, options }: QuestionFormat, { heard, 
   );
 }
 
+/** Returns how many students chose none of a multi-select question's options. A hand count has it after the last option. */
+export function countVotesForNone({ options }: QuestionFormat, { heard, typed }: PollTally): number {
+  return (heard[0] ?? 0) + (typed[options.length] ?? 0);
+}
+
 /** Encodes a guess the way a phone would send it. Servers are numbered from 1, in the order of their options. */
 export function encodeGuessAsPhoneAnswer(guess: QuestionGuess): number {
   return typeof guess === 'number' ? guess : guess.reduce((sum, server) => sum | (1 << (server - 1)), 0);

@@ -3,7 +3,14 @@ import { hash64 } from '#base/hash.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
-import { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '#page/api/scene.ts';
+import {
+  computeCorrectAnswer,
+  type DisplayedQuestion,
+  getDisplayedQuestion,
+  getPlaylistPosition,
+  skipsQuestions,
+  toSceneStopIndex,
+} from '#page/api/scene.ts';
 import {
   type AppState,
   createSceneTextLocalizer,
@@ -122,19 +129,21 @@ type AskedQuestion = Pick<ClassPoll, 'stage' | 'stopIndex' | 'question' | 'view'
 
 function getSceneQuestion(state: AppState): AskedQuestion | null {
   const shown = getDisplayedQuestion(state);
-  if (shown === null) return null;
+  if (shown === null || skipsQuestions(state)) return null;
   const { language, scenario } = state;
   let cached = viewCache.get(shown.json);
   if (cached?.language !== language) {
     cached = {
       language,
       // Returning from a what-if changes the order of the scenario's members.
-      question: hash64(JSON.stringify([canonicalScenario(scenario), shown.stopIndex])),
+      question: hash64(JSON.stringify([canonicalScenario(scenario), toSceneStopIndex(state, shown.stopIndex)])),
       view: buildQuestionView(state, shown),
     };
     viewCache.set(shown.json, cached);
   }
-  return { stage: shown.stage, stopIndex: shown.stopIndex, question: cached.question, view: cached.view };
+  // A playlist may have a scene twice, and each item has its own polls.
+  const question = `${cached.question} ${getPlaylistPosition(state)?.index ?? ''}`;
+  return { stage: shown.stage, stopIndex: shown.stopIndex, question, view: cached.view };
 }
 
 function fromFeatureQuestion({ above, question, options, isRevealed }: FeatureQuestion): AskedQuestion {

@@ -1,4 +1,5 @@
 import { stateHash } from '#engine/cluster/encode.ts';
+import { toSceneStopIndex } from '#page/api/scene.ts';
 import { discloseScenario } from '#page/api/sharing.ts';
 import {
   type AppState,
@@ -46,11 +47,11 @@ async function buildTakeHomeLink(state: AppState): Promise<string | null> {
   const timeline = currentTimeline(state);
   if (timeline.spec.recorded !== undefined) return null;
   const { beats: stops = [] } = state.scenario;
-  const passed = getStopFinder(state)
+  const answered = getStopFinder(state)
     .all()
-    .filter((stop) => compareCursors(stop, cursor) <= 0);
-  const isAnswered = (stopIndex: number): boolean =>
-    passed.some((stop) => stop.stopIndex === stopIndex) && state.guesses[stopIndex] !== undefined;
+    .filter((stop) => compareCursors(stop, cursor) <= 0 && state.guesses[stop.stopIndex] !== undefined)
+    .map(({ stopIndex }) => toSceneStopIndex(state, stopIndex));
+  const isAnswered = (stopIndex: number): boolean => answered.includes(stopIndex);
   const coming = stops.findLastIndex((json, stopIndex) => json.question !== undefined && !isAnswered(stopIndex));
   const last = stops.findLastIndex((_, stopIndex) => isAnswered(stopIndex));
   // The scene's summary is dropped too, because it gives away the answers.

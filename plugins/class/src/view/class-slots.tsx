@@ -57,7 +57,9 @@ export function ClassHead() {
   const { server, problem } = classState;
   const address = getSelectedJoinUrl(classState);
   const isPresenting = isPresentationMode(state);
-  if (server === null) return null;
+  // The results of a poll need the room, and nobody can answer any more.
+  const showsResults = isPresenting && poll?.hasBars === true && !classState.isCodeLarge && problem === null;
+  if (server === null || showsResults) return null;
   const groups = classState.heard[poll?.isOpen === true ? poll.name : (classState.deciding?.poll ?? '')];
   const answers = groups?.reduce((sum, group) => sum + sumCounts(group), 0);
   const phones = classState.hasPhoneArrived ? messages.here(server.phones) : messages.nobody;

@@ -1,9 +1,15 @@
 import type { KeyboardEvent } from 'react';
-import { navigateByArrowKey } from '#page/api/scene.ts';
+import { navigateByArrowKey, toggleBlank } from '#page/api/scene.ts';
 import { useFeatureTexts } from '#page/api/state.ts';
 import { Button } from '#page/api/ui.ts';
 import { formatChoiceLabel } from '#scenario/choice-labels.ts';
-import { answerIncludesOption, countVotesPerOption, hasAnswers } from '../model/poll.ts';
+import {
+  answerIncludesOption,
+  countVotesForNone,
+  countVotesPerOption,
+  hasAnswers,
+  type PollTally,
+} from '../model/poll.ts';
 import { classroomStore, updateClassroomState } from '../state/class-store.ts';
 import type { ClassPoll } from '../state/questions.ts';
 import { getClassTexts } from '../texts/index.ts';
@@ -20,12 +26,18 @@ interface PollResultsProps {
 
 /** Lists the options of a question, with optional result bars and input fields for card counts. */
 export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProps) {
-  const { theClass: messages, presentation } = useFeatureTexts(getClassTexts);
+  const { theClass: messages, presentation, quiz } = useFeatureTexts(getClassTexts);
   const { view, tallies } = poll;
+  // Choosing no server is an answer too, and gets the last row.
+  const hasRowForNone = view.kind === 'many';
+  const options = hasRowForNone ? [...view.options, quiz.noServer] : view.options;
+  const countVotes = (tally: PollTally): number[] =>
+    countVotesPerOption(view, tally).concat(hasRowForNone ? countVotesForNone(view, tally) : []);
+  const isRightRow = (index: number): boolean =>
+    index === view.options.length ? right === 0 : right !== null && answerIncludesOption(view.kind, right, index);
+
   const rounds = hasBars
-    ? tallies.flatMap((tally, position) =>
-        hasAnswers(tally) ? { roundIndex: position, bars: countVotesPerOption(view, tally) } : [],
-      )
+    ? tallies.flatMap((tally, position) => (hasAnswers(tally) ? { roundIndex: position, bars: countVotes(tally) } : []))
     : [];
   const longest = Math.max(1, ...rounds.flatMap(({ bars }) => bars));
   const roundNames = [messages.alone, messages.afterTalk];
@@ -35,8 +47,8 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
       aria-label={presentation.answers}
       data-rounds={rounds.length}
     >
-      {view.options.map((option, index) => {
-        const isRight = right !== null && answerIncludesOption(view.kind, right, index);
+      {options.map((option, index) => {
+        const isRight = isRightRow(index);
         const label = view.kind === 'letters' || view.kind === 'numbers' ? formatChoiceLabel(view.kind, index) : '';
         return (
           <div key={option} className={isRight ? 'button answer right' : 'button answer'}>
@@ -100,6 +112,7 @@ function CountInput({
     const next = key === 'Enter' ? field.closest('.answer')?.nextElementSibling?.querySelector('input') : null;
     const direction = key === 'Enter' ? 1 : DIRECTION_BY_KEY[key];
     if (key === '+' || key === '-') set(key === '+' ? count + 1 : count - 1);
+    else if (/^[b.]$/i.test(key)) toggleBlank();
     else if (next) next.focus();
     else if (direction === undefined) return;
     else {

@@ -14,7 +14,7 @@ const CONTROLS = [
 
 /** The parts of the page that can be saved as they are displayed. The first selector that matches counts. */
 const PAGE_PARTS = {
-  screen: { selectors: ['.live'], omitted: CONTROLS },
+  screen: { selectors: ['.live', '.slide-page'], omitted: CONTROLS },
   /** The event's whole handler, also if the pane shows only some of it. Without one, the lines in sight. */
   code: {
     selectors: ['.code-view .code-path', '.code-view', '.code-pane .cm-editor'],

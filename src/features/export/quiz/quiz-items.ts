@@ -2,9 +2,10 @@ import type { CorrectAnswer, RunStop } from '#analysis/questions/answer.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
 import { computeCorrectAnswer, findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
-import { loadScriptStops } from '#page/script/open.ts';
+import { loadScriptStops } from '#page/scene/script-stops.ts';
 import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
+import { isStopKept, skipsQuestions } from '#page/store/scene/stop-selection.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import type { PageTextContext } from '#page/store/texts.ts';
 import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
@@ -23,14 +24,14 @@ interface SceneQuestion extends QuizItem {
   readonly stopIndex: number;
 }
 
-/** Returns all questions of the current scene with their answers, simulating the unmodified scene up to each reveal. */
+/** Returns the questions that the current scene asks, with their answers, simulating the unmodified scene up to each reveal. */
 export async function buildQuizItems(state: AppState, context: PageTextContext): Promise<readonly SceneQuestion[]> {
   await loadScriptStops(state.scenario);
   const scene = withUnmodifiedScene(state);
   // Links and premises need the run, although a script's keys do not.
   findAllSceneStops(scene);
   const questions = getRunStops(scene).flatMap((json, stopIndex) =>
-    json.question === undefined
+    json.question === undefined || skipsQuestions(state) || !isStopKept(state, stopIndex)
       ? []
       : [{ json, stopIndex, question: json.parts?.question ?? context.localize(json.question) }],
   );

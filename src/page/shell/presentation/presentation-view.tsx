@@ -6,20 +6,25 @@ import { useElementSize } from '../../hooks/use-size.ts';
 import { usePointerRest } from '../../input/use-pointer-rest.ts';
 import { togglePresentedCode } from '../../layout/panes.ts';
 import { useLayout } from '../../layout/use-layout.ts';
+import { FeatureSlot } from '../../loading/feature-slot.tsx';
 import { syncPresentationWindows } from '../../scene/audience.ts';
 import { exitPresentationMode } from '../../scene/presentation-exit.ts';
 import { isAwaitingAnswer } from '../../scene/quiz.ts';
 import { toggleScriptEditor } from '../../script/open.ts';
+import { getOpenSlide } from '../../store/current-run.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { isEditorShown } from '../../store/script/script.ts';
 import { appStore, isAudienceWindow } from '../../store/store.ts';
 import { useScenarioTitle, useTexts } from '../../store/texts.ts';
+import type { AppState } from '../../store/types.ts';
 import { openDialog } from '../../store/view/open-dialog.ts';
 import { clearPenStrokes, updateOverlay } from '../../store/view/presentation-overlay.ts';
 import type { OverlayPoint } from '../../store/view/view-types.ts';
 import { PlaybackBar } from '../../timeline/timeline-bar.tsx';
 import LivePicture from '../live-picture.tsx';
 import { SidePanes } from '../side-panes.tsx';
+import { SlideView } from '../slide/slide-view.tsx';
+import { PresenterTools } from './presenter-tools.tsx';
 // Must be imported after the live picture's styles, some of which it overrides.
 import './presentation.css';
 
@@ -30,18 +35,30 @@ export default function PresentationView() {
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
   const showsEditor = useAppState(isEditorShown);
   const showsCode = useLayout().column === 'code';
-  const offersCode = useAppState((state) => !isSmallProtocol(state.scenario) && !isAwaitingAnswer(state));
+  const hasRun = useAppState(showsRun);
+  const offersCode = useAppState((state) => !isSmallProtocol(state.scenario) && !isAwaitingAnswer(state)) && hasRun;
   const isSecond = useAppState(isAudienceWindow);
   const isFrozen = useAppState((state) => state.overlay.frozen);
+  const hasHand = useAppState((state) => state.overlay.hand !== 'none');
   const isPointerResting = usePointerRest(!isSecond);
   useEffect(() => (isSecond ? syncPresentationWindows() : undefined), [isSecond]);
 
   return (
-    <main className="presentation" inert={isFrozen} data-pointer-active={!isSecond && !isPointerResting}>
+    <main
+      className="presentation"
+      inert={isFrozen}
+      data-pointer-active={!isSecond && !isPointerResting}
+      data-hand={hasHand}
+    >
       <h1 className="visually-hidden">{useScenarioTitle()}</h1>
       <SidePanes />
       <PresentationPicture />
-      <PlaybackBar />
+      {hasRun && <PlaybackBar>{!isSecond && <PresenterTools offersReplay />}</PlaybackBar>}
+      {!hasRun && !isSecond && (
+        <div className="slide-tools">
+          <PresenterTools offersReplay={false} />
+        </div>
+      )}
       <div className="live-buttons presentation-foot">
         {document.fullscreenEnabled && <p>{fullScreen}</p>}
         <Button variant="quiet" className="presentation-touch" onClick={() => navigateByArrowKey(1)}>
@@ -63,7 +80,7 @@ export default function PresentationView() {
             {shell.code}
           </Button>
         )}
-        {!isSecond && hasScript && (
+        {!isSecond && hasScript && hasRun && (
           <Button variant="quiet" aria-pressed={showsEditor} aria-keyshortcuts="J" onClick={toggleScriptEditor}>
             {actionBar.script}
           </Button>
@@ -75,6 +92,33 @@ export default function PresentationView() {
         )}
       </div>
     </main>
+  );
+}
+
+/** Whether neither a slide nor the closing screen has taken the picture's place. */
+function showsRun(state: AppState): boolean {
+  return getOpenSlide(state) === null && !state.isAtClosingScreen;
+}
+
+function ClosingScreen() {
+  const { end, afterEnd } = useTexts().presentation;
+  const isSecond = useAppState(isAudienceWindow);
+  return (
+    <section className="closing-screen" role="status">
+      <h2>{end}</h2>
+      {!isSecond && <p>{afterEnd}</p>}
+    </section>
+  );
+}
+
+function PresentedContent({ screen }: { readonly screen: 'phone' | 'projector' }) {
+  const slide = useAppState(getOpenSlide);
+  if (useAppState((state) => state.isAtClosingScreen)) return <ClosingScreen />;
+  // A class shows its code in the head.
+  return slide === null ? (
+    <LivePicture screen={screen} />
+  ) : (
+    <SlideView slide={slide} aside={<FeatureSlot at="head" />} />
   );
 }
 
@@ -101,11 +145,20 @@ export function PresentationPicture() {
     <div ref={box} className="presentation-box">
       {zoom > 0 && (
         <div className="presentation-enlarged" style={style}>
-          <LivePicture screen={size.width < size.height ? 'phone' : 'projector'} />
+          <PresentedContent screen={size.width < size.height ? 'phone' : 'projector'} />
         </div>
       )}
       <InkLayer />
     </div>
+  );
+}
+
+/** All slides are at step 0, each in a run of its own. */
+function isOtherPicture(state: AppState, before: AppState): boolean {
+  return (
+    state.cursor.step !== before.cursor.step ||
+    state.runId !== before.runId ||
+    state.isAtClosingScreen !== before.isAtClosingScreen
   );
 }
 
@@ -115,10 +168,7 @@ function InkLayer() {
   const pointer = useAppState((state) => state.overlay.pointer);
   const strokes = useAppState((state) => state.overlay.strokes);
   const isDown = useRef(false);
-  useEffect(
-    () => appStore.subscribe(({ cursor }, before) => cursor.step !== before.cursor.step && clearPenStrokes()),
-    [],
-  );
+  useEffect(() => appStore.subscribe((state, before) => isOtherPicture(state, before) && clearPenStrokes()), []);
 
   const toInkPoint = (event: PointerEvent): OverlayPoint => {
     const { left, top, width, height } = event.currentTarget.getBoundingClientRect();

@@ -351,6 +351,11 @@ export class Playhead {
   }
 
   private getPace(): Pace {
+    const pace = this.getUsualPace();
+    return this.api.getState().isReplaying ? (atUs) => pace(atUs) / 2 : pace;
+  }
+
+  private getUsualPace(): Pace {
     const speed = getFixedSpeed(this.api.getState());
     if (speed !== null) return toConstantPace(speed);
     const { step, atUs } = this.position();

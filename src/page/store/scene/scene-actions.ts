@@ -1,3 +1,4 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { StopJson } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { withNewBranch } from '../branches/branching.ts';
@@ -5,6 +6,7 @@ import type { FieldName } from '../fields.ts';
 import { appStore } from '../store.ts';
 import type { AppState, Branch, GuessesByStop, RunCursor, ScenarioOrigin } from '../types.ts';
 import type { LeaderBet } from '../view/view-types.ts';
+import { getStopSelection } from './stop-selection.ts';
 
 /** Actions that change a scene, its playback and its answers. None of them adds an undo step. */
 
@@ -17,6 +19,16 @@ type PresentationProgress = Omit<
 /** Makes playback pause when it reaches a position. */
 export function schedulePause({ step, atUs }: RunCursor): void {
   appStore.setState({ playUntil: { step, atUs } });
+}
+
+/** Plays at half the speed, and pauses at a position. */
+export function replayUntil(playUntil: RunCursor): void {
+  appStore.getState().play();
+  appStore.setState({ playUntil, isReplaying: true });
+}
+
+export function showClosingScreen(isAtClosingScreen: boolean): void {
+  appStore.setState({ isAtClosingScreen });
 }
 
 export function pauseWithNotice(text: string): void {
@@ -51,8 +63,10 @@ export function followOtherWindow(progress: PresentationProgress): void {
   appStore.setState(progress);
 }
 
+/** Guesses are stored by the index of their stop, so they do not outlast a change of the kept stops. */
 export function changeOrigin(source: ScenarioOrigin): void {
-  appStore.setState({ source });
+  const hasSameStops = isDeepEqual(getStopSelection(source), getStopSelection(appStore.getState().source));
+  appStore.setState(hasSameStops ? { source } : { source, guesses: {}, firstGuesses: {}, dismissedStop: null });
 }
 
 export function replaceBranchTimeline(id: number, timeline: Timeline): void {

@@ -8,15 +8,18 @@ import { getSnapshotBranch, hasStops } from '../current-run.ts';
 import { scriptRuntimePort } from '../ports.ts';
 import type { AppState } from '../types.ts';
 import { withHomeworkStops } from './homework-stops.ts';
+import { getStopSelection, selectStops, skipsQuestions } from './stop-selection.ts';
 
-/** Returns the stops of the current run: the stored ones, and the lines of its script. */
+/** Returns the stops of the current run: the stored ones and the lines of its script, as far as a playlist keeps them. */
 export function getRunStops(state: AppState): readonly RunStop[] {
-  const { scenario, language } = state;
-  if (scenario.script === undefined || !hasStops(state)) return getStops(scenario);
+  const { scenario, source, language } = state;
+  const selection = getStopSelection(source);
+  if (scenario.script === undefined || !hasStops(state)) return selectStops(getStops(scenario), selection);
 
   const { spec } = getSnapshotBranch(state).timeline;
-  const stops = scriptRuntimePort.peek()?.getScriptStops(scenario, spec, language) ?? getStops(scenario);
-  return withHomeworkStops(stops, state);
+  const all = scriptRuntimePort.peek()?.getScriptStops(scenario, spec, language) ?? getStops(scenario);
+  const stops = selectStops(all, selection);
+  return skipsQuestions(state) ? stops : withHomeworkStops(stops, state);
 }
 
 /** Creates a cached getter for a finder that locates one position per stop in the current run. */

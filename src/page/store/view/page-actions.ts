@@ -1,6 +1,7 @@
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { Language } from '#texts/index.ts';
 import { type FieldName, readInitialFields } from '../fields.ts';
+import { pickPlaylist, withoutPlaylist } from '../place.ts';
 import { appStore } from '../store.ts';
 import type { AppState } from '../types.ts';
 import type { ViewState } from './view.ts';
@@ -8,27 +9,22 @@ import type { RouteLocation, Viewport } from './view-types.ts';
 
 /** Actions that concern the whole page: its link, mode, language and size. */
 
-/** Drops all view options except the playlist. */
-function keepPlaylist({ list }: LinkViewOptions): LinkViewOptions {
-  return list === undefined ? {} : { list };
-}
-
 export function enterViewMode(mode: 'presentation' | 'speaker'): void {
-  appStore.setState(({ view }) => ({ view: { mode, ...keepPlaylist(view) }, firstVisit: false }));
+  appStore.setState(({ view }) => ({ view: { mode, ...pickPlaylist(view) }, firstVisit: false }));
 }
 
 export function leaveViewMode(): void {
-  appStore.setState(({ view }) => ({ view: keepPlaylist(view) }));
+  appStore.setState(({ view }) => ({ view: pickPlaylist(view) }));
 }
 
 /** Activates a playlist, given as `formatPlaylist` writes it. */
-export function enterPlaylist(list: string): void {
-  appStore.setState(({ view }) => ({ view: { ...view, list } }));
+export function enterPlaylist(list: string, item?: number): void {
+  appStore.setState(({ view }) => ({ view: { ...withoutPlaylist(view), list, ...(item !== undefined && { item }) } }));
 }
 
 /** Deactivates the playlist and stays on the current scene. */
 export function leavePlaylist(): void {
-  appStore.setState(({ view: { list: _, ...view } }) => ({ view }));
+  appStore.setState(({ view }) => ({ view: withoutPlaylist(view) }));
 }
 
 export function startOpeningLink(): void {

@@ -5,6 +5,10 @@ export function updateOverlay(change: Partial<OverlayState>): void {
   appStore.setState(({ overlay }) => ({ overlay: { ...overlay, ...change } }));
 }
 
+export function toggleBlank(): void {
+  updateOverlay({ blank: !appStore.getState().overlay.blank });
+}
+
 export function toggleAnnotationTool(hand: OverlayState['hand']): void {
   updateOverlay({ hand: appStore.getState().overlay.hand === hand ? 'none' : hand, pointer: null });
 }

@@ -27,6 +27,8 @@ import type {
 export interface PlaceView {
   /** The options of the link that opened the page: mode, theme, playlist, and the panes of a frame. */
   readonly view: LinkViewOptions;
+  /** Whether a presentation has gone past its last stop. */
+  readonly isAtClosingScreen: boolean;
   /** True during the first visit: free play, with a bet and one suggestion at a time in a strip above the panes. */
   readonly firstVisit: boolean;
   /** The user's bet on the next leader during the first visit. */
@@ -86,6 +88,8 @@ export interface ViewState extends PlaceView {
   readonly notice: Notice | null;
   readonly hover: Selection | null;
   readonly overlay: OverlayState;
+  /** Whether playback repeats the way to a stop, which it does at half the speed. */
+  readonly isReplaying: boolean;
   /** The position of the card that was clicked on a route page, until the headline has grown out of it. */
   readonly clickedCard: { readonly x: number; readonly y: number } | null;
   /** True while the user picks each next event by hand. Playback ends this. */

@@ -201,13 +201,13 @@ it('gives long logs the place of the cluster, from the first slide on', () => {
   expect(getLayout(getState(), 'projector')).toMatchObject({ main: { active: 'logs' }, beside: [] });
 });
 
-it('asks for the last safe entry, and stays at the last answer', () => {
+it('asks for the last safe entry, and ends after the last answer', () => {
   present('S1 becomes leader\nwhich entries are safe?');
   const [question, answer] = pressToEnd().slice(-2);
   expect(question).toContain('Which entries are safe? Choose the last one.');
 
   expect(press(1)).toBe(answer);
-  expect(getState().notice?.text).toBe(en.scenePlayback.scriptEnded);
+  expect(getState().isAtClosingScreen).toBe(true);
 });
 
 it('does not count the empty line at the end', () => {

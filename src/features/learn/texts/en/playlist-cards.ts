@@ -13,9 +13,12 @@ export const playlistCards = {
   },
   own: 'Your playlist',
   received: 'Shared playlist',
-  about: (scenes: number, minutes: number) =>
-    fillTemplate('{scenes} {scenes:scene|scenes}, {minutes} min', { scenes, minutes }),
-  empty: 'Pick scenes from the library and add your own, or edit a copy of a lecture.',
+  about: (scenes: number, minutes: number, slides = 0) => {
+    const values = { scenes, minutes, slides };
+    if (slides === 0) return fillTemplate('{scenes} {scenes:scene|scenes}, {minutes} min', values);
+    return fillTemplate('{scenes} {scenes:scene|scenes}, {slides} {slides:slide|slides}, {minutes} min', values);
+  },
+  empty: 'Pick scenes, shorten them to fit your slot, and add slides. Or edit a copy of a lecture.',
   pick: 'Pick scenes',
   plan: 'View plan',
   hidePlan: 'Hide plan',
@@ -27,6 +30,8 @@ export const playlistCards = {
   presentList: (name: string) => `Present: ${name}`,
   copy: 'Copy link',
   copyList: (name: string) => `Copy link: ${name}`,
+  copyToPresent: 'Copy link to present',
+  copyListToPresent: (name: string) => `Copy link to present: ${name}`,
   copiedLong: 'Link copied. It is long, and some email programs truncate long links. A file is safer.',
   save: 'Save as a file',
   editCopy: 'Edit a copy',
@@ -49,6 +54,28 @@ export const playlistCards = {
   remove: (title: string) => `Remove ${title}`,
   earlier: (title: string) => `${title} earlier`,
   later: (title: string) => `${title} later`,
+  shorten: 'Shorten',
+  optionsOf: (options: string, title: string) => `${options}: ${title}`,
+  allStops: 'All stops',
+  range: (from: number, to: number) => (from === to ? `Stop ${from}` : `Stops ${from}–${to}`),
+  withoutQuestions: (range: string) => `${range}, no questions`,
+  askQuestions: 'Ask the questions',
+  repeat: 'Add this scene again',
+  stop: 'Stop',
+  ends: { from: 'First', to: 'Last' },
+  chooseEnd: { from: (stop: number) => `Start at stop ${stop}`, to: (stop: number) => `End at stop ${stop}` },
+  minutes: 'min',
+  minutesOf: (title: string) => `Minutes for ${title}`,
+  aboutMinutes: (estimate: number) => `Type your own minutes, or clear the field for the estimate of ${estimate}.`,
+  addSlide: 'Add a slide',
+  editSlide: 'Edit the slide',
+  slide: {
+    title: 'Title of the slide',
+    text: 'Text of the slide',
+    example: 'When the election timer ends:\n    currentTerm += 1\n    votedFor = me',
+    about: 'Plain text. Start a line with a space to set it as code.',
+    tooLong: 'This slide is too long to read on a projector. Shorten its lines, or split it into two slides.',
+  },
   place: (place: number, all: number) => `${place} / ${all}`,
   previous: (title: string) => `Previous scene: ${title}`,
 };

@@ -68,6 +68,7 @@ export const author = {
   addToPlaylist: 'Add to your playlist',
   saveInPlaylist: 'Save to your playlist',
   full: 'Your playlist is full. Remove a scene from it, or save this one as a file.',
+  rangeLost: 'Its number of stops has changed, so the playlist shows all of them. Choose the range again there.',
   saved: (place: number) => `This is scene ${place} of your playlist.`,
   restored: 'Your unsaved changes are back. The playlist still has the earlier version.',
   discard: 'Discard changes',

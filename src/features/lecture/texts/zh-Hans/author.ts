@@ -70,6 +70,7 @@ export const author: typeof english = {
   addToPlaylist: '加入播放列表',
   saveInPlaylist: '保存到播放列表',
   full: '您的播放列表已满。请移除一个场景，或把这个场景存为文件。',
+  rangeLost: '它的站数变了，所以播放列表会显示全部各站。请在那里重新选择范围。',
   saved: (place) => `这是您的播放列表的第 ${place} 个场景。`,
   restored: '已恢复您未保存的修改。播放列表中仍是之前的版本。',
   discard: '放弃修改',

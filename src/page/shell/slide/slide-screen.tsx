@@ -1,0 +1,19 @@
+import type { Slide } from '#scenario/library/playlist.ts';
+import { NextButton } from '../../headline/next-button.tsx';
+import { NoticeArea } from '../notice-area.tsx';
+import { SlideView } from './slide-view.tsx';
+
+/** A slide for a reader, in place of the picture and the timeline. */
+export default function SlideScreen({ slide }: { readonly slide: Slide }) {
+  return (
+    <main className="work">
+      <div className="pane slide-screen">
+        <SlideView slide={slide} />
+        <footer className="live-buttons">
+          <NoticeArea at={['picture', 'headline', 'debugger']} />
+          <NextButton />
+        </footer>
+      </div>
+    </main>
+  );
+}
