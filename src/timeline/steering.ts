@@ -39,10 +39,6 @@ export function findSteeringCommand(
   return action ? getCommandsByAction(actions).get(action) : undefined;
 }
 
-function listSteeringCommands({ actions }: ClusterSpec): SteeringCommand[] {
-  return [...new Set(getCommandsByAction(actions).values())];
-}
-
 /** Whether the user sees this action as a thing of its own. A steering command's first action stands for all of them. */
 export function startsUserAction(spec: ClusterSpec, action: ClusterAction): boolean {
   const command = findSteeringCommand(spec, action);
