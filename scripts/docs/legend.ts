@@ -1,10 +1,12 @@
 import { captionAt } from '#picture/figure-input.ts';
 import { describeKind } from '#picture/legend/describe-mark.ts';
 import { SAMPLE_SIZE, SAMPLES, SAMPLES_BY_SECTION } from '#picture/legend/samples.ts';
+import { getMarkTexts } from '#picture/legend/texts/index.ts';
 import { groupAt } from '#picture/marks/mark.ts';
 import type { MarkKind } from '#picture/marks/meaning.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
-import { en } from '#texts/en/index.ts';
+
+const en = getMarkTexts('en');
 
 /** The manual's legend, from the table of kinds. */
 

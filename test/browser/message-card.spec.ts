@@ -1,3 +1,4 @@
+import { markKinds } from '#picture/legend/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS } from './moments.ts';
@@ -24,7 +25,7 @@ test('one button opens the legend, and Escape closes it', async ({ page }) => {
   await expect(page.locator('.legend:visible')).toHaveCount(0);
   await page.getByRole('button', { name: en.marks.legend }).click();
   const legend = page.getByRole('region', { name: en.marks.legend });
-  await expect(legend).toContainText(en.markKinds.heartbeat.name);
+  await expect(legend).toContainText(markKinds.heartbeat.name);
   await page.keyboard.press('Escape');
   await expect(legend).toBeHidden();
 });

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { messages as ruleTexts } from '#features/rules/texts/en/index.ts';
+import { markKinds } from '#picture/legend/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
@@ -82,15 +83,15 @@ test('a counterexample plays in view, below its editor', async ({ page }) => {
   await expect(page.locator('.rule-pane')).toBeInViewport();
 
   await page.getByRole('button', { name: en.marks.legend }).first().tap();
-  await expect(page.getByText(en.markKinds.termBand.name)).toBeAttached();
+  await expect(page.getByText(markKinds.termBand.name)).toBeAttached();
 });
 
 test('the legend explains a counterexample, and not the run that it covers', async ({ page }) => {
   await breakNaiveRule(page);
   await page.getByRole('button', { name: en.marks.legend }).tap();
   const legend = page.getByRole('region', { name: en.marks.legend });
-  await expect(legend).toContainText(en.markKinds.election.name);
-  await expect(legend).not.toContainText(en.markKinds.termBand.name);
+  await expect(legend).toContainText(markKinds.election.name);
+  await expect(legend).not.toContainText(markKinds.termBand.name);
 });
 
 test('What if… shares the row of Continue, and the legend switches the columns', async ({ page }) => {

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { boxesOverlap } from '#picture/layout/point.ts';
+import { markKinds } from '#picture/legend/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { findAxeViolations } from './axe.ts';
@@ -114,7 +115,7 @@ test.describe('on a phone', () => {
     await page.goto('#/experiment/bug-voteTwice');
     await page.getByRole('button', { name: en.marks.legend }).tap();
     const legend = page.getByRole('region', { name: en.marks.legend });
-    await legend.getByRole('button', { name: en.markKinds.election.name }).tap();
+    await legend.getByRole('button', { name: markKinds.election.name }).tap();
     await expect(page.getByRole('dialog')).toContainText(/starts an election for term 1/);
     expect(boxesOverlap(await getBox(legend), await getBox(page.getByRole('main')))).toBe(false);
   });
@@ -125,7 +126,7 @@ test.describe('on a phone', () => {
     const figure = page.locator('#figure-heartbeats');
     await figure.scrollIntoViewIfNeeded();
     await figure.locator(locateKind(page, 'leader')).filter({ hasText: 'leader' }).first().tap();
-    await expect(page.getByRole('tooltip')).toContainText(en.markKinds.leader.sentence);
+    await expect(page.getByRole('tooltip')).toContainText(markKinds.leader.sentence);
   });
 });
 

@@ -1,3 +1,4 @@
+import { getMarkTexts } from '#picture/legend/texts/index.ts';
 import '../styles/card.css';
 import { type ComponentProps, type RefObject, useEffect, useLayoutEffect } from 'react';
 import { usToMs } from '#base/time.ts';
@@ -12,7 +13,7 @@ import { useLayout } from '../layout/use-layout.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { getCurrentNamer, useTextContext } from '../store/texts.ts';
+import { getCurrentNamer, useFeatureTexts, useTextContext } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import { cancelMenu, closeMenu } from '../store/view/open-menu.ts';
 import type { MenuRequest } from '../store/view/view-types.ts';
@@ -84,7 +85,8 @@ function useExpiry({ target, mark, isPreview }: MenuRequest): void {
 
 /** The two lines with which a card begins: the mark's name with its values, and its sentence. */
 export function MarkHeading({ mark, id }: { readonly mark: DrawnMark; readonly id?: string }) {
-  const { texts, name } = useTextContext();
+  const texts = useFeatureTexts(getMarkTexts);
+  const { name } = useTextContext();
   const { title, sentence } = describeMark(mark.meaning, texts, getNamerOfMark(mark, name));
   const remainingMs = useAppState((state) => getTimerRemainingMs(mark, state));
   const obstacle = useAppState((state) =>

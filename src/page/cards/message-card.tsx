@@ -1,3 +1,4 @@
+import { getMarkTexts } from '#picture/legend/texts/index.ts';
 import './message-card.css';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { usToMs } from '#base/time.ts';
@@ -98,7 +99,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
     >
       <div className="message-card-head">
         <strong>{title}</strong> <span>{describeDelivery(envelope, context)}</span>
-        <p>{describeKind(kind, texts)}</p>
+        <p>{describeKind(kind, getMarkTexts(context.store.language))}</p>
       </div>
       {envelopes.length > 1 && (
         <div className="message-card-pages">

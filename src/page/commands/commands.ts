@@ -2,12 +2,10 @@ import { assertNever } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import { getMessageName } from '#picture/messages/message-appearance.ts';
 import type { Command } from '#raft/command.ts';
 import type { Server } from '#raft/server.ts';
-import { getMessageNoun, nameOperation } from '#texts/describe/phrases.ts';
+import { nameOperation } from '#texts/describe/phrases.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { findReceivedAt } from '#timeline/editing/move.ts';
 import { type EntryCopy, searchEntryHistory } from '#timeline/history/value-history.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { askWhyNot, openPane } from '../layout/panes.ts';
@@ -26,7 +24,7 @@ import { createHealAllCommand } from './bar-commands.ts';
 import { listActionMenuCommands } from './bar-menu-commands.ts';
 import { listEventCommands } from './event-commands.ts';
 import { listImproviseCommands } from './improvise-commands.ts';
-import { findMessageInFlight, listMessageCommands } from './message-commands.ts';
+import { listMessageCommands } from './message-commands.ts';
 import { listPageCommands } from './page-commands.ts';
 import { buildLinkActions, listServerCommands } from './server-commands.ts';
 import { isLinkCut } from './topology.ts';
@@ -129,54 +127,6 @@ function speedCommands({ store, texts }: CommandContext): readonly UiCommand[] {
     const isChosen = speed === getFixedSpeed(store);
     return createCommand(`speed.${speed ?? 'automatic'}`, label, () => store.setSpeed(speed), { isChosen });
   });
-}
-
-/** Names the message that arrives in a step, or else the step's number. */
-function describeStep(step: number, { store, texts, name }: CommandContext): string {
-  const timeline = currentTimeline(store);
-  const received = step <= timeline.steps ? findReceivedAt(timeline, step) : undefined;
-  if (received === undefined) return texts.menus.event(step);
-
-  const kind = getMessageName(received.message, texts, getHiddenValues(store));
-  return texts.workbench.receives(name(received.to), kind, name(received.from));
-}
-
-/** Returns the display name of a menu's target. */
-export function describeMenuTarget(target: MenuTarget, context: CommandContext): string {
-  const { world, texts, name } = context;
-  const { menus } = texts;
-  switch (target.kind) {
-    case 'server':
-    case 'client':
-      return name(target.id);
-    case 'link':
-      return menus.link(name(target.from), name(target.to));
-    case 'message': {
-      const envelope = findMessageInFlight(world, target.ref);
-      const noun = envelope === null ? texts.inspector.message : getMessageNoun(envelope.message, texts);
-      return menus.message(noun, name(target.ref.from), name(target.ref.to));
-    }
-    case 'entry':
-      return menus.entry(target.index, target.term);
-    case 'event':
-      return describeStep(target.step, context);
-    case 'messages':
-      return menus.messages(target.refs.length);
-    case 'mark':
-      return texts.markKinds[target.mark.meaning.kind].name;
-    case 'command':
-      return texts.commandHistory.ofCommand;
-    case 'page':
-      return target.menu === 'tools' ? texts.topbar.tools : menus.page;
-    case 'speed':
-      return menus.speed;
-    case 'actions':
-      return texts.actionBar.menus[target.menu];
-    case 'cluster':
-      return menus.cluster;
-    default:
-      return assertNever(target);
-  }
 }
 
 function clientCommands(client: Address, { item }: CommandContext): readonly UiCommand[] {

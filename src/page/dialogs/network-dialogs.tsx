@@ -6,7 +6,6 @@ import { percentToPpm, ppmToPercent, rangeToJson } from '#scenario/json/units.ts
 import { formatTally } from '#texts/describe/tally.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { performActions } from '../commands/action-command.ts';
-import { describeMenuTarget } from '../commands/commands.ts';
 import { chooseMinority, tallyGroup } from '../commands/partition-groups.ts';
 import { NETWORK_LINK_FIELDS } from '../commands/settings-form.ts';
 import { findLink, isLinkCut, listServerAddresses } from '../commands/topology.ts';
@@ -19,6 +18,7 @@ import {
   toRawFormInput,
 } from '../controls/form.ts';
 import { DialogFooter, ModalDialog } from '../controls/modal-dialog.tsx';
+import { describeMenuTarget } from '../menus/target-name.ts';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';

@@ -1,3 +1,4 @@
+import { getMarkTexts } from '#picture/legend/texts/index.ts';
 import './legend.css';
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { groupBy } from '#base/arrays.ts';
@@ -10,7 +11,7 @@ import { Icon } from '#picture/svg/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { focusInSight, scrollIntoSight } from '../input/scrolling.ts';
 import { appStore } from '../store/store.ts';
-import { useTexts } from '../store/texts.ts';
+import { useFeatureTexts, useTexts } from '../store/texts.ts';
 import { openMarkCard, restoreFocusTo } from '../store/view/open-menu.ts';
 import { setLegendOpen } from '../store/view/view-actions.ts';
 import { ColumnChoices } from './column-choices.tsx';
@@ -53,7 +54,7 @@ function listExamples(kind: MarkKind): DrawnMark[] {
 
 /** Each press opens the card of the next mark of the kind, so the keyboard reaches them all. */
 function KindButton({ kind }: { readonly kind: MarkKind }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getMarkTexts);
   const presses = useRef(0);
 
   const showNext = (button: Element): void => {

@@ -1,3 +1,4 @@
+import { describeMenuTarget } from './target-name.ts';
 import './context-menu.css';
 import { Fragment, type KeyboardEvent, type RefObject, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Meaning } from '#picture/marks/meaning.ts';
@@ -6,7 +7,7 @@ import { Card, MarkHeading } from '../cards/card.tsx';
 import { HistoryList } from '../cards/history-list.tsx';
 import { listCardMessages, MessageCard } from '../cards/message-card.tsx';
 import { Tip, usePreviews } from '../cards/tip.tsx';
-import { describeMenuTarget, listCommands } from '../commands/commands.ts';
+import { listCommands } from '../commands/commands.ts';
 import { MORE_MENU_KEY } from '../commands/improvise-commands.ts';
 import { findHistorySubject } from '../commands/mark-subject.ts';
 import { runCommand } from '../commands/menu-lifecycle.ts';

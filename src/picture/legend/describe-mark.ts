@@ -1,7 +1,7 @@
 import { fillTemplateUnchecked } from '#texts/template.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { MarkKind, Meaning } from '../marks/meaning.ts';
+import type { MarkTexts } from './texts/index.ts';
 
 export interface MarkText {
   /** The mark's name, with this run's values. */
@@ -10,7 +10,7 @@ export interface MarkText {
 }
 
 /** Returns the sentence of a kind, about the named server or else about any. */
-export function describeKind(kind: MarkKind, texts: Texts, server?: string): string {
+export function describeKind(kind: MarkKind, texts: MarkTexts, server?: string): string {
   const { sentence } = texts.markKinds[kind];
   if (server !== undefined) return fillTemplateUnchecked(sentence, { server });
 
@@ -18,7 +18,7 @@ export function describeKind(kind: MarkKind, texts: Texts, server?: string): str
   return general.charAt(0).toUpperCase() + general.slice(1);
 }
 
-export function describeMark(meaning: Meaning, texts: Texts, name: HostNamer): MarkText {
+export function describeMark(meaning: Meaning, texts: MarkTexts, name: HostNamer): MarkText {
   const { kind, also, detail = '', isGeneral, ...values } = meaning;
   const kindTexts = texts.markKinds[kind];
 

@@ -1,10 +1,10 @@
 import type { Address } from '#engine/simulation/types.ts';
-import type { markKinds } from '#texts/en/mark-kinds.ts';
 import type { PlaceholderNames } from '#texts/template.ts';
+import type { markKinds } from '../legend/texts/en/index.ts';
 
 type MarkKinds = typeof markKinds;
 
-/** The keys of the table in `src/texts/en/mark-kinds.ts`. */
+/** The keys of the table in `legend/texts/en/index.ts`. */
 export type MarkKind = keyof MarkKinds;
 
 /** What a mark is about. It holds only what the picture shows, so a card cannot give away what a question hides. */

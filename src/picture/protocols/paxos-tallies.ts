@@ -218,9 +218,7 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
   ].filter((caption) => caption.text !== '');
 
   const { colon, saying } = texts.common.signs;
-  const spokenSeats = servers.map(
-    (address) => name(address) + colon + texts.markKinds[SEAT_KINDS[getSeatState(tally, address)]].name,
-  );
+  const spokenSeats = servers.map((address) => name(address) + colon + words.seats[getSeatState(tally, address)]);
   const label = [...captions.map((caption) => caption.text), ...spokenSeats].join(saying);
   const track = drawSeatTrack(x, getSeatY(1, context), getSeatY(servers.length, context), radius + TRACK_PADDING);
   return groupAt(ORIGIN, [track, ...seats, ...captions], {

@@ -19,7 +19,6 @@ export * from './inspector.ts';
 export * from './leadership.ts';
 export * from './legend.ts';
 export * from './links.ts';
-export * from './mark-kinds.ts';
 export * from './menus.ts';
 export * from './palette.ts';
 export * from './pictures.ts';

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
-import { describeMenuTarget } from '#page/commands/commands.ts';
+import { describeMenuTarget } from '#page/menus/target-name.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getElectionTimerRemainingUs } from '#picture/cluster/hosts.ts';
 import { fillTemplate } from '#texts/template.ts';

@@ -13,13 +13,17 @@ import { storeGuess, withdrawGuess } from '#page/store/scene/scene-actions.ts';
 import { findRevealByIndex, getRunStops } from '#page/store/scene/scene-stops.ts';
 import { seekToCursor } from '#page/store/store.ts';
 import { describeMark } from '#picture/legend/describe-mark.ts';
+import { getMarkTexts, type MarkTexts } from '#picture/legend/texts/index.ts';
+import { messages as chineseMarks } from '#picture/legend/texts/zh-Hans/index.ts';
 import { listMarks } from '#picture/marks/drawn-marks.ts';
 import type { MarkKind } from '#picture/marks/meaning.ts';
-import { en } from '#texts/en/index.ts';
-import { texts as zh } from '#texts/zh-Hans/index.ts';
+import { texts as chinese } from '#texts/zh-Hans/index.ts';
 import { sampleCases } from '../../level.ts';
 import { app, mountLazyComponents, openSceneAt, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
+
+const en = getMarkTexts('en');
+const zh = { ...chinese, ...chineseMarks } as unknown as MarkTexts;
 
 stubElementSize(620, 460);
 

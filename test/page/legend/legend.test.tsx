@@ -5,13 +5,14 @@ import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import Legend from '#page/legend/legend.tsx';
 import { LogsView } from '#page/logs/logs-view.tsx';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { markKinds } from '#picture/legend/texts/en/index.ts';
 import { en } from '#texts/en/index.ts';
 import { applyActions, openDefaultRun, seekToMs } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
 
-const kinds = en.markKinds;
+const kinds = markKinds;
 
 function renderRun(): void {
   openDefaultRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'set x 1' }] });

@@ -1,5 +1,6 @@
 import { formatAddress } from '#engine/cluster/names.ts';
 import { describeMark } from '#picture/legend/describe-mark.ts';
+import { messages } from '#picture/legend/texts/en/index.ts';
 import { placeCard } from '#picture/marks/card-placement.ts';
 import { findMarkAt, isStillDrawn, type PointedMark } from '#picture/marks/drawn-marks.ts';
 import { watchPointedMark } from '#picture/marks/pointed-mark.ts';
@@ -22,7 +23,7 @@ function showTip(mark: PointedMark | null): void {
   hideTip();
   if (mark === null) return;
 
-  const { title, sentence } = describeMark(mark.meaning, en, formatAddress);
+  const { title, sentence } = describeMark(mark.meaning, { ...en, ...messages }, formatAddress);
   const tip = Object.assign(document.createElement('div'), { className: 'card card-heading', role: 'tooltip' });
   tip.append(
     Object.assign(document.createElement('strong'), { textContent: title }),

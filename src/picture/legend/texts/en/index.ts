@@ -1,4 +1,4 @@
-import { tallies } from './tallies.ts';
+import { tallies } from '#texts/en/tallies.ts';
 
 /**
  * Every kind of mark. The legend lists its `name`. A card shows its `title`, or else its name, and its `sentence`.
@@ -655,3 +655,5 @@ export const markKinds = {
     sentence: 'A what-if begins here. Changing the past starts one, and the original run is kept.',
   },
 } as const;
+
+export const messages = { markKinds };

@@ -1,6 +1,8 @@
-import { tallies } from './tallies.ts';
+import type { Translated } from '#texts/template.ts';
+import { tallies } from '#texts/zh-Hans/tallies.ts';
+import type { messages as english } from '../en/index.ts';
 
-export const markKinds = {
+const markKinds = {
   leader: {
     name: '领导者',
     title: '{server}：任期 {term} 的领导者',
@@ -448,3 +450,7 @@ export const markKinds = {
     sentence: '一个假设从这里开始。改变过去就会开出一个假设，原来的运行仍然保留。',
   },
 } as const;
+
+const own = { markKinds };
+
+export const messages = own satisfies Translated<typeof english, typeof own>;
