@@ -10,6 +10,7 @@ import {
   type ClusterSpec,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
+  type ServerMember,
   type World,
 } from '#engine/cluster/types.ts';
 import { runActionNow } from '#engine/simulation/actions.ts';
@@ -37,6 +38,18 @@ export class RaftTwin {
   /** Returns null for a run that has no rules other than Raft's. */
   static of(spec: ClusterSpec, getStart: () => World): RaftTwin | null {
     return hasUnchangedRules(spec) || spec.recorded !== undefined ? null : new RaftTwin(spec, getStart());
+  }
+
+  /** Returns a server as Raft would have left it in one step of a run. Null if the run has only Raft's rules. */
+  static findServerAfter(timeline: Timeline, step: number, address: Address): ServerMember | null {
+    const [engine, world] = timeline.getStateBeforeStep(step);
+    const twin = RaftTwin.of(timeline.spec, () => world);
+    if (twin === null) return null;
+
+    const run = engine.open(world, false);
+    run.advance();
+    const state = twin.repeatStep(run)?.host(address).state;
+    return state?.kind === 'server' ? state : null;
   }
 
   /** Must be called after every step, in order. Returns whether Raft would have ended the step in another state. */

@@ -12,7 +12,7 @@ test('the keyboard sets a breakpoint, which survives a reload and stops with its
   await openScenePage(page, RUN);
   await page.keyboard.press('s');
   await page.getByLabel(en.listing.search).fill('commitIndex = known');
-  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Enter');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('F9');
   await expect(locateLine(page, 'append.commit')).toHaveAttribute('data-breakpoint');
@@ -31,7 +31,7 @@ test('the listing stands still during playback', async ({ page }) => {
   await page.keyboard.press('s');
   await expect(page.locator('.code-view')).toBeVisible();
   await page.keyboard.press('Space');
-  await expect(page.getByText(en.listing.playing)).toBeVisible();
+  await expect(page.getByText(en.card.playing)).toBeVisible();
 
   const before = await locateLine(page, 'append').boundingBox();
   const step = await getCursorStep(page);

@@ -36,7 +36,7 @@ test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@re
   await page.getByLabel(quotedInDoc(en.listing.search)).fill(quotedInDoc('wins the election'));
   await page.locator('[data-row="count.win"] .code-margin').click();
   await click(en.listing.nextHit);
-  await expect(page.locator('.code-event')).toContainText(quotedInDoc('S2 becomes the leader'));
+  await expect(page.locator('.event-card')).toContainText(quotedInDoc('S2 becomes the leader'));
 
   await click(en.actionBar.script);
   const editor = page.getByRole('textbox', { name: en.actionBar.script });

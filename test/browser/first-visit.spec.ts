@@ -46,7 +46,7 @@ async function expectRaftInPlainSight(page: Page): Promise<void> {
   await expect(column).toBeInViewport(WHOLLY);
   expect((await column.evaluate(readTextsBelow)).slice(0, 5)).toEqual(['2', '2', '2', '2', '2']);
   await expect(
-    page.locator('.headline, .cluster-drawing text, .event-summary').filter({ hasText: 'AppendEntries' }).last(),
+    page.locator('.headline, .cluster-drawing text, .event-card').filter({ hasText: 'AppendEntries' }).last(),
   ).toBeInViewport();
   for (const name of [/^Send/, actionBar.crash('S1'), new RegExp(`^${actionBar.partition}$`)])
     await expect(barButton(page, name)).toBeInViewport(WHOLLY);

@@ -71,7 +71,7 @@ test('breakpoints and properties work by keyboard and pass axe', { tag: '@releas
   await expect(page.getByRole('region', { name: claims.title })).toContainText(said);
   await page.getByRole('tab', { name: en.shell.spaceTime }).click();
   await expect(page.locator('.st-claims .claim-marks')).toHaveAttribute('d', /^M/);
-  await expectAccessible(page, '.event-summary');
+  await expectAccessible(page, '.event-card');
 });
 
 test('events are searched and highlighted by keyboard, and pass axe', { tag: '@release' }, async ({ page }) => {
@@ -99,7 +99,7 @@ test('events are searched and highlighted by keyboard, and pass axe', { tag: '@r
   await expect(page.locator('.row-label.in-future').first()).toBeVisible();
   await page.getByRole('tab', { name: en.shell.spaceTime }).click();
   await expect(page.locator('.st-cone-future')).toHaveCount(1);
-  await expectAccessible(page, '.event-summary');
+  await expectAccessible(page, '.event-card');
   await page.keyboard.press('F10');
   await page.keyboard.press('Shift+F11');
   await runPaletteCommand(page, menus.watches);

@@ -4,7 +4,7 @@ import { en } from '../english.ts';
 /** Locators for the debugger's story. */
 
 /** Where to click a row. Its middle may lie under a lane. */
-export const ON_SENTENCE = { x: 80, y: 16 };
+export const ON_SENTENCE = { x: 400, y: 16 };
 
 export function locateRow(page: Page | Locator, sentence: string | RegExp): Locator {
   return page.locator('.story-rows').getByRole('button', { name: sentence });

@@ -119,7 +119,7 @@ test('the current row, the ring, the table and the event are in sight together',
   await locateRow(page, patternOf(en.story.logs.replaces, { removed: 'a=1', entries: 'a=2' })).click({
     position: ON_SENTENCE,
   });
-  for (const part of await page.locator('.story-row[aria-current], .cluster-drawing, .log-table, .event-summary').all())
+  for (const part of await page.locator('.story-row[aria-current], .cluster-drawing, .log-table, .event-card').all())
     await expect(part).toBeInViewport({ ratio: 0.99 });
   expect(await findAxeViolationsInBothThemes(page, '.workbench')).toEqual([]);
 });
@@ -229,7 +229,7 @@ async function flipNext(page: Page, outcome: string): Promise<void> {
 async function stepForward(page: Page): Promise<void> {
   const next = (await getCursorStep(page)) + 1;
   await page.keyboard.press('Shift+ArrowRight');
-  await expect(page.locator('.insp-head h2')).toHaveText(workbench.event(next));
+  await expect(page.locator('.event-number')).toHaveText(workbench.event(next));
 }
 
 async function listEventsOfNext(page: Page, after: number, steps: number): Promise<TraceLine[]> {
@@ -307,7 +307,7 @@ test('redpanda 2606: a TimeoutNow that leaves before the target has caught up fa
   await openInWorkbench(page, HAND_OVER_UNDER_LOAD, 603);
   const ordered = await getCursorStep(page);
   await flipNext(page, getOutcomeLabel('transferReadyRule', 'no'));
-  await expect(page.locator('.handler-end')).toContainText(workbench.sends('TimeoutNow', 'S2'));
+  await expect(page.locator('.event-consequences')).toContainText(`TimeoutNow ${en.card.sentTo('S2')}`);
   // Raftlight's target compares its log with the leader's before it obeys. That check has to go, too.
   await flipNext(page, getOutcomeLabel('staleTimeoutNowRule', 'yes'));
   const events = await listEventsOfNext(page, ordered, 15);

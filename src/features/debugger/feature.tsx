@@ -47,7 +47,7 @@ export const debuggerFeature: Feature = {
     story: preload(lazyComponent(() => import('./story/story-pane.tsx'))),
     code: lazyComponent(() => import('./code/code-pane.tsx')),
     presentedCode: lazyComponent(() => import('./code/presented-code.tsx')),
-    eventSummary: preload(lazyComponent(() => import('./event/event-summary.tsx'))),
+    eventCard: preload(lazyComponent(() => import('./event/docked-card.tsx'))),
     stepping: preload(lazyComponent(() => import('./story/follow-bar.tsx'))),
     details: preload(lazyComponent(() => import('./inspector/inspector.tsx'))),
     comparison: lazyComponent(() => import('./what-ifs/comparison-view.tsx')),
@@ -57,6 +57,7 @@ export const debuggerFeature: Feature = {
   },
   slots: {
     cause: lazyComponent(() => import('./code/mistake-diff.tsx'), 'rest'),
+    arrival: lazyComponent(() => import('./event/arrival-card.tsx'), 'rest'),
     ownBug: OwnBugButton,
     aboveShareLink: ShareWarningSlot,
   },

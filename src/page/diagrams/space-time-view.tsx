@@ -68,7 +68,7 @@ import { getTimestampMode } from '../scene/diagram-options.ts';
 import { getHiddenValues, getRequestedView, getStopFocus } from '../scene/focus.ts';
 import { getDisplayedQuestion, isAwaitingAnswer, isQuestionAhead } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { appStore, currentTimeline, isFollowing, isPresentationMode } from '../store/store.ts';
 import { getCurrentNamer, useHostNamer, useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
@@ -220,6 +220,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const focus = useAppStateShallow((state) => ({
     hidden: state.playing && hidesFuture(state) ? FUTURE_HIDDEN : getHiddenValues(state),
     keptMessages: fadesOtherMessages(state) ? getStopFocus(state).messages : undefined,
+    followedServers: isFollowing(state) ? state.followedServers : undefined,
     focusedServers: isAboutBars(state) ? getStopFocus(state).servers : undefined,
   }));
   const drawn = useMemo(() => {

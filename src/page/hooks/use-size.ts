@@ -16,7 +16,10 @@ function roundDown(clientPx: number, computed: string): number {
 }
 
 /** Tracks an element's size in whole pixels. Returns `initial` until the element has been measured. */
-export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): readonly [RefObject<E | null>, Size] {
+export function useElementSize<E extends Element>(
+  initial: Size = ZERO_SIZE,
+  measuresAtOnce = true,
+): readonly [RefObject<E | null>, Size] {
   const ref = useRef<E>(null);
   const [size, setSize] = useState(initial);
   useLayoutEffect(() => {
@@ -32,7 +35,7 @@ export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): re
 
     // Measure now: ResizeObserver fires a frame later, and until then the page would invite clicks on unrendered
     // content.
-    measure();
+    if (measuresAtOnce) measure();
     measurers.add(measure);
 
     const observer = new ResizeObserver(([entry]) => {
@@ -43,6 +46,14 @@ export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): re
       measurers.delete(measure);
       observer.disconnect();
     };
-  }, []);
+  }, [measuresAtOnce]);
   return [ref, size];
+}
+
+/**
+ * Like `useElementSize`, but waits for the browser's own layout instead of forcing one. The size arrives before the
+ * first paint, and what is rendered with it a frame later.
+ */
+export function useObservedSize<E extends Element>(): readonly [RefObject<E | null>, Size] {
+  return useElementSize(ZERO_SIZE, false);
 }

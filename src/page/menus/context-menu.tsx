@@ -1,6 +1,7 @@
 import { describeMenuTarget } from './target-name.ts';
 import './context-menu.css';
 import { Fragment, type KeyboardEvent, type RefObject, useId, useLayoutEffect, useRef, useState } from 'react';
+import type { DrawnMark } from '#picture/marks/drawn-marks.ts';
 import type { Meaning } from '#picture/marks/meaning.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { Card, MarkHeading } from '../cards/card.tsx';
@@ -14,8 +15,10 @@ import { runCommand } from '../commands/menu-lifecycle.ts';
 import { Button } from '../controls/button.tsx';
 import { formatShortcut, getShortcutKey } from '../input/keyboard-layout.ts';
 import { focusInSight } from '../input/scrolling.ts';
+import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
+import { useFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { appStore, isPresentationMode } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
@@ -108,7 +111,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
       onKeyDown={onKeyDown}
       tabIndex={-1}
     >
-      {showsMark && <MarkHeading id={headingId} mark={mark} />}
+      {showsMark && <MarkOrArrival id={headingId} mark={mark} isOwnCard={target.kind === 'mark'} />}
       {showsMark && subject !== null && (
         <HistoryList subject={subject} isBrief={target.kind === 'server'} linkRole={hasItems ? 'menuitem' : 'link'} />
       )}
@@ -232,4 +235,26 @@ function useMenuFocus(
   }, [opener, isSmall, path]);
 
   return menu;
+}
+
+/** A message that has arrived shows the card of its event, in place of a sentence about its arrow. */
+function MarkOrArrival({
+  id,
+  mark,
+  isOwnCard,
+}: {
+  readonly id: string;
+  readonly mark: DrawnMark;
+  readonly isOwnCard: boolean;
+}) {
+  const hasDebugger = useFeatures().some(({ slots }) => slots?.arrival !== undefined);
+  const heading = <MarkHeading id={id} mark={mark} />;
+  const { from, to, ordinal } = mark.meaning;
+  if (!isOwnCard || !hasDebugger || from === undefined || to === undefined || ordinal === undefined) return heading;
+
+  return (
+    <FeatureSlot at="arrival" from={from} to={to} ordinal={ordinal}>
+      {heading}
+    </FeatureSlot>
+  );
 }

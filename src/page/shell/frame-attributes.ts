@@ -55,6 +55,7 @@ export function useFrameAttributes(layout: Layout, isFramed: boolean) {
     'data-slots': beside.length,
     'data-main': verdicts === 'alone' ? undefined : main.active,
     'data-beside': hasPanes ? beside.map(({ active }) => active).join(' ') : undefined,
+    'data-event-card': layout.hasEventCard || undefined,
     'data-verdicts': verdicts,
     'data-unfolds': (hasPanes && main.panes.length === 1 && layout.table.canUnfold) || undefined,
     'data-headline': (layout.hasHeadline && !layout.isEnlarged) || undefined,

@@ -112,8 +112,8 @@ export interface PaneProps extends Record<Exclude<PaneId, 'cluster' | 'picture' 
   stepping: object;
   /** The code in a presentation. */
   presentedCode: object;
-  /** A few lines on the current event. */
-  eventSummary: object;
+  /** The reason, the message and the changes of the current event. */
+  eventCard: object;
   script: { readonly text: string };
   /** The verdicts on the logs of a script, in place of the cluster. */
   logAnswer: { readonly note: ReactNode };
@@ -125,6 +125,8 @@ export interface PaneProps extends Record<Exclude<PaneId, 'cluster' | 'picture' 
 export interface FeatureSlotProps extends Record<RouteName, { readonly part: string }> {
   /** At the top of the page, after the title. */
   title: object;
+  /** In the card of a message that is no longer in flight. The children stand in if it has not arrived. */
+  arrival: { readonly from: number; readonly to: number; readonly ordinal: number; readonly children: ReactNode };
   /** In the column beside the cluster. */
   card: object;
   /** Above the picture, while the debugger's column stands beside it. */

@@ -14,6 +14,7 @@ import type { HostNamer } from '#texts/types.ts';
 import { isEditable } from '#timeline/editing/move.ts';
 import { Button } from '../controls/button.tsx';
 import { openWhatIfs } from '../layout/panes.ts';
+import { hasStops, isSceneDraft } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
@@ -27,6 +28,8 @@ const PADDING = 14;
 const MAX_LABEL_LETTERS = 14;
 /** A count of up to this many pins fans out when it is clicked. A larger one opens the list of actions. */
 const MAX_FANNED_PINS = 8;
+/** More pins would form a wall above a scene's stops, so they fold into one count. */
+const MAX_SCENE_PINS = 9;
 
 type LabelledPin = Pin & PinExtent & { readonly label: string };
 
@@ -52,6 +55,7 @@ export default function Pins({ pins, span, width }: Props) {
   const texts = useTexts();
   const name = useHostNamer();
   const helpId = useId();
+  const isScene = useAppState((state) => hasStops(state) && !isSceneDraft(state));
   const lapsed = useLapsedActions(useAppState(currentBranch));
   const { dragged, getHandlers, remove } = usePinEditing(span, width);
   const [focusedId, setFocusedId] = useState<number | null>(null);
@@ -62,12 +66,12 @@ export default function Pins({ pins, span, width }: Props) {
       const label = getPinLabel(pin, name, texts);
       return { ...pin, atUs, label, x: (atUs / span) * width, width: measureLabel(label) };
     });
-    return layOutPins(
-      labelled.sort((a, b) => a.x - b.x),
-      width,
-      (merged) => measureLabel(texts.pins.several(merged.length)),
-    );
-  }, [pins, dragged, span, width, texts, name]);
+    const measureCount = (merged: readonly LabelledPin[]): number => measureLabel(texts.pins.several(merged.length));
+    const sorted = labelled.toSorted((a, b) => a.x - b.x);
+    const laidOut = layOutPins(sorted, width, measureCount);
+    if (!isScene || sorted.length <= MAX_SCENE_PINS) return laidOut;
+    return [{ pins: sorted, left: laidOut[0]?.left ?? 0, width: measureCount(sorted) }];
+  }, [pins, dragged, span, width, texts, name, isScene]);
 
   const renderPin = (pin: LabelledPin, left: number, row = 0) => {
     const [placed] = pin.actions;

@@ -27,6 +27,8 @@ interface MeaningOptions extends Partial<MarkValues> {
   readonly also?: MarkKind | undefined;
   /** Follows the title, such as a command that its cell may have no space for. */
   readonly detail?: string;
+  /** Of a message that has arrived: its number on its connection. */
+  readonly ordinal?: number;
   readonly isGeneral?: true;
 }
 

@@ -40,7 +40,7 @@ export function listReceived(events: readonly TraceEvent[], name: string): Clust
 
 interface MessageTrail {
   readonly name: string;
-  readonly envelopes: readonly Pick<ClusterEnvelope, 'from' | 'to'>[];
+  readonly envelopes: readonly (Pick<ClusterEnvelope, 'from' | 'to'> & { readonly ordinal?: number })[];
   readonly isDashed?: boolean;
   /** By default, the name is bold. */
   readonly isStrong?: boolean;
@@ -58,9 +58,10 @@ export function addMessageTrail(
   { name, envelopes, isDashed = false, isStrong = true, thickness = 1.8, className = 'trail' }: MessageTrail,
   { layout }: ClusterDrawContext,
 ): FigureMark[] {
-  const paths = envelopes.map(
-    ({ from, to }): TrailPath => ({ ...getMessageLane(layout, from, to), meaning: { kind: 'arrived', from, to } }),
-  );
+  const paths = envelopes.map(({ from, to, ordinal }): TrailPath => {
+    const meaning: Meaning = { kind: 'arrived', from, to };
+    return { ...getMessageLane(layout, from, to), meaning: ordinal === undefined ? meaning : { ...meaning, ordinal } };
+  });
   const bystanders = layout.servers.filter((server) =>
     envelopes.every(({ from, to }) => server !== from && server !== to),
   );

@@ -2,6 +2,7 @@ import { weakMemoize } from '#base/memoize.ts';
 import { formatFixedMs, formatMs } from '#base/time.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import type { WireMessage } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { getHostEventTimes } from '#timeline/history/lane-times.ts';
 import { listMessageTransits, type MessageTransit } from '#timeline/history/message-transits.ts';
@@ -60,7 +61,11 @@ const NOTES_OFFSET = 36;
 const NOTE_LINE_HEIGHT = 17;
 
 /** The run that a diagram shows, up to `step` and `atUs`. */
-type DiagramSource = TimeBarsInput & Pick<FigureInput, 'stamps' | 'keptMessages'>;
+type DiagramSource = TimeBarsInput &
+  Pick<FigureInput, 'stamps' | 'keptMessages'> & {
+    /** If there are any, the messages that do not concern them are faint. */
+    readonly followedServers?: readonly number[] | undefined;
+  };
 
 /** The diagram's marks, plus the geometry of messages and events, which the page needs for highlighting and clicks. */
 export interface SpaceTimeDrawing {
@@ -116,10 +121,11 @@ export function drawSpaceTimeDiagram(
   if (bars !== null) marks.push(layer('st-bars', bars.bars));
 
   const getLabel = (message: WireMessage): string | null => getLineLabel(message, source, labelsRequests);
+  const followed = slants.filter((slant) => isFollowed(slant, source));
   const words = [
     ...signs,
-    ...(bars?.labels ?? commandMarks(frame, slants)),
-    ...drawMessageLabels(frame, slants, stations, bars?.labelBoxes ?? [], getLabel),
+    ...(bars?.labels ?? commandMarks(frame, followed)),
+    ...drawMessageLabels(frame, followed, stations, bars?.labelBoxes ?? [], getLabel),
   ];
   const labels = [
     layer('st-words', withMeaning({ kind: 'messageLine' }, words)),
@@ -309,10 +315,18 @@ const getStroke = weakMemoize((slant: MessageLine) => {
   };
 });
 
+/** As in stepping: one server is followed through all of its messages, and several through those between them. */
+function isFollowed({ passage: { envelope } }: MessageLine, { followedServers = [] }: DiagramSource): boolean {
+  const ends = [envelope.from, envelope.to].filter((end) => !isClient(end));
+  const isAmongFollowed = (end: number): boolean => followedServers.includes(end);
+  if (followedServers.length === 0) return true;
+  return followedServers.length === 1 ? ends.some(isAmongFollowed) : ends.every(isAmongFollowed);
+}
+
 function getFocusStroke(slant: MessageLine, isKept: boolean): ReturnType<typeof getStroke> {
   const { key, look, d } = getStroke(slant);
   if (isKept) return { key: `${key} kept`, look: { stroke: 'text', thickness: 1.6 }, d };
-  return { key, look: { ...look, stroke: 'line-strong', thickness: 0.6 }, d };
+  return { key: `${key} faint`, look: { ...look, stroke: 'line-strong', thickness: 0.6 }, d };
 }
 
 /** Path fragments: a cross where a message was lost, and two bars where one is held. */
@@ -322,13 +336,16 @@ const FATE_SYMBOLS = {
 };
 
 /** Draws messages of the same style as one path, which keeps thousands cheap. A duplicate starts at a small circle. */
-function drawMessageLines(slants: readonly MessageLine[], { keptMessages }: DiagramSource): FigureMark[] {
+function drawMessageLines(slants: readonly MessageLine[], source: DiagramSource): FigureMark[] {
   const paths = new Map<string, { readonly look: ShapeStyle; d: string }>();
   const signs: FigureMark[] = [];
   const fates = { lost: '', held: '' };
   for (const slant of slants) {
     const { from, to, ordinal } = slant.passage.envelope;
-    const isKept = keptMessages?.some((kept) => kept.from === from && kept.to === to && kept.ordinal === ordinal);
+    const isNamed = source.keptMessages?.some(
+      (kept) => kept.from === from && kept.to === to && kept.ordinal === ordinal,
+    );
+    const isKept = isFollowed(slant, source) ? isNamed : false;
     const { key, look, d } = isKept === undefined ? getStroke(slant) : getFocusStroke(slant, isKept);
     const path = paths.get(key) ?? { look, d: '' };
     path.d += d;

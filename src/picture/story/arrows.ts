@@ -13,6 +13,7 @@ import {
   type ColourToken,
   circleMark,
   type FigureMark,
+  type GroupMark,
   groupAt,
   labelAt,
   roundToTenth,
@@ -109,6 +110,41 @@ export function drawArrow(arrow: Arrow, y: number, layout: StoryLayout): FigureM
   return withMeaning({ kind: isLost ? 'lost' : 'arrow', from: arrow.from, to: arrow.to }, marks);
 }
 
+/** An arc ends this far from its row's line, at the edge of a mark. */
+const ARC_END = 10;
+
+function getArcRise({ from, to }: Arrow, { servers }: StoryLayout): number {
+  return 18 + 2.5 * Math.min(4, Math.abs(servers.indexOf(from) - servers.indexOf(to)));
+}
+
+/** Returns how far an arc reaches from its row's line. */
+export function getArcHeight(arrow: Arrow, layout: StoryLayout): number {
+  return 0.75 * getArcRise(arrow, layout) + 2;
+}
+
+/**
+ * Draws an arrow for narrow lanes. It passes over the marks in between, so that a broadcast does not look like a relay.
+ * A lost message ends in a cross, which stands on its lane unless that `hasMark`.
+ */
+export function drawArc(arrow: Arrow, y: number, hasMark: boolean, layout: StoryLayout): FigureMark[] {
+  const from = getLaneX(layout, arrow.from);
+  const to = getLaneX(layout, arrow.to);
+  const sign = Math.sign(to - from);
+  const side = arrow.isReturn === true ? 1 : -1;
+  const isLost = arrow.outcome === 'lost';
+  const top = y + side * getArcRise(arrow, layout);
+
+  let end = { x: to - sign * 3, y: y + side * ARC_END };
+  if (isLost) end = hasMark ? { x: to - sign * 8, y: y + side * (ARC_END + 4) } : { x: to, y };
+  const approach = { x: end.x - sign * Math.min(16, Math.abs(to - from) / 2.5), y: top };
+  const d = `M${formatPoints({ x: from, y: y + side * 6 })}C${formatPoints({ x: from + sign * 4, y: top }, approach, end)}`;
+  if (isLost) return withMeaning({ kind: 'lost', from: arrow.from, to: arrow.to }, drawLostMessagePath(d, end));
+
+  const turn = side * (sign > 0 ? -40 : -140);
+  const head = { ...drawHead(end, turn, 'text-2'), scale: 0.8 };
+  return withMeaning({ kind: 'arrow', from: arrow.from, to: arrow.to }, [{ ...ARROW_LINE, d, thickness: 1 }, head]);
+}
+
 const ARROW_LINE = { kind: 'path', stroke: 'text-2', thickness: 1.2 } as const;
 
 /** `turn` is the direction of the arrowhead, in degrees. */
@@ -145,7 +181,7 @@ export function drawLateMessagePath(d: string, start: Point, end: Point, ink: 'a
   ];
 }
 
-function drawHead(tip: Point, turn: number, fill: ColourToken): FigureMark {
+function drawHead(tip: Point, turn: number, fill: ColourToken): GroupMark {
   return groupAt(tip, [{ kind: 'path', d: 'M0 0L-8 -3.2L-8 3.2Z', fill }], { turn });
 }
 
@@ -181,16 +217,18 @@ function getBoxAround({ x, y }: Point): Box {
 }
 
 /** Returns the sign of a server with its own steps, and the step that the sign stands for. */
-function chooseSign(
+export function chooseSign(
   server: Address,
   own: readonly StoryStep[],
   arrows: readonly Arrow[],
-): { readonly marks: readonly FigureMark[]; readonly step?: number } {
+  isSmall = false,
+): { readonly marks: readonly FigureMark[]; readonly step?: number; readonly isSender?: boolean } {
   const wrong = own.find(({ differsFromEngine }) => differsFromEngine);
   const isWrong = wrong !== undefined;
 
   const start = own.find((step) => startsElection(step) || startsPreVote(step));
-  if (start !== undefined) return { marks: drawElectionStart(server, start, isWrong), step: (wrong ?? start).step };
+  if (start !== undefined)
+    return { marks: drawElectionStart(server, start, { isWrong, isSmall }), step: (wrong ?? start).step };
   const arrival = arrows.findLast(({ to, outcome }) => to === server && outcome !== 'lost');
   if (arrival !== undefined) return { marks: drawArrival(arrival, isWrong), step: (wrong ?? arrival).step };
   if (isWrong)
@@ -205,7 +243,11 @@ function chooseSign(
   // The sender's own step in a row is the one in which it acts on the replies.
   const result = own.findLast(isSignificant) ?? own.at(-1);
   if (!sends) return { marks: [] };
-  return { marks: withMeaning({ kind: 'sender', server }, [drawSenderDot()]), ...(result && { step: result.step }) };
+  return {
+    marks: withMeaning({ kind: 'sender', server }, [drawSenderDot()]),
+    isSender: true,
+    ...(result && { step: result.step }),
+  };
 }
 
 export function drawSenderDot(): FigureMark {
@@ -217,25 +259,31 @@ function drawArrival({ outcome, from, to }: Arrow, isWrong: boolean): FigureMark
   return withMeaning({ kind: outcome, also, from, to }, drawRequestOutcome(outcome, isWrong));
 }
 
-function drawElectionStart(server: Address, start: StoryStep, isWrong: boolean): FigureMark[] {
+function drawElectionStart(server: Address, start: StoryStep, look: Omit<DiamondLook, 'isReal'>): FigureMark[] {
   const isReal = startsElection(start);
   const term = (getRaftState(start.after)?.currentTerm ?? 0) + (isReal ? 0 : 1);
-  const also = isWrong ? 'againstRaft' : undefined;
+  const also = look.isWrong ? 'againstRaft' : undefined;
   const meaning: Meaning = { kind: isReal ? 'election' : 'preElection', also, server, term };
-  return withMeaning(meaning, drawElectionDiamond(term, { isReal, isWrong }));
+  return withMeaning(meaning, drawElectionDiamond(term, { ...look, isReal }));
+}
+
+interface DiamondLook {
+  readonly isReal: boolean;
+  readonly isWrong: boolean;
+  /** A small diamond has no number, which between entries could be taken for an index. The sentence names the term. */
+  readonly isSmall?: boolean;
 }
 
 /** The diamond of a pre-vote is pale, because nobody is in that term yet. */
-export function drawElectionDiamond(
-  term: number,
-  look: { readonly isReal: boolean; readonly isWrong: boolean },
-): FigureMark[] {
-  const { isReal, isWrong } = look;
-  const half = DIAMOND_RADIUS + 3 * (String(term).length - 1);
-  const d = `M0 ${-DIAMOND_RADIUS}L${half} 0L0 ${DIAMOND_RADIUS}L${-half} 0Z`;
+export function drawElectionDiamond(term: number, { isReal, isWrong, isSmall = false }: DiamondLook): FigureMark[] {
+  const radius = isSmall ? RADIUS + 1 : DIAMOND_RADIUS;
+  const half = isSmall ? radius : radius + 3 * (String(term).length - 1);
+  const d = `M0 ${-radius}L${half} 0L0 ${radius}L${-half} 0Z`;
   const outline = isWrong ? ({ stroke: 'violation', thickness: 2.5 } as const) : ({ stroke: 'text' } as const);
+  const diamond: FigureMark = { kind: 'path', d, fill: isReal ? `term-${term}` : `tint-${term}`, ...outline };
+  if (isSmall) return [diamond];
   return [
-    { kind: 'path', d, fill: isReal ? `term-${term}` : `tint-${term}`, ...outline },
+    diamond,
     labelAt({ x: 0, y: 0 }, String(term), FontSize.caption, { ink: isReal ? `on-term-${term}` : 'text' }),
   ];
 }

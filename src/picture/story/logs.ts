@@ -85,7 +85,7 @@ function addLocks(
   return logs.map((log) => (log === holder ? { ...log, lock: { index, isWrong: false } } : log));
 }
 
-const CELL_HEIGHT = 18;
+export const CELL_HEIGHT = 18;
 const LINE_HEIGHT = CELL_HEIGHT + 2;
 const INDEX_HEIGHT = 13;
 const LOCK_HEIGHT = 14;
@@ -209,7 +209,7 @@ function drawCell(
 }
 
 /** A removed entry is struck out, in red if it had been committed. */
-function drawStrike(middle: number, top: number, isLost: boolean, cellWidth: number): FigureMark {
+export function drawStrike(middle: number, top: number, isLost: boolean, cellWidth: number): FigureMark {
   const reach = cellWidth / 2 - 1;
   const points = [
     { x: middle - reach, y: top + CELL_HEIGHT - 2 },

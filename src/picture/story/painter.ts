@@ -8,6 +8,7 @@ import { getMainStep } from '#story/facts/row-facts.ts';
 import type { StoryRow } from '#story/rows.ts';
 import { listRowsOf, type Story, type StoryItem } from '#story/story.ts';
 import { changesTermOrRole, type StoryStep, winsElection } from '#story/story-step.ts';
+import { describeItemBriefly } from '#texts/describe/story/brief.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { getScriptLineLabel } from '#texts/describe/story/context.ts';
 import { describeInitialNotes } from '#texts/describe/story/notes.ts';
@@ -18,9 +19,10 @@ import { FontSize } from '../layout/font-size.ts';
 import type { Box, Point } from '../layout/point.ts';
 import { estimateTextWidth, truncateDistinctly, wrapText } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt, labelAt, type TextMark, withMeaning } from '../marks/mark.ts';
-import { drawArrow, drawLateArrow, drawSigns, getHeadroom, listArrows } from './arrows.ts';
+import { type Arrow, drawArrow, drawLateArrow, drawSigns, getHeadroom, listArrows } from './arrows.ts';
+import { drawGraphRow, planGraphRow } from './graph-row.ts';
 import { LanePainter } from './lanes.ts';
-import { getLaneX, type Handled, MARGIN, type StoryHandle, type StoryLayout } from './layout.ts';
+import { getLaneX, type Handled, MARGIN, type StepMarks, type StoryHandle, type StoryLayout } from './layout.ts';
 import { type Block, drawLaneLogs, listShownLogs, type ShownLog, showsLog } from './logs.ts';
 import { drawProcessStates } from './process-states.ts';
 import { drawTags, listTags, TAG_HEIGHT } from './tags.ts';
@@ -82,6 +84,10 @@ const ROW_GAP = 8;
 /** Leaves a quiet stretch 24 px high, the least for something to click. */
 const COMPACT_QUIET_GAP = 3;
 export const PILL_HEIGHT = 17;
+/** The space above and below the words of a row in a graph. */
+const GRAPH_TEXT_PADDING = 5.5;
+/** In a narrower column, a graph's sentences are set smaller. */
+const MIN_FULL_SIZE_TEXT_WIDTH = 260;
 
 export function paintStory(story: Story, layout: StoryLayout, options: StoryPaintOptions): StoryDrawing {
   return new StoryPainter(story, layout, options).paint();
@@ -98,21 +104,35 @@ const NAME_LETTER_WIDTH = 9.5;
 
 function drawNames(layout: StoryLayout, name: StoryTextContext['name'], top: number): FigureMark[] {
   const labels = truncateDistinctly(layout.servers.map(name), layout.laneWidth / NAME_LETTER_WIDTH);
+  const size = layout.isGraph === true ? FontSize.label : FontSize.name;
 
   return layout.servers.map((server, lane) => {
     const label = labels?.[lane] ?? formatAddress(server);
-    return labelAt({ x: getLaneX(layout, server), y: top + 9 }, label, FontSize.name, {
+    return labelAt({ x: getLaneX(layout, server), y: top + 9 }, label, size, {
       className: 'lane-name',
       meaning: { kind: 'lane', server },
     });
   });
 }
 
-/** Draws the names and logs with which a story begins, for a header that stays in view. */
-export function drawStickyHeader({ start }: Story, layout: StoryLayout, name: StoryTextContext['name']): Block {
-  const servers = start.hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));
+/** Draws the names and logs with which a story begins, for a header that stays in view. A graph has only the names. */
+export function drawStickyHeader(story: Story, layout: StoryLayout, context: StoryTextContext): Block {
+  const names = drawNames(layout, context.name, 2);
+  if (layout.isGraph === true)
+    return { marks: [drawTimeHeading(story, layout, context, 11), ...names], height: NAMES_HEIGHT + 1 };
+
+  const servers = story.start.hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));
   const logs = drawLaneLogs(servers, NAMES_HEIGHT, layout);
-  return { marks: [...drawNames(layout, name, 2), ...logs.marks], height: NAMES_HEIGHT + logs.height + 2 };
+  return { marks: [...names, ...logs.marks], height: NAMES_HEIGHT + logs.height + 2 };
+}
+
+function hasLineNumbers({ timeline, firstStep }: Story): boolean {
+  return isWithinScript(timeline.spec, firstStep);
+}
+
+function drawTimeHeading(story: Story, { timeRight }: StoryLayout, context: StoryTextContext, y: number): FigureMark {
+  const unit = hasLineNumbers(story) ? getScriptLineLabel(context) : 'ms';
+  return captionAt(timeRight, y, unit, { anchor: 'end', meaning: 'decoration' });
 }
 
 /** Draws only the names of the lanes, at the height at which a story has them. */
@@ -144,7 +164,8 @@ export class StoryPainter {
     if (options.omitsNames === true) this.y = 0;
     else this.paintNames();
     this.lanes = new LanePainter(layout, story.start, this.y);
-    this.paintInitialState();
+    if (layout.isGraph !== true) this.paintInitialState();
+    this.ends.push({ steps: [], y: this.y - ROW_GAP / 2 });
   }
 
   paint(): StoryDrawing {
@@ -152,7 +173,7 @@ export class StoryPainter {
     const top = this.y;
     this.y += getGap(-1);
     const items = this.story.items.map((item, position) => {
-      const drawn = this.paintItem(item);
+      const drawn = this.layout.isGraph === true ? this.paintGraphItem(item) : this.paintItem(item);
       this.y += getGap(position);
       return drawn;
     });
@@ -216,12 +237,7 @@ export class StoryPainter {
         ...labels.map(({ id, text }) => captionAt(getLaneX(layout, id), this.y + 27, text, { anchor: 'middle' })),
       );
     this.y += NAMES_HEIGHT + (hasTerms ? TERMS_HEIGHT : 0);
-    if (!layout.isStacked && layout.timeRight > 0)
-      marks.push(
-        captionAt(layout.timeRight, this.y - 10, this.hasLineNumbers ? getScriptLineLabel(context) : 'ms', {
-          anchor: 'end',
-        }),
-      );
+    if (!layout.isStacked && layout.timeRight > 0) marks.push(drawTimeHeading(story, layout, context, this.y - 10));
     this.header.push(groupAt({ x: 0, y: 0 }, marks, { attributes: { 'aria-hidden': true }, meaning: 'decoration' }));
   }
 
@@ -242,7 +258,6 @@ export class StoryPainter {
       groupAt({ x: 0, y: 0 }, [...leaders.marks, ...logs.marks], { attributes: { 'aria-hidden': true } }),
     );
     this.y += leaders.height + logs.height + ROW_GAP + 2;
-    this.ends.push({ steps: [], y: this.y - ROW_GAP / 2 });
   }
 
   private paintItem(item: StoryItem): DrawnItem {
@@ -279,20 +294,51 @@ export class StoryPainter {
     return { item, label: toPlainText(text, context), top, bottom: this.y, marks, handles: lanes.handles, drawUntil };
   }
 
+  /** An item's height depends on nothing but the item, so no row moves when the cursor does. */
+  private paintGraphItem(item: StoryItem): DrawnItem {
+    const { layout, context } = this;
+    const top = this.y;
+    const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
+    const plan = isRow ? planGraphRow({ ...item, steps: this.applyWrongMarks(item.steps) }, layout, context) : null;
+    const lineY = top + (plan?.above ?? 0);
+
+    const words = this.drawWords(item, describeItemBriefly(item, context), 0);
+    const wordsTop = Math.max(top + GRAPH_TEXT_PADDING, lineY - words.height / 2);
+    const networkX = this.continueNetwork(listRowsOf(item), lineY);
+    this.addLateArrows(plan?.arrows ?? [], lineY);
+    const { parts = [], handles = [] } = plan === null ? {} : drawGraphRow(plan, lineY, networkX, layout);
+    this.y = Math.max(wordsTop + words.height + GRAPH_TEXT_PADDING, lineY + (plan?.below ?? 0));
+    this.recordEnd(item);
+
+    const maxHeight = this.y - wordsTop;
+    const drawUntil = (step: number): readonly FigureMark[] => {
+      const begun = isRow ? this.drawWordsUntil(item, step, 0) : null;
+      const told = begun !== null && begun.height <= maxHeight ? begun : words;
+      // Words that tell more than has happened are pale, like the rows below.
+      const toldFrom = begun !== null && told === words ? Infinity : 0;
+      const text = { step: toldFrom, marks: [groupAt({ x: 0, y: wordsTop }, told.marks)] };
+      return [text, ...parts].flatMap((part) => fadeIfAhead(part, step));
+    };
+    const marks = [groupAt({ x: 0, y: wordsTop }, words.marks), ...parts.flatMap((part) => part.marks)];
+    const label = toPlainText(describeStoryItem(item, context), context);
+    return { item, label, top, bottom: this.y, marks, handles, drawUntil };
+  }
+
   /** Null once the row's main fact has happened. */
   private drawWordsUntil(row: StoryRow, step: number, top: number): Block | null {
     const hasHappened = (each: StoryStep): boolean => each.step <= step;
     if (hasHappened(getMainStep(row, this.story.timeline)) || !row.steps.some(hasHappened)) return null;
 
     const begun = { ...row, steps: row.steps.filter(hasHappened), losses: row.losses.filter(hasHappened) };
-    return this.drawWords(begun, describeStoryItem(begun, this.context), top);
+    const describe = this.layout.isGraph === true ? describeItemBriefly : describeStoryItem;
+    return this.drawWords(begun, describe(begun, this.context), top);
   }
 
   private drawWords(item: StoryItem, { sentence, notes, emphasis }: StoryItemText, top: number): Block {
     const { textLeft, textWidth, timeRight, isStacked, width } = this.layout;
     const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
     const style = isRow
-      ? ({ size: FONT_SIZE, ink: 'text' } as const)
+      ? ({ size: getSentenceSize(this.layout), ink: 'text' } as const)
       : ({ size: SMALL_FONT_SIZE, ink: 'text-2' } as const);
     const main =
       emphasis === undefined
@@ -301,7 +347,7 @@ export class StoryPainter {
     const red = drawParagraph(notes.join('\n'), textLeft, top + main.height, textWidth, {
       size: SMALL_FONT_SIZE,
       ink: 'violation',
-      isStrong: true,
+      isStrong: this.layout.isGraph !== true,
     });
 
     const height = main.height + red.height;
@@ -319,20 +365,16 @@ export class StoryPainter {
     return { marks: [...withMeaning('decoration', marks), ...main.marks, ...red.marks], height };
   }
 
-  private get hasLineNumbers(): boolean {
-    return isWithinScript(this.story.timeline.spec, this.story.firstStep);
-  }
-
   /** Returns a row's time in ms, or its line in a script. A column of line numbers is empty after the last line. */
   private formatMargin(row: StoryRow): string {
     const { atUs, scriptLine } = getMainStep(row, this.story.timeline);
-    if (this.hasLineNumbers) return String(scriptLine ?? '');
+    if (hasLineNumbers(this.story)) return String(scriptLine ?? '');
     return `${Math.round(atUs / 1000)}${this.layout.hasTimeUnits === true ? ' ms' : ''}`;
   }
 
   /** From the top: tags, arrows and their signs, new leaders, and logs. */
   private drawRow(row: StoryRow, top: number): DrawnRow {
-    const { layout, context, lanes } = this;
+    const { layout, context } = this;
     const tags = listTags(row, context);
     const arrows = listArrows(row);
     const tagY = top + TAG_HEIGHT / 2 + 3;
@@ -343,14 +385,9 @@ export class StoryPainter {
     const hasLine = signs.marks.length + arrows.length > 0;
     const changeY = hasLine && row.kind !== 'fault' ? lineY : tagY;
 
-    const oldWall = lanes.findWall();
-    this.continueLanes([row], changeY);
-    const networkX = lanes.findWall() ?? oldWall ?? (layout.lanesLeft + layout.width - MARGIN) / 2;
-    const fan = arrows.flatMap((arrow) => {
-      if (arrow.lateSince === null) return drawArrow(arrow, lineY, layout);
-      this.curves.push(...drawLateArrow(arrow, this.findSendY(arrow.from, arrow.lateSince), lineY, layout));
-      return [];
-    });
+    const networkX = this.continueNetwork([row], changeY);
+    this.addLateArrows(arrows, lineY);
+    const fan = arrows.flatMap((arrow) => (arrow.lateSince === null ? drawArrow(arrow, lineY, layout) : []));
     const bottom = hasLine ? lineY + 14 : Math.max(belowTags, top + 4);
     const leaders = this.drawLeaderPills(
       row.steps.filter(winsElection).flatMap(({ after }) => after ?? []),
@@ -404,6 +441,20 @@ export class StoryPainter {
     return drawProcessStates(changes, top, this.layout, this.context);
   }
 
+  /** Continues the lanes, and returns the x for a tag about the network: at a partition's wall, or else in the middle. */
+  private continueNetwork(rows: readonly StoryRow[], y: number): number {
+    const { lanesLeft, laneWidth, servers } = this.layout;
+    const oldWall = this.lanes.findWall();
+    this.continueLanes(rows, y);
+    return this.lanes.findWall() ?? oldWall ?? lanesLeft + (servers.length * laneWidth) / 2;
+  }
+
+  private addLateArrows(arrows: readonly Arrow[], y: number): void {
+    for (const arrow of arrows)
+      if (arrow.lateSince !== null)
+        this.curves.push(...drawLateArrow(arrow, this.findSendY(arrow.from, arrow.lateSince), y, this.layout));
+  }
+
   private continueLanes(rows: readonly StoryRow[], y: number): void {
     for (const { kind, steps } of rows) {
       for (const step of steps) {
@@ -438,6 +489,15 @@ export class StoryPainter {
   }
 }
 
+function fadeIfAhead({ step, marks }: StepMarks, cursorStep: number): readonly FigureMark[] {
+  const isAhead = step > cursorStep && marks.length > 0;
+  return isAhead ? [groupAt({ x: 0, y: 0 }, marks, { className: 'story-future' })] : marks;
+}
+
+function getSentenceSize({ isGraph, textWidth }: StoryLayout): number {
+  return isGraph === true && textWidth < MIN_FULL_SIZE_TEXT_WIDTH ? FontSize.label : FONT_SIZE;
+}
+
 function drawMask({ x, y, width, height }: Box): FigureMark {
   return { kind: 'rect', x, y, width, height, fill: 'paper', className: 'story-ahead', meaning: 'decoration' };
 }
@@ -462,12 +522,13 @@ function drawLeaderPill(label: string, term: number, at: Point, layout: StoryLay
 function drawEmphasized(
   { before, main, after, isTurningPoint }: NonNullable<StoryItemText['emphasis']>,
   top: number,
-  { textLeft, textWidth }: StoryLayout,
+  layout: StoryLayout,
 ): Block {
+  const { textLeft, textWidth } = layout;
   const pale = { size: SMALL_FONT_SIZE, ink: 'text-2' } as const;
   const first = drawParagraph(before, textLeft, top, textWidth, pale);
   const middle = drawParagraph(main, textLeft, top + first.height, textWidth, {
-    size: FONT_SIZE,
+    size: getSentenceSize(layout),
     ink: 'text',
     isStrong: isTurningPoint,
   });

@@ -92,13 +92,26 @@ interface TagBox {
   readonly step: number;
 }
 
+function measureTag(label: string): number {
+  return estimateTextWidth(label, FontSize.caption) + TAG_PADDING;
+}
+
+function fitLabel(label: string, width: number): string {
+  let letters = MAX_TAG_LETTERS;
+  while (letters > 2 && measureTag(truncateWithEllipsis(label, letters)) > width) letters--;
+  return truncateWithEllipsis(label, letters);
+}
+
 /** Draws tags on one line. Those that would overlap become one. `networkX` is for tags without a server. */
 export function drawTags(tags: readonly Tag[], y: number, networkX: number, layout: StoryLayout): Handled {
+  const { isGraph = false, timeRight, lanesLeft, textLeft } = layout;
+  const minX = isGraph ? timeRight + MIN_TAG_GAP : lanesLeft - MARGIN + 1;
+  const maxX = isGraph ? textLeft - MIN_TAG_GAP : layout.width - 1;
   const boxes = tags.map(({ server, step, label: whole }): TagBox => {
-    const label = truncateWithEllipsis(whole, MAX_TAG_LETTERS);
-    const width = estimateTextWidth(label, FontSize.caption) + TAG_PADDING;
+    const label = isGraph ? fitLabel(whole, maxX - minX) : truncateWithEllipsis(whole, MAX_TAG_LETTERS);
+    const width = measureTag(label);
     const middle = server === null || !layout.servers.includes(server) ? networkX : getLaneX(layout, server);
-    const left = clamp(middle - width / 2, layout.lanesLeft - MARGIN + 1, layout.width - 1 - width);
+    const left = clamp(middle - width / 2, minX, maxX - width);
     return { label, left, right: left + width, step };
   });
 

@@ -2,6 +2,7 @@ import { assertNever } from '#base/assert.ts';
 import { findClosestName } from '#base/closest-name.ts';
 import { INVARIANTS } from '#engine/safety/invariants.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
+import { isCompositeKind, toWrittenValue } from './composite-values.ts';
 import { findQueryField, listQueryFieldNames, SUBSCRIPT_ACCESSORS } from './fields.ts';
 import { deriveStepPrefilter, type StepPrefilter } from './narrow.ts';
 import type { QueryScope } from './scope.ts';
@@ -43,6 +44,7 @@ interface CompiledExpression {
   /** The possible values, if the expression is an enum. */
   readonly words?: readonly string[] | undefined;
   readonly meant?: QueryField['meant'];
+  readonly isSpelt?: QueryField['isSpelt'];
   readonly read: Evaluator;
 }
 
@@ -146,7 +148,7 @@ function parse(
     const { usesEvents, usesViolations, countsViolations, usesChanges, usesEveryStep } = compiler;
     const isServer = comparableKind(kind) === 'address';
     const answer = (scope: QueryScope, self?: ServerHost): QueryScalar => {
-      const value = toQueryScalar(read(scope, self ?? null));
+      const value = toWrittenValue(read(scope, self ?? null), kind, servers);
       return isServer ? renameServer(servers, value) : value;
     };
     const common = {
@@ -437,7 +439,7 @@ export class QueryCompiler {
     const inner = new QueryCompiler(this.servers);
     const { kind, read } = inner.compile(argument, inside);
     const isAboutHosts = !(inner.usesEvents || inner.usesViolations || inner.usesChanges || inner.usesClock);
-    if (!isAboutHosts || !COMPARABLE.includes(kind))
+    if (!isAboutHosts || !(COMPARABLE.includes(kind) || isCompositeKind(kind)))
       throw new QueryError({ type: 'needsState', name: 'changed', at: argument.at, length: argument.length });
 
     this.usesChanges = true;
@@ -447,7 +449,8 @@ export class QueryCompiler {
       if (hosts === scope.hosts) return false;
 
       const selfBefore = self === null ? null : (findHostOrNull(hosts, self.address) as ServerHost | null);
-      return toQueryScalar(read(scope, self)) !== toQueryScalar(read({ ...scope, hosts }, selfBefore));
+      const write = (value: QueryValue): QueryScalar => toWrittenValue(value, kind, this.servers);
+      return write(read(scope, self)) !== write(read({ ...scope, hosts }, selfBefore));
     };
     return { kind: 'flag', read: hasChanged };
   }
@@ -492,8 +495,8 @@ export class QueryCompiler {
       throw new QueryError({ type: 'notComparable', left: left.kind, right: right.kind, near, at, length });
     }
 
-    const readLeft = resolveEnumLiteral(left.read, node.left, right);
-    const readRight = resolveEnumLiteral(right.read, node.right, left);
+    const readLeft = resolveTextLiteral(left.read, node.left, right);
+    const readRight = resolveTextLiteral(right.read, node.right, left);
     return {
       kind: 'flag',
       read: (scope, self) =>
@@ -520,14 +523,26 @@ function suggestServer(node: QueryNode): string | null {
   return typeof node.value === 'number' ? `S${node.value}` : null;
 }
 
-/** Checks that a string literal compared with an enum is one of its values, and resolves aliases. */
-function resolveEnumLiteral(
+/**
+ * Resolves a string literal in the light of what it is compared with. It must be one of an enum's values or their
+ * aliases, and it stands for a value of which it is another spelling.
+ */
+function resolveTextLiteral(
   read: Evaluator,
   { type, at, length, ...node }: QueryNode,
-  { words, meant }: CompiledExpression,
+  { words, meant, isSpelt, read: readOther }: CompiledExpression,
 ): Evaluator {
-  if (words === undefined || type !== 'literal' || !('value' in node) || typeof node.value !== 'string') return read;
-  const word = meant?.(node.value) ?? respell(node.value, words);
+  if (type !== 'literal' || !('value' in node) || typeof node.value !== 'string') return read;
+
+  const text = node.value;
+  if (isSpelt !== undefined)
+    return (scope, self) => {
+      const other = readOther(scope, self);
+      return typeof other === 'string' && isSpelt(other, text) ? other : text;
+    };
+
+  if (words === undefined) return read;
+  const word = meant?.(text) ?? respell(text, words);
   if (!words.includes(word))
     throw new QueryError({ type: 'unknownWord', word, near: findClosestName(word, words), at, length });
   return () => word;

@@ -16,7 +16,8 @@ import {
 import { votersOf } from '#raft/configuration.ts';
 import type { Entry, Log } from '#raft/log.ts';
 import { findRuleByNameOrCode, RULE_NAMES } from '#raft/rules/catalog.ts';
-import type { Role } from '#raft/server.ts';
+import { followersOf, type Role } from '#raft/server.ts';
+import { type FollowerValues, spellsCommand } from './composite-values.ts';
 import { respell } from './spelling.ts';
 import type { QueryField, QueryKind, QueryScalar, QueryValue, ServerHost } from './values.ts';
 
@@ -30,6 +31,12 @@ const raft = <V extends QueryValue>(kind: QueryKind, read: (server: ServerMember
   kind,
   read: (host: ServerHost) => read(host.state.raft),
 });
+
+function byFollower(name: 'nextIndex' | 'matchIndex'): QueryField {
+  return raft('byServer', (server): FollowerValues | null =>
+    server.role === 'leader' ? { values: server[name], followers: followersOf(server) } : null,
+  );
+}
 
 const DISK: QueryFields = {
   currentTerm: { kind: 'number', read: (disk: { readonly currentTerm: number }) => disk.currentTerm },
@@ -65,8 +72,8 @@ const SERVER: QueryFields = {
   log: raft('log', (server) => server.log),
   voters: raft('number', (server) => votersOf(server.configuration).length),
   votes: raft('number', (server) => ('votesGranted' in server ? server.votesGranted.length : null)),
-  nextIndex: raft('byServer', (server) => (server.role === 'leader' ? server.nextIndex : null)),
-  matchIndex: raft('byServer', (server) => (server.role === 'leader' ? server.matchIndex : null)),
+  nextIndex: byFollower('nextIndex'),
+  matchIndex: byFollower('matchIndex'),
   leaseUntil: raft('number', (server) => (server.role === 'leader' ? leaseMs(server.rounds.leaseUntilUs) : null)),
   disk: { kind: 'disk', read: (host: ServerHost) => host.disk },
   writes: { kind: 'number', read: (host: ServerHost) => host.writes.length },
@@ -105,7 +112,7 @@ const LOG: QueryFields = {
 
 const ENTRY: QueryFields = {
   term: { kind: 'number', read: (entry: Entry) => entry.term },
-  command: { kind: 'text', read: (entry: Entry) => formatCommand(entry.command) },
+  command: { kind: 'text', isSpelt: spellsCommand, read: (entry: Entry) => formatCommand(entry.command) },
 };
 
 const NO_FIELDS: QueryFields = {};
@@ -149,7 +156,7 @@ export const SUBSCRIPT_ACCESSORS: {
   byServer: {
     key: 'address',
     kind: 'number',
-    read: (values: readonly number[], name) => values[Number(String(name).slice(1))] ?? null,
+    read: ({ values }: FollowerValues, name) => values[Number(String(name).slice(1))] ?? null,
   },
   /** Indexed by request number, from 1. An unfinished operation yields `none`. */
   client: {

@@ -31,6 +31,8 @@ export interface QueryField {
   readonly words?: readonly string[] | undefined;
   /** Resolves an alias to one of `words`, or returns null. */
   readonly meant?: ((word: string) => string | null) | undefined;
+  /** For a text that has several spellings: whether a quoted text is one of them. */
+  readonly isSpelt?: ((value: string, text: string) => boolean) | undefined;
   readonly read: (of: never) => QueryValue;
 }
 

@@ -48,6 +48,8 @@ export interface MomentView extends Pick<MomentViewInput, 'timeline' | 'step' | 
   /** The text tells of the steps after this one. */
   readonly sinceStep: number;
   readonly isMoving: boolean;
+  /** Whether no time has passed since the step. */
+  readonly isAtStep: boolean;
   /** What the scene asks for. An open question has none of it, since it could give the answer away. */
   readonly emphasis: EmphasisJson;
   /** Without a subject, nothing has the accent. */
@@ -77,6 +79,7 @@ export function deriveMomentView(input: MomentViewInput): MomentView {
     topic,
     sinceStep: recent.sinceStep,
     isMoving,
+    isAtStep: (input.atUs ?? timeline.index.atUs(step)) === timeline.index.atUs(step),
     subject,
     emphasis: hidden.outcomes ? {} : getEmphasis(topic),
     majorities: chooseMajorities(input, recent, topic, subject),

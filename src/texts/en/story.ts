@@ -56,6 +56,7 @@ export const story = {
     repeatsVote: '{who} {count:repeats its vote|repeat their votes} for {candidate}.',
     alreadyWon: '{winner} has already won term {term}.',
     decidingVote: '{who} gets the deciding vote from {voter}.',
+    decidedBy: '{voter}’s vote decides it.',
     wins: '{candidate} wins term {term}.',
     winsByLastTerm: '{candidate} wins term {term}: its last term, {theirs}, is newer than that of {who}.',
     tooFew: '{candidate} has {votes} {votes:vote|votes}, and needs {needed}.',
@@ -246,7 +247,8 @@ export const story = {
     brokenRule: 'Not Raft at {who}: {rule}.',
     rule: '{who} {count:overrides|override} “{rule}”.',
     other: 'Under Raft, {who} would act differently here.',
-    violationAgain: 'This violates “{title}”.',
+    violates: 'This violates {rules}.',
+    quotedRule: '“{title}”',
     violation: '“{title}” is violated: {finding}',
   },
 

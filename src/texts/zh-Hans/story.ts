@@ -45,6 +45,7 @@ export const story = {
     votes: '{who} 投票给 {candidate}。',
     repeatsVote: '{who} 再次确认投票给 {candidate}。',
     alreadyWon: '{winner} 已经在任期 {term} 当选。',
+    decidedBy: '{voter} 投出了决定性的一票。',
     decidingVote: '{who} 从 {voter} 得到决定性的一票。',
     wins: '{candidate} 在任期 {term} 当选。',
     winsByLastTerm: '{candidate} 在任期 {term} 当选：它最后一个条目的任期 {theirs} 比 {who} 的新。',
@@ -224,7 +225,8 @@ export const story = {
     brokenRule: '{who} 在这里不符合 Raft：{rule}。',
     rule: '{who} 的决定违反了“{rule}”。',
     other: '按照 Raft，{who} 在这里的行为会不同。',
-    violationAgain: '这违反了“{title}”。',
+    violates: '这违反了{rules}。',
+    quotedRule: '“{title}”',
     violation: '违反了“{title}”：{finding}',
   },
 

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
+import CodeEventCard from '#features/debugger/code/code-event-card.tsx';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';
 import MistakeDiff from '#features/debugger/code/mistake-diff.tsx';
@@ -97,7 +98,19 @@ it('shows that a leader which refuses a vote starts its timer by stepping down',
 
   expect(called('stepDown.timer')).toHaveAttribute('data-mark');
   expect(row('vote.timer')).not.toHaveAttribute('data-mark');
-  expect(find('.code-event')).toHaveTextContent(/stops being a leader.*refuses to vote for B/);
+  expect(find('.event-consequences')).toHaveTextContent(/vote refused to B.*resets election timer/);
+});
+
+it('folds the lines that an event has skipped, unless one has a breakpoint', async () => {
+  showScript('A wins', 'A appends p=1', 'B wins');
+  await runTo('mayVote.behind');
+  expect(row('vote.timer')).not.toBeVisible();
+
+  act(() => toggleLineBreakpoint('vote.timer'));
+  expect(row('vote.timer')).toBeVisible();
+  act(() => toggleLineBreakpoint('vote.timer'));
+  await userEvent.click(screen.getByText(listing.skippedLines(4)));
+  expect(row('vote.timer')).toBeVisible();
 });
 
 it('shows each round of a loop, and that the messages wait for a slow disk', async () => {
@@ -279,11 +292,12 @@ it.each(DEMONSTRATIONS)('the demonstration of $rule leads to an event that shows
   act(() => openMistake(scenario));
   render(<MistakeDiff rule={rule} scenario={scenario} />);
   render(<CodePane />);
+  render(<CodeEventCard />);
 
   const hasDiff = rule in BUG_PATCHES;
   expect(find('.code-diff [data-change]') !== null).toBe(hasDiff);
   expect(find('.code-path :is([data-mark][data-change="wrong"], [data-change="removed"])') !== null).toBe(hasDiff);
-  expect(find('.code-fault, .handler-wrong')).toHaveTextContent('Raft');
+  expect(find('.event-reason[data-against-raft]')).toHaveTextContent('Raft');
 });
 
 it('starts at the path, and leads by keyboard to the line that sent a message and back', async () => {
@@ -291,6 +305,7 @@ it('starts at the path, and leads by keyboard to the line that sent a message an
   seekToFirstEvent('VoteDecided');
   const { step } = app().cursor;
 
+  act(() => screen.getByText(listing.editing.edit).focus());
   await userEvent.tab();
   expect(row('vote').querySelector('.code-text')).toHaveFocus();
   await userEvent.keyboard('{F9}');

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { formatComparedValues, formatComparison } from '#features/debugger/event/compared-values.ts';
-import { listHandlerLines } from '#features/debugger/event/handler-steps.ts';
 import { explainComparisons } from '#raft/rules/explain.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
@@ -35,16 +34,12 @@ it('writes each comparison with one operator where it holds, and with its negati
   expect(operators.size).toBeGreaterThan(30);
 });
 
-it.each(['repairing-logs', 'snapshot', 'joint-consensus'])('lists the checks and changes of %s', async (scene) => {
+it.each(['repairing-logs', 'snapshot', 'joint-consensus'])('lists the checks of %s', async (scene) => {
   const { timeline, steps } = await simulate(scene);
   const kinds = new Map<string, string>();
-  for (const line of steps.flatMap((step) => listHandlerLines(timeline, step, en, formatAddress))) {
-    let text = `${line.kind}:`;
-    if (line.kind === 'check') {
-      const { rule, outcome } = line.check.decision;
-      text = `${en.workbench.outcomes[rule][outcome ? 0 : 1]} [${formatComparedValues(line.check, en, formatAddress).join(', ')}]`;
-    }
-    text = [text, line.changes.join('; ')].join(' ').trim();
+  for (const check of steps.flatMap((step) => listDecisionsAt(timeline, step))) {
+    const { rule, outcome } = check.decision;
+    const text = `${en.workbench.outcomes[rule][outcome ? 0 : 1]} [${formatComparedValues(check, en, formatAddress).join(', ')}]`;
 
     // The first line of each kind is enough to read.
     const kind = text.replace(/\d+/g, '');

@@ -39,18 +39,14 @@ async function showOverwrite(changes: object): Promise<void> {
   render(<Inspector />);
 }
 
-it('walks through the handler: the fields, each check with its values and change, and the reply', async () => {
+it('walks through the handler: the fields, each check with its values, and the reply', async () => {
   showFirstVote();
-  expect(document.querySelector('.handler-fields')).toHaveTextContent(/term1candidateIdS\dlastLogIndex0/);
+  expect(document.querySelector('.event-message')).toHaveTextContent('term 1lastLogIndex 0');
   expect(checks().map((line) => line.textContent)).toEqual([
-    expect.stringMatching(
-      inOrder(getOutcomeLabel('newerTermRule', 'yes'), /§5\.1.*currentTerm 0 → 1.*term 1 > currentTerm 0/),
-    ),
-    expect.stringMatching(
-      inOrder(getOutcomeLabel('voteRule', 'yes'), /votedFor .* → S\d.*lastLogTerm 0 = myLastLogTerm 0/),
-    ),
+    expect.stringMatching(inOrder(getOutcomeLabel('newerTermRule', 'yes'), /§5\.1.*term 1 > currentTerm 0/)),
+    expect.stringMatching(inOrder(getOutcomeLabel('voteRule', 'yes'), /lastLogTerm 0 = myLastLogTerm 0/)),
   ]);
-  expect(screen.getByText(startingWith(en.workbench.sends(en.marks.names.voteGranted, ANY)))).toBeInTheDocument();
+  expect(document.querySelector('.event-consequences')).toHaveTextContent(startingWith(en.marks.names.voteGranted));
   await press(patternOf(en.workbench.routine(ANY)));
   expect(checks()[1]).toHaveTextContent(/✓Request is current.*term 1 ≥ currentTerm 1/);
 });
@@ -71,9 +67,10 @@ it('marks the fields of a reply that Figure 2 does not have', () => {
   openDefaultRun({ actions: [{ at: 300, do: 'submit', client: 'C1', command: 'set x 1' }] });
   seekToFirstEvent('MatchAdvanced');
   render(<Inspector />);
-  expect(document.querySelector('.handler-fields')).toHaveTextContent(/^term1successyesmatchIndex\*1prevLogIndex\*0/);
-  expect(screen.getByText(workbench.notInFigure(2))).toBeInTheDocument();
-  expect(checks()[0]).toHaveTextContent(/matchIndex\[S\d\] 0 → 1 nextIndex\[S\d\] 1 → 2/);
+  expect(screen.getAllByTitle(workbench.notInFigure(2)).map((field) => field.textContent)).toEqual([
+    'matchIndex',
+    'prevLogIndex',
+  ]);
 });
 
 it('steps only through what the followed servers do and say to each other', async () => {
@@ -107,7 +104,7 @@ it('follows the cursor although an event is selected', () => {
   const step = showFirstVote();
   select({ kind: 'event', step, i: 0 });
   seekStep(step - 1);
-  expect(screen.getByRole('heading', { level: 2 })).toHaveTextContent(workbench.event(step - 1));
+  expect(document.querySelector('.event-number')).toHaveTextContent(workbench.event(step - 1));
 });
 
 it('decides otherwise in a what-if, and marks that decision', async () => {
@@ -126,7 +123,7 @@ it.each([
   expect(document.querySelector('.handler-wrong')).toHaveAttribute('data-rule', 'commitRule');
 });
 
-it('shows a red check where the broken rule has replaced no check', () => {
+it('gives a red reason where the broken rule has replaced no check', () => {
   const actions = [
     { at: 200, do: 'submit', client: 'C1', server: 'S1', command: 'set k 1' },
     { at: 400, do: 'submit', client: 'C1', server: 'S1', command: 'get k' },
@@ -134,7 +131,9 @@ it('shows a red check where the broken rule has replaced no check', () => {
   openDefaultRun({ raft: { reads: 'readIndex' }, broken: ['answerBeforeRound'], actions });
   seekToFirstEvent('ReadServed');
   render(<Inspector />);
-  expect(document.querySelector('.handler-wrong')).toHaveTextContent(en.brokenRules.answerBeforeRound);
+  expect(document.querySelector('.event-reason[data-against-raft]')).toHaveTextContent(
+    en.brokenRules.answerBeforeRound,
+  );
 });
 
 it('neither marks the check nor names the broken rule in a lab', async () => {

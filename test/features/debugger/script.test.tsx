@@ -57,7 +57,7 @@ it('steps over scaffolding, unless every event is on', () => {
 it('shows the last real event of a line, and steps no further than the script', () => {
   seekStep(lastStep());
   render(<Inspector />);
-  expect(screen.getByRole('heading', { name: startingWith(en.workbench.lineEvent(8, ANY)) })).toBeDefined();
+  expect(screen.getByText(startingWith(en.workbench.lineEvent(8, ANY)))).toBeDefined();
   expect(document.body).not.toHaveTextContent(/timer/);
 
   act(() => app().stepForward());

@@ -2,7 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import StoryPane from '#features/debugger/story/story-pane.tsx';
-import { showStoryAbout } from '#page/layout/panes.ts';
+import { showStoryAbout, toggleDebugger } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -65,18 +65,28 @@ it('ends with its last row, not with the heartbeats that a crashed server is goi
   expect(pauses.map(([, ms]) => ms)).toEqual(['316']);
 });
 
-it('masks a leader’s pill until it has won', () => {
-  openDefaultRun(RUN, 290);
+it('keeps every row in its place while the cursor moves', () => {
+  openDefaultRun(RUN, 460);
+  act(() => toggleDebugger());
   show();
-  const pill = screen.getByText(en.story.leader).previousElementSibling;
-  const findMask = () => document.querySelector(`.story-ahead[y="${pill?.getAttribute('y')}"]`);
+  const listPlaces = () => [...document.querySelectorAll('.story-rows > li')].map((row) => row.getAttribute('style'));
+  const places = listPlaces();
 
-  seekStep(3);
-  expect(getRaftState(1).role).toBe('candidate');
-  expect(findMask()).not.toBeNull();
-  seekStep(4);
-  expect(getRaftState(1).role).toBe('leader');
-  expect(findMask()).toBeNull();
+  for (let step = app().cursor.step; step >= 0; step--) {
+    seekStep(step);
+    expect(listPlaces()).toEqual(places);
+  }
+});
+
+it('leaves to the marks what they show, and keeps the deciding vote and the reply to a client', () => {
+  openDefaultRun(RUN, 460);
+  show();
+  const drawn = document.querySelector('.story-canvas > svg')?.textContent;
+
+  expect(drawn).toContain(fillTemplate(en.story.elections.decidedBy, { voter: 'S2' }));
+  expect(drawn).toContain(fillTemplate(en.story.clients.done, { client: 'C1', command: 'k=4', size: 1 }));
+  expect(drawn).not.toContain('C1 sends');
+  expect(screen.getAllByText('k=4', { selector: '.entry-command' })).toHaveLength(3);
 });
 
 it('finds refused votes by the story’s word for them', async () => {
@@ -287,14 +297,15 @@ it('is hidden by a question, and tells nothing that a later one asks about', asy
   expect(rows()).not.toEqual([]);
 });
 
-it('tells of the current row only what has happened, and masks the rest', () => {
+it('tells of the current row only what has happened, and fades the rest', () => {
   openDefaultRun(RUN, 390);
   render(<StoryPane />);
   const getDrawnText = () => document.querySelector('.story-canvas > svg')?.textContent;
   expect(getDrawnText()).toContain('commits');
-  expect(document.querySelector('.story-ahead')).toBeNull();
+  const countPale = () => document.querySelectorAll('.story-canvas > svg > g > .story-future').length;
+  expect(countPale()).toBe(0);
 
   while (getRaftState(2).log.lastIndex + getRaftState(3).log.lastIndex > 1) seekStep(app().cursor.step - 1);
   expect(getDrawnText()).not.toContain('commits');
-  expect(document.querySelector('.story-ahead')).not.toBeNull();
+  expect(countPale()).toBeGreaterThan(0);
 });

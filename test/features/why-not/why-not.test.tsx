@@ -193,7 +193,7 @@ it('explains a refused vote where it was refused', async () => {
   await openSceneAt('old-term-trap');
   seekStep(32);
   render(<ContextMenu />);
-  await userEvent.click(screen.getByRole('button', { name: en.inspector.more }));
+  await userEvent.click(screen.getByRole('button', { name: en.card.menu }));
   await userEvent.click(screen.getByRole('menuitem', { name: en.whyNot.questions.voteFor('S5') }));
   expect(await answer()).toHaveTextContent(
     consecutive(

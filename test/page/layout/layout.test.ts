@@ -64,7 +64,7 @@ const frame = (...panels: string[]): Given => ({ view: { mode: 'embed', ...(pane
 const opened = (...sidePanes: PaneId[]): Given => ({ panes: { isDebuggerOpen: false, sidePanes }, tabs: sidePanes });
 
 const ALL_TABS = '*cluster/logs/story/spaceTime/details/code';
-const LISTS = 'list-breakpoints/list-watches/list-whatIfs';
+const DEBUGGER_TABS = 'story/code/spaceTime/list-breakpoints/list-watches/list-whatIfs';
 
 /** A case, and its slots on a laptop of any width, on a phone, and on a phone in landscape. */
 const CASES: readonly (readonly [string, Given, desktop: string, phone: string, sideways: string])[] = [
@@ -135,15 +135,15 @@ const CASES: readonly (readonly [string, Given, desktop: string, phone: string, 
     'the debugger',
     DEBUGGER,
     'debugger: *story/code/spaceTime/list-whatIfs | cluster | logs',
-    `*cluster/story/spaceTime/details/code/${LISTS} | logs`,
-    `${ALL_TABS}/${LISTS}`,
+    `*cluster/${DEBUGGER_TABS} | logs`,
+    `*cluster/logs/${DEBUGGER_TABS}`,
   ],
   [
     'the debugger in a low window',
     { ...DEBUGGER, isTall: false },
     'debugger: *story/code/spaceTime/list-whatIfs | cluster | logs',
-    `${ALL_TABS}/${LISTS}`,
-    `${ALL_TABS}/${LISTS}`,
+    `*cluster/logs/${DEBUGGER_TABS}`,
+    `*cluster/logs/${DEBUGGER_TABS}`,
   ],
   [
     'a saved debugger on a first visit',
@@ -288,7 +288,7 @@ it("shares a pane between a script's story and its picture, unless three panes f
 it.each([
   ['laptop', {}, null, 'picture'],
   ['laptop', { isScriptOpen: true }, 'script', 'script'],
-  ['laptop', { isScriptOpen: true, features: { side: 'editor' } }, 'editor', 'debugger'],
+  ['laptop', { isScriptOpen: true, features: { side: 'editor' } }, 'editor', 'picture'],
   ['laptop', { isScriptOpen: true, features: { side: 'editor' }, showsVerdicts: true }, 'editor', 'picture'],
   ['laptop', { features: { side: 'cover' } }, 'cover', 'page'],
   ['phone', {}, null, 'headline'],

@@ -136,7 +136,7 @@ it('tells the current event below the details, and returns to the tab that they 
   select({ kind: 'server', id: 2 });
   await userEvent.click(await screen.findByRole('tab', { name: details }));
   expect(shown()).toEqual([details, cluster, logs]);
-  await waitFor(() => expect(document.querySelector('.event-summary')).toHaveTextContent('RequestVote'));
+  await waitFor(() => expect(document.querySelector('.event-card')).toHaveTextContent('RequestVote'));
 
   select(null);
   expect(shown()).toEqual([spaceTime, cluster, logs]);

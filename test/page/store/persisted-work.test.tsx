@@ -109,7 +109,7 @@ describe.each(Object.entries(KINDS))('with full storage, %s', (_, [make, isThere
 
 it('keeps the warning through edits and other notices, until the work is saved', () => {
   const free = fillStorage();
-  render(<NoticeArea at={['picture', 'debugger', 'script', 'headline', 'page']} />);
+  render(<NoticeArea at={['picture', 'eventCard', 'script', 'headline', 'page']} />);
   act(() => {
     saveScript('S1 wins', '');
     openDefaultRun();

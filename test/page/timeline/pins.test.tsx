@@ -107,6 +107,13 @@ it('shows a scene’s script only in the debugger, and drops its narration when 
   act(() => toggleDebugger());
 });
 
+it('folds the many actions of a scene into one count', async () => {
+  await openSceneAt('old-term-trap', 'off');
+  act(() => toggleDebugger());
+  render(<PlaybackBar />);
+  expect(pinLabels()).toEqual([expect.stringMatching(/^\d\d actions$/)]);
+});
+
 it('goes to a pin on a click, and removes it with its button', async () => {
   Object.assign(HTMLElement.prototype, { setPointerCapture: () => undefined });
   show([crashAt(300), command], 900);

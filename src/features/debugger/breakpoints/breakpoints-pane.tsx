@@ -146,8 +146,8 @@ function Caveat({ breakpoint: { trigger } }: { readonly breakpoint: Breakpoint }
 
 function HitCountField(props: { readonly breakpoint: Breakpoint; readonly onChange: (fromHit: number) => void }) {
   const { breakpoint, onChange } = props;
-  // Kept as text, because the field can be empty while the user is typing.
-  const [draft, setDraft] = useState(String(breakpoint.fromHit));
+  // The field can be empty while the user is typing. At any other time it shows its breakpoint's own number.
+  const [draft, setDraft] = useState<string | null>(null);
   const labels = useFeatureTexts(getDebuggerTexts).dialogs.breakpoints;
 
   return (
@@ -158,8 +158,8 @@ function HitCountField(props: { readonly breakpoint: Breakpoint; readonly onChan
         min="1"
         max={MAX_HIT_COUNT}
         aria-label={labels.fromHitOf(getLabel(breakpoint))}
-        value={draft}
-        onBlur={() => setDraft(String(breakpoint.fromHit))}
+        value={draft ?? breakpoint.fromHit}
+        onBlur={() => setDraft(null)}
         onChange={({ target }) => {
           setDraft(target.value);
           const fromHit = Math.floor(Number(target.value));

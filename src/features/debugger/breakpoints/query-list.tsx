@@ -6,13 +6,14 @@ import { QueryEditor } from '#page/controls/query-editor.tsx';
 import { focusInSight } from '#page/input/scrolling.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
 import { useAppState, useCurrentTimeline } from '#page/store/hooks.ts';
-import { useHostNamer, useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useHostNamer, useTexts } from '#page/store/texts.ts';
 import { clearFocusRequest } from '#page/store/view/view-actions.ts';
 import type { QueryKind } from '#page/store/view/view-types.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import type { parseQuery, Query } from '#scenario/conditions/compile.ts';
 import { getQueryCompletions } from '#scenario/conditions/complete.ts';
 import { listServerNames } from '#scenario/conditions/server-names.ts';
+import { getDebuggerTexts } from '../texts/index.ts';
 
 interface Props<Item> extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse' | 'renderOffers'> {
   readonly labels: Record<'about' | 'condition' | 'example', string>;
@@ -26,14 +27,26 @@ interface Props<Item> extends Pick<ComponentProps<typeof QueryField>, 'kind' | '
   readonly children?: ReactNode;
 }
 
+function withoutSpaces(source: string): string {
+  return source.replaceAll(' ', '');
+}
+
 /** A list of queries about the run, with an input field for adding one. */
 export function QueryList<Item>(props: Props<Item>) {
   const { labels, items, toItem, getLabel, onChange, renderPrefix, renderDetails, children, ...field } = props;
-  const { remove, removeThis } = useTexts().dialogs.breakpoints;
+  const { dialogs, queries } = useFeatureTexts(getDebuggerTexts);
+  const { remove, removeThis } = dialogs.breakpoints;
+
+  const refuse = (query: Query): string | null => {
+    const isListed = items.some((item) => withoutSpaces(getLabel(item)) === withoutSpaces(query.source));
+    return isListed ? queries.duplicate : (field.refuse?.(query) ?? null);
+  };
+
   return (
     <>
       <QueryField
         {...field}
+        refuse={refuse}
         label={labels.condition}
         example={labels.example}
         onAdd={(query) => onChange([...items, toItem(query)])}

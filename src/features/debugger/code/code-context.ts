@@ -14,6 +14,8 @@ interface CodeView {
   /** The row whose card is open. A function has rows at its definition, and below each call that ran. */
   readonly openRow: string | null;
   readonly toggleRow: (row: string) => void;
+  /** Whether a card below the code shows the message's fields, so that the handler's first line need not. */
+  readonly hasEventCard?: boolean;
   /** Tells a screen reader what a key has done. */
   readonly announce?: (text: string) => void;
 }

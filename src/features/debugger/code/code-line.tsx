@@ -16,6 +16,8 @@ interface Props {
   readonly isTabStop?: boolean;
   /** Whether the listing scrolls to this row. */
   readonly isKey?: boolean;
+  /** A folded row stays in the document, so that a copy of the code around it is whole. */
+  readonly isFolded?: boolean | undefined;
   readonly children?: ReactNode;
 }
 
@@ -24,7 +26,8 @@ export function canRun({ statement, removedBy }: Line): boolean {
 }
 
 /** A row of the listing. Its margin toggles a breakpoint, and the rest its card. The arrow keys lead from row to row. */
-export function CodeLine({ line, row, depth, mark, note, isTabStop = false, isKey = false, children }: Props) {
+export function CodeLine(props: Props) {
+  const { line, row, depth, mark, note, isTabStop = false, isKey = false, isFolded, children } = props;
   const { texts, breakpointIds, openRow, toggleRow, announce } = useCodeView();
   const labels = texts.listing;
   // After a click, Space keeps playing and pausing the run.
@@ -46,6 +49,7 @@ export function CodeLine({ line, row, depth, mark, note, isTabStop = false, isKe
     <div
       className="code-line"
       style={{ '--depth': depth } as CSSProperties}
+      hidden={isFolded}
       data-row={row}
       data-depth={line.depth}
       data-key={isKey || undefined}

@@ -3,8 +3,8 @@ import type { HandlerPath } from '#languages/code/model/paths/path.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
+import { UnlistedChecks } from '../event/event-checks.tsx';
 import { EventActions } from '../event/event-panel.tsx';
-import { UnlistedChecks } from '../event/handler-view.tsx';
 import { CodeBlock, getRowKey } from './code-block.tsx';
 import { useCodeView } from './code-context.ts';
 import { ExtensionRules } from './extension-rules.tsx';
@@ -13,11 +13,10 @@ import { usePathValues } from './use-path-values.ts';
 interface Props extends TimelineStep {
   /** The paths of the event. Empty if it has none. */
   readonly paths: readonly HandlerPath[];
-  readonly faults: readonly string[];
 }
 
 /** The whole listing. The event's path stands at its handler, followed by any other handler that it ran. */
-export function ListingView({ timeline, step, paths, faults }: Props) {
+export function ListingView({ timeline, step, paths }: Props) {
   const texts = useFeatureTexts(getListingTexts);
   const getValues = usePathValues({ timeline, step }, paths);
   const { listing } = useCodeView();
@@ -55,11 +54,6 @@ export function ListingView({ timeline, step, paths, faults }: Props) {
                 </div>
               ))}
               <div className="code-after-path">
-                {faults.map((fault) => (
-                  <p key={fault} className="code-fault">
-                    {fault}
-                  </p>
-                ))}
                 <UnlistedChecks timeline={timeline} step={step} listed={listing.lines} />
                 <EventActions />
               </div>

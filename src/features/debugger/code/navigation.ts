@@ -51,7 +51,7 @@ export function scrollToEvent(view: HTMLElement): void {
 /** Scrolls on until the handler's name hides whole lines, but no further than the key row. */
 function scrollPastCutLine(view: HTMLElement, path: Element, keyTop: number): void {
   const nameHeight = path.querySelector('.code-path-name')?.clientHeight ?? HANDLER_NAME_PX;
-  const tops = [...path.querySelectorAll('.code-line')].map((line) => getOffset(view, line));
+  const tops = [...path.querySelectorAll('.code-line:not([hidden])')].map((line) => getOffset(view, line));
   const nextTop = tops.find((top) => top >= view.scrollTop + nameHeight - 1);
   if (nextTop !== undefined) view.scrollTop = Math.min(nextTop, keyTop) - nameHeight;
 }
@@ -76,7 +76,7 @@ export function scrollToRow(view: HTMLElement, name: string): void {
 /** Returns the ID of the line in the middle of the view, or of the first one below. */
 export function findLineInSight(view: HTMLElement): string {
   const middle = view.scrollTop + view.clientHeight / 2;
-  const rows = [...view.querySelectorAll<HTMLElement>('.code-line[data-row]')];
+  const rows = [...view.querySelectorAll<HTMLElement>('.code-line[data-row]:not([hidden])')];
   const row = rows.find((each) => getOffset(view, each) >= middle) ?? rows.at(-1);
   return /[\w.]*$/.exec(row?.dataset['row'] ?? '')?.[0] ?? '';
 }
@@ -88,7 +88,7 @@ export function moveFocusByArrowKey(event: KeyboardEvent<HTMLElement>): void {
   event.stopPropagation();
 
   const view = event.currentTarget;
-  const rows = [...view.querySelectorAll<HTMLElement>('.code-text')];
+  const rows = [...view.querySelectorAll<HTMLElement>(':not([hidden]) > .code-text')];
   const position = rows.findIndex((row) => row.parentElement?.contains(event.target as Node));
   const direction = event.key === 'ArrowDown' ? 1 : -1;
   const next =

@@ -81,7 +81,7 @@ function LargeCode() {
       >
         <CodeContext value={context}>
           {isSearching && <SearchResults query={query} />}
-          {!isSearching && showsAll && <ListingView timeline={timeline} step={step} paths={paths} faults={[]} />}
+          {!isSearching && showsAll && <ListingView timeline={timeline} step={step} paths={paths} />}
           {showsExcerpt && <DecidingLines paths={paths} />}
         </CodeContext>
       </section>

@@ -5,7 +5,7 @@ import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { JumpSubject } from '#page/store/view/view-types.ts';
-import { findCrashStack, findLastVisit, listSends } from '../model/code-path.ts';
+import { findCrashStack, findLastVisit, getAssignedName, listSends } from '../model/code-path.ts';
 import type { ValueContext } from './format-values.ts';
 import { useDeviation } from './use-deviation.ts';
 
@@ -35,9 +35,9 @@ export function usePathValues(
   };
 }
 
-function isAbout({ block, details }: Visit, subject: JumpSubject): boolean {
+function isAbout(visit: Visit, subject: JumpSubject): boolean {
+  const { details } = visit;
   if ('receiver' in subject) return details.some((detail) => detail.kind === 'sent' && detail.to === subject.receiver);
 
-  const [assignedName] = block.code.split(/\W/);
-  return assignedName === subject.variable && details.some(({ kind }) => kind === 'change');
+  return getAssignedName(visit) === subject.variable && details.some(({ kind }) => kind === 'change');
 }

@@ -11,6 +11,7 @@ import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { formatScriptLine, getMessageNoun } from '#texts/describe/phrases.ts';
 import type { HostNamer } from '#texts/types.ts';
+import ArrivalCard from '../event/arrival-card.tsx';
 import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 
 /** Details panel for a message: its RPC fields and its delivery status. */
@@ -26,7 +27,9 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
     return (
       <>
         <InspectorHeader title={formatMessageName(messageRef, name)} />
-        <p className="insp-why">{inspector.outdated}</p>
+        <ArrivalCard {...messageRef}>
+          <p className="insp-why">{inspector.outdated}</p>
+        </ArrivalCard>
       </>
     );
   }

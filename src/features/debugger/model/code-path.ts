@@ -1,5 +1,5 @@
 import type { Pass, Visit } from '#languages/code/model/language/interpreter.ts';
-import { isChangedLine } from '#languages/code/model/language/lines.ts';
+import { type Block, isChangedLine } from '#languages/code/model/language/lines.ts';
 import type { Detail } from '#languages/code/model/language/values.ts';
 import type { HandlerPath } from '#languages/code/model/paths/path.ts';
 
@@ -46,7 +46,12 @@ export function findCrashStack({ handled, visit }: HandlerPath): Visit[] {
   return [];
 }
 
-function listInnerVisits({ calls, passes }: Visit): Visit[] {
+/** Returns the first name in a line. In an assignment, that is the variable which it changes. */
+export function getAssignedName({ block }: Visit): string {
+  return block.code.split(/\W/)[0] ?? '';
+}
+
+export function listInnerVisits({ calls, passes }: Visit): Visit[] {
   return [...calls, ...passes.flatMap((pass) => pass.visits)];
 }
 
@@ -84,4 +89,27 @@ export function listShownVisits(
 
   const inner = [...calls, ...(round?.visits ?? [])];
   return [{ visit, round }, ...inner.flatMap((each) => listShownVisits(each, keyStack, breakpointIds))];
+}
+
+/** Fewer lines than this take no more room than the button that would stand for them. */
+const MIN_FOLDED_LINES = 3;
+
+/** Lists a line and all lines within it. */
+export function listLinesOf(block: Block): Block[] {
+  return [block, ...block.body.flatMap(listLinesOf)];
+}
+
+/** Returns the stretches of a body that have not run in a round, and are long enough to be folded. */
+export function listSkippedStretches(
+  body: readonly Block[],
+  round: Pass | undefined,
+  mustStayInSight: (line: Block) => boolean,
+): Block[][] {
+  const stretches: Block[][] = [[]];
+  for (const block of body) {
+    const hasRun = round?.visits.some((visit) => visit.block === block) === true;
+    if (hasRun || listLinesOf(block).some(mustStayInSight)) stretches.push([]);
+    else stretches.at(-1)?.push(block);
+  }
+  return stretches.filter((stretch) => stretch.flatMap(listLinesOf).length >= MIN_FOLDED_LINES);
 }

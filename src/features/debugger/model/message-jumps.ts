@@ -1,5 +1,5 @@
 import { US_PER_SECOND } from '#base/time.ts';
-import type { Address } from '#engine/simulation/types.ts';
+import type { Address, MessageRef } from '#engine/simulation/types.ts';
 import { findProducingStep } from '#story/origins.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
@@ -59,4 +59,22 @@ export function findSender(
 
   const { from, to, sentStep } = envelope;
   return { step: findProducingStep(timeline, envelope)?.step ?? sentStep, from, to };
+}
+
+/** An arrival is looked for during a render, so no further back than this. */
+const MAX_SEARCHED_STEPS = 2000;
+
+/** Returns the latest step up to `lastStep` in which a message, or a duplicate of it, has arrived. */
+export function findArrivalStep(
+  timeline: Timeline,
+  message: Omit<MessageRef, 'copy'>,
+  lastStep: number,
+): number | null {
+  const arrivals = listMessageTransits(timeline, Math.max(0, lastStep - MAX_SEARCHED_STEPS), lastStep)
+    .filter(
+      ({ envelope: { from, to, ordinal } }) =>
+        from === message.from && to === message.to && ordinal === message.ordinal,
+    )
+    .flatMap(({ fate, endStep }) => (fate === 'arrived' && endStep !== null ? [endStep] : []));
+  return arrivals.length === 0 ? null : Math.max(...arrivals);
 }

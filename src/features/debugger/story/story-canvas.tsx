@@ -7,7 +7,7 @@ import { findMarkAt } from '#picture/marks/drawn-marks.ts';
 import type { DrawnItem } from '#picture/story/painter.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { listStepNumbers, type StoryItem } from '#story/story.ts';
-import type { StorySheet } from './story-sheet.ts';
+import { getRowOverhang, type StorySheet } from './story-sheet.ts';
 
 /** A vertical range of a sheet, in px. */
 export interface VisibleRange {
@@ -122,7 +122,7 @@ export function StoryCanvas({
       </SvgCanvas>
       <ol className="story-rows">
         {shown.map(([position, drawn]) => (
-          <li key={position} style={{ top: drawn.top - 2, height: drawn.bottom - drawn.top }}>
+          <li key={position} style={{ top: drawn.top - getRowOverhang(sheet), height: drawn.bottom - drawn.top }}>
             <Button
               className="story-row"
               tabIndex={-1}

@@ -22,7 +22,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { getPrincipalEvents } from './principal-events.ts';
 import { findClickedLogStep, isVisible, toSheetPoint, type VisibleRange } from './story-canvas.tsx';
-import { type EventLine, findStepAbove, MIN_UNWRAPPED_WIDTH, type StorySheet } from './story-sheet.ts';
+import { type EventLine, findStepAbove, type StorySheet, wrapsEventLines } from './story-sheet.ts';
 import { canDragStep } from './use-story-drag.ts';
 
 /** The controls that lie over a story: its lanes, its marks, and its lines of events. */
@@ -125,7 +125,7 @@ export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
     <Button
       key={server}
       className="story-lane"
-      style={{ left: getLaneX(layout, server), top: drawing.top }}
+      style={{ left: getLaneX(layout, server), top: drawing.top, maxWidth: layout.laneWidth }}
       aria-label={texts.workbench.actHere(name(server))}
       aria-haspopup="menu"
       onClick={(click) => act(server, click)}
@@ -181,7 +181,7 @@ export function EventLines({ sheet, step: cursorStep, visible, onPress }: Props)
     <ol
       className="story-lines row-buttons"
       aria-label={shell.events}
-      data-wraps={sheet.layout.width < MIN_UNWRAPPED_WIDTH || undefined}
+      data-wraps={wrapsEventLines(sheet.layout) || undefined}
     >
       {lines.map(({ step, i, top, bottom }) => (
         <Line

@@ -6,6 +6,7 @@ import { Button } from '#page/controls/button.tsx';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useElementSize } from '#page/hooks/use-size.ts';
 import { scrollIntoSight } from '#page/input/scrolling.ts';
+import { useLayout } from '#page/layout/use-layout.ts';
 import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { compareWith, getComparedBranches, switchSides } from '#page/store/branches/comparison.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
@@ -13,7 +14,7 @@ import { appStore, currentTimeline } from '#page/store/store.ts';
 import { useHostNamer, useTexts } from '#page/store/texts.ts';
 import type { Branch } from '#page/store/types.ts';
 import { formatNotRaftWarning, listNotRaftReasons } from '#picture/not-raft.ts';
-import { computeStoryLayout, type StoryLayout } from '#picture/story/layout.ts';
+import { computeGraphLayout, computeStoryLayout, type StoryLayout } from '#picture/story/layout.ts';
 import { drawLaneNames } from '#picture/story/painter.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { findEventfulStep } from '#story/navigation.ts';
@@ -69,15 +70,17 @@ function Comparison({ pair }: { readonly pair: Pair }) {
 
   const [scroller, { width, height }] = useElementSize<HTMLDivElement>();
   const isBeside = width >= MIN_BESIDE_WIDTH;
+  // In the debugger's column, the table shows the logs.
+  const layOut = useLayout().column === 'debugger' ? computeGraphLayout : computeStoryLayout;
   const { shared, rests, sharedLayout, restLayout } = useMemo(() => {
     const [common, ...others] = splitAtFirstDifference(first, second, differsAt);
     return {
       shared: common,
       rests: others,
-      sharedLayout: computeStoryLayout([common], width),
-      restLayout: computeStoryLayout(others, isBeside ? (width - COLUMN_GAP) / 2 : width),
+      sharedLayout: layOut([common], width),
+      restLayout: layOut(others, isBeside ? (width - COLUMN_GAP) / 2 : width),
     };
-  }, [first, second, differsAt, width, isBeside]);
+  }, [first, second, differsAt, width, isBeside, layOut]);
 
   const lastShared = Math.max(0, ...shared.items.flatMap(listStepNumbers));
   const isInShared =

@@ -10,7 +10,7 @@ export default function SlideScreen({ slide }: { readonly slide: Slide }) {
       <div className="pane slide-screen">
         <SlideView slide={slide} />
         <footer className="live-buttons">
-          <NoticeArea at={['picture', 'headline', 'debugger']} />
+          <NoticeArea at={['picture', 'headline', 'eventCard']} />
           <NextButton />
         </footer>
       </div>

@@ -5,6 +5,7 @@ import type { StoryNote } from '#story/facts/notes.ts';
 import type { Story } from '#story/story.ts';
 import { relabelHost } from '../../host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../template.ts';
+import { formatListWithAnd } from '../events/event-context.ts';
 import { describeViolationDetails } from '../violations.ts';
 import {
   addObjection,
@@ -48,6 +49,13 @@ export function describeViolations(violations: readonly Violation[], { name, tex
       finding,
     });
   });
+}
+
+/** Names every rule that is violated, in one sentence. */
+export function nameViolations(violations: readonly Violation[], texts: StoryTextContext['texts']): string {
+  const { quotedRule, violates } = texts.story.deviations;
+  const titles = violations.map(({ invariant }) => fillTemplate(quotedRule, texts.invariants[invariant]));
+  return fillTemplate(violates, { rules: formatListWithAnd([...new Set(titles)], texts) });
 }
 
 function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextContext): string | undefined {
@@ -97,7 +105,7 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
       return fillTemplate(logs.committedErased, { ...subjects, entries, size: countEntries(note.entries) });
     }
     case 'violation':
-      if (note.isRestated) return fillTemplate(deviations.violationAgain, texts.invariants[note.violation.invariant]);
+      if (note.isRestated) return nameViolations([note.violation], texts);
       return describeViolations([note.violation], context)[0];
   }
 }

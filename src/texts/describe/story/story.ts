@@ -62,20 +62,34 @@ export function formatRoughDuration(us: number): string {
 }
 
 function describeRow(row: StoryRow, context: StoryTextContext): StoryItemText {
-  const { timeline, rules, texts } = context;
+  const { timeline, rules } = context;
   const facts = listRowFacts(row, timeline);
-  const described = describeFacts(facts, context);
+  const main = findMainFact(row, timeline);
+  const { sentence, emphasis } = joinAroundMainFact(
+    describeFacts(facts, context),
+    main && facts.indexOf(main),
+    context,
+  );
+  const notes = describeNotes(listNotes(row.steps, timeline, rules), context);
+  if (main === undefined || emphasis === undefined) return { sentence, notes };
+  return { sentence, notes, emphasis: { ...emphasis, isTurningPoint: isTurningFact(main) } };
+}
+
+/** Joins the sentences of a row, and splits them around that of its main fact, if it has one. */
+export function joinAroundMainFact(
+  described: readonly string[],
+  mainPosition: number | undefined,
+  context: StoryTextContext,
+): { readonly sentence: string; readonly emphasis?: Record<'before' | 'main' | 'after', string> } {
   const sentences = countRepetitions(described, context);
   const join = (start: number, end?: number): string =>
-    sentences.slice(start, end).filter(Boolean).join(texts.betweenSentences);
-  const text = { sentence: join(0), notes: describeNotes(listNotes(row.steps, timeline, rules), context) };
+    sentences.slice(start, end).filter(Boolean).join(context.texts.betweenSentences);
+  if (mainPosition === undefined) return { sentence: join(0) };
 
-  const main = findMainFact(row, timeline);
-  if (main === undefined) return text;
-  let position = facts.indexOf(main);
-  if (sentences[position] !== described[position]) position = described.indexOf(at(described, position));
-  const parts = { before: join(0, position), main: join(position, position + 1), after: join(position + 1) };
-  return { ...text, emphasis: { ...parts, isTurningPoint: isTurningFact(main) } };
+  const isCounted = sentences[mainPosition] !== described[mainPosition];
+  const position = isCounted ? described.indexOf(at(described, mainPosition)) : mainPosition;
+  const emphasis = { before: join(0, position), main: join(position, position + 1), after: join(position + 1) };
+  return { sentence: join(0), emphasis };
 }
 
 /** A sentence that comes twice is easier to follow in its places. */

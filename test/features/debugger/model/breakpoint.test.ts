@@ -8,6 +8,7 @@ import { runTimeline } from '../../../run-timeline.ts';
 it.each([
   ['S2.votedFor changes', 'changed(S2.votedFor)'],
   [' when S2’s currentTerm Changes. ', 'changed(S2.currentTerm)'],
+  ['matchIndex changes', 'any(changed(matchIndex))'],
   ['lastApplied changes', 'any(changed(lastApplied))'],
   ['S2 becomes the leader', 'changed(S2.role) && S2.role == "leader"'],
   ['any server becomes a candidate', 'any(changed(role) && role == "candidate")'],
@@ -30,7 +31,7 @@ it.each([
   ['S2.comitIndex changes', { type: 'unknownField', near: 'commitIndex' }],
   ['S2 becomes leeder', { type: 'unknownWord', near: 'leader' }],
   ['S2 changes', { type: 'needsState' }],
-  ['changed(S2.nextIndex)', { type: 'needsState' }],
+  ['changed(S2)', { type: 'needsState' }],
   ['changed(time)', { type: 'needsState' }],
   ['changed(event.type)', { type: 'needsState' }],
 ])('says why "%s" cannot be a breakpoint', (source, problem) => {

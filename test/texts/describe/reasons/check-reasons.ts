@@ -6,7 +6,7 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterRun, ClusterSpec, TraceEvent } from '#engine/cluster/types.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
-import { listFaults } from '#features/debugger/event/handler-steps.ts';
+import { listFaults } from '#features/debugger/event/event-faults.ts';
 import type { Decision } from '#raft/rules.ts';
 import { getValuesByName } from '#raft/rules.ts';
 import type { Switches } from '#raft/switches.ts';
@@ -150,7 +150,7 @@ export function checkDecisionReasons(timeline: Timeline): ReasonCheckResult {
     const kind = mistake.replace(/\d+/g, 'n');
     if (!mistakes.has(kind)) mistakes.set(kind, step);
   };
-  const names = ({ step }: TraceEvent): boolean => listFaults(timeline, step, [], en, formatAddress).length > 0;
+  const names = ({ step }: TraceEvent): boolean => listFaults(timeline, step, en, formatAddress).length > 0;
   const toBeNamed: TraceEvent[] = [];
   let decisions = 0;
   const visit = (run: ClusterRun): undefined => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { Fact } from '#engine/cluster/types.ts';
-import { listFaults } from '#features/debugger/event/handler-steps.ts';
+import { listFaults } from '#features/debugger/event/event-faults.ts';
 import { explainEvent } from '#texts/describe/events/decisions.ts';
 import { en } from '../../../english.ts';
 import { runTimeline } from '../../../run-timeline.ts';
@@ -19,7 +19,7 @@ function reasons(members: object, matches: (fact: Fact) => boolean) {
     .filter(({ fact }) => matches(fact))
     .map((event) => ({
       why: explainEvent(event, formatAddress, en, getGuaranteeCaveatsAt(timeline, event)).ruling?.why,
-      broken: listFaults(timeline, event.step, [], en, formatAddress),
+      broken: listFaults(timeline, event.step, en, formatAddress),
     }));
 }
 

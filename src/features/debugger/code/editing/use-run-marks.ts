@@ -4,7 +4,7 @@ import type { HandlerPath } from '#languages/code/model/paths/path.ts';
 import { useAppStateShallow } from '#page/store/hooks.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeCodeProblem } from '#texts/describe/edits.ts';
-import { listFaults } from '../../event/handler-steps.ts';
+import { listFaults } from '../../event/event-faults.ts';
 import { listShownVisits, type ShownVisit } from '../../model/code-path.ts';
 import { placeLines } from '../../model/text-edits.ts';
 import { getDebuggerTexts } from '../../texts/index.ts';
@@ -91,7 +91,7 @@ export function useRunMarks(text: string | null): MarkedRun {
   const marks = markRows(lines, ran, breakpointIds);
   if (isPlaying || text === null) return { marks, keyRow: undefined, unplacedFault: undefined };
 
-  const faults = listFaults(timeline, step, [], texts, name).slice(0, 1);
+  const faults = listFaults(timeline, step, texts, name).slice(0, 1);
   if (deviation !== null) faults.unshift(deviation.sentence);
   const crash = timeline
     .eventsOf(step)

@@ -5,7 +5,6 @@ import { fillTemplate } from '#texts/template.ts';
 const inspector = {
   region: 'Details',
   startHint: 'Step forward or press play to see why each event happens.',
-  more: 'More…',
   back: 'Back to current event',
   outdated: 'This message is not in flight at this moment.',
   entries: (first: number, last: number) => (last < first ? 'empty' : first === last ? `${first}` : `${first}–${last}`),
@@ -131,7 +130,6 @@ const inspector = {
     apply: (index: number) => `waiting until index ${index} is applied`,
   },
   took: (ms: string) => `${ms} ms`,
-  withheld: 'The explanation is hidden until you answer the question.',
 };
 
 /** Texts for the event list. */
@@ -142,6 +140,10 @@ const events = {
   found: (count: number) => (count === 0 ? 'Nothing found' : `${count} found`),
   previous: 'Previous match',
   next: 'Next match',
+};
+
+const queries = {
+  duplicate: 'This is already in the list.',
 };
 
 const claims = {
@@ -168,29 +170,47 @@ const watches = {
   toLast: (source: string) => `Go to the last change to ${source}`,
 };
 
+/** Texts for the event card. */
+const card = {
+  region: 'Current event',
+  playing: 'Pause to see the reason and the values of an event.',
+  menu: 'Options for this event',
+  message: 'Message',
+  changes: 'Changes',
+  sends: 'Sends',
+  also: 'Also',
+  sentTo: (receivers: string) => `to ${receivers}`,
+  noChanges: 'none',
+  unchanged: 'unchanged',
+  underRaft: 'Raft:',
+  state: 'state',
+  allFollowers: 'all',
+  moreKeys: (count: number) => fillTemplate('and {count} more {count:key|keys}', { count }),
+  inCode: (fields: string) => `in the code: ${fields}`,
+  sideEffects: {
+    electionTimer: 'resets election timer',
+    heartbeatTimer: 'resets heartbeat timer',
+    written: 'writes to disk',
+    writing: 'starts a disk write',
+    holdsMessages: 'messages wait for the disk',
+  },
+};
+
 const workbench = {
   event: (step: number) => `Event ${step}`,
   lineEvent: (line: number, step: number) => `Script line ${line}, event ${step}`,
   stepEvent: (line: number, step: number) => `Step ${line}, event ${step}`,
   message: (kind: string, sender: string) => `${kind} from ${sender}`,
-  checks: 'Checks and changes',
-  notInFigure: (figure: number) => `* Not in Figure ${figure} of the Raft paper.`,
+  checks: 'Checks',
+  notInFigure: (figure: number) => `Not in Figure ${figure} of the Raft paper.`,
   joint: (old: string, voters: string) => `old {${old}} and new {${voters}}`,
-  configuration: 'configuration',
   asIn: (source: string) => `(as in ${source})`,
   follow: (servers: string) => `Follow: ${servers}`,
   followAll: 'Follow: all',
   followHelp: 'Step only through the events of these servers',
   previousEvent: 'Previous event',
   nextEvent: 'Next event',
-  apply: 'Update the state machine.',
-  append: 'Append to the log.',
-  update: 'Update the variables.',
   routine: (count: number) => fillTemplate('{count} routine {count:check|checks}', { count }),
-  sends: (kind: string, receivers: string) => `Sends “${kind}” to ${receivers}.`,
-  restartsTimer: 'Resets its election timer.',
-  waitsForDisk: 'Waits for the disk before sending.',
-  startsTimerAsFollower: 'Steps down as leader, and so starts its election timer.',
   pickLine: 'Pick a line of Raft’s code',
   ruleInCode: 'Show in the code',
   missingField: (type: string, field: string) =>
@@ -269,4 +289,4 @@ const edits = {
   wrongValue: 'Expected a whole number or a word.',
 };
 
-export const messages = { inspector, events, claims, watches, workbench, choiceTexts, choices, edits };
+export const messages = { inspector, events, queries, claims, watches, card, workbench, choiceTexts, choices, edits };

@@ -6,7 +6,6 @@ import type { messages as english } from '../en/index.ts';
 const inspector: (typeof english)['inspector'] = {
   region: '详情',
   startHint: '前进一步或按播放，每个事件都会在这里说明自己。',
-  more: '更多…',
   back: '回到当前事件',
   outdated: '它已不在途中。',
   entries: (first, last) => (last < first ? '空' : first === last ? `${first}` : `${first}–${last}`),
@@ -130,7 +129,6 @@ const inspector: (typeof english)['inspector'] = {
     apply: (index) => `等到索引 ${index} 应用为止`,
   },
   took: (ms) => `${ms} ms`,
-  withheld: '这个事件的原因可能泄露答案，作答之后才会显示。',
 };
 
 /** The list of all events. */
@@ -141,6 +139,10 @@ const events: (typeof english)['events'] = {
   found: (count) => (count === 0 ? '未找到' : `找到 ${count} 个`),
   previous: '上一个结果',
   next: '下一个结果',
+};
+
+const queries: (typeof english)['queries'] = {
+  duplicate: '列表中已经有这一项。',
 };
 
 const claims: (typeof english)['claims'] = {
@@ -162,29 +164,46 @@ const watches: (typeof english)['watches'] = {
   toLast: (source) => `转到 ${source} 上次变化处`,
 };
 
+const card: (typeof english)['card'] = {
+  region: '当前事件',
+  playing: '暂停后可以查看事件的原因和取值。',
+  menu: '这个事件的选项',
+  message: '消息',
+  changes: '变化',
+  sends: '发送',
+  also: '此外',
+  sentTo: (receivers) => `给 ${receivers}`,
+  noChanges: '无',
+  unchanged: '不变',
+  underRaft: '按 Raft：',
+  state: '状态',
+  allFollowers: '全部',
+  moreKeys: (count) => `以及另外 ${count} 个键`,
+  inCode: (fields) => `见上方代码：${fields}`,
+  sideEffects: {
+    electionTimer: '重置选举定时器',
+    heartbeatTimer: '重置心跳定时器',
+    written: '写入磁盘',
+    writing: '开始写磁盘',
+    holdsMessages: '消息等待磁盘写完',
+  },
+};
+
 const workbench: (typeof english)['workbench'] = {
   event: (step) => `事件 ${step}`,
   stepEvent: (line, step) => `第 ${line} 步，事件 ${step}`,
   lineEvent: (line, step) => `脚本第 ${line} 行，事件 ${step}`,
   message: (kind, sender) => `来自 ${sender} 的“${kind}”`,
-  checks: '检查与变化',
-  notInFigure: (figure) => `* Raft 论文的图 ${figure} 中没有这些字段。`,
+  checks: '检查',
+  notInFigure: (figure) => `Raft 论文的图 ${figure} 中没有这个字段。`,
   joint: (old, voters) => `旧 {${old}} 和新 {${voters}}`,
-  configuration: '配置',
   asIn: (source) => `（同 ${source}）`,
   follow: (servers) => `跟踪：${servers}`,
   followAll: '跟踪：全部',
   followHelp: '只单步查看这些服务器的事件',
   previousEvent: '上一个事件',
   nextEvent: '下一个事件',
-  apply: '更新状态机。',
-  append: '追加到日志。',
-  update: '更新变量。',
   routine: (count) => `${count} 项例行检查`,
-  sends: (kind, receivers) => `向 ${receivers} 发送“${kind}”。`,
-  restartsTimer: '重置选举定时器。',
-  waitsForDisk: '写入磁盘后才发送。',
-  startsTimerAsFollower: '不再担任领导者，因此启动选举定时器。',
   pickLine: '在 Raft 的代码中选一行',
   ruleInCode: '在代码中显示',
   missingField: (type, field) =>
@@ -261,6 +280,6 @@ const edits: (typeof english)['edits'] = {
   wrongValue: '应为整数或单词。',
 };
 
-const own = { inspector, events, claims, watches, workbench, choiceTexts, choices, edits };
+const own = { inspector, events, queries, claims, watches, card, workbench, choiceTexts, choices, edits };
 
 export const messages = own satisfies Translated<typeof english, typeof own>;

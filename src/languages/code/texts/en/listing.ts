@@ -312,7 +312,7 @@ export const listing = {
   name: 'Raft’s code',
   search: 'Find in the code',
   nothingFound: 'No line matches. Try “vote”, “timer” or “commitIndex”.',
-  playing: 'Pause to see the path and the values of an event.',
+  skippedLines: (count: number) => `… ${count} lines not run`,
   hint: 'Click a line to learn more, or its dot for a breakpoint.',
 
   ran: 'ran',

@@ -278,7 +278,7 @@ const listing: typeof english = {
   name: 'Raft 的代码',
   search: '在代码中查找',
   nothingFound: '没有匹配的行。试试“投票”“定时器”或“commitIndex”。',
-  playing: '暂停后可以查看事件的路径和取值。',
+  skippedLines: (count) => `… ${count} 行未执行`,
   hint: '点击一行查看说明，点击圆点设置断点。',
 
   ran: '已执行',

@@ -203,7 +203,8 @@ export const markKinds = {
   lock: {
     name: 'Committed',
     title: 'Entry {index} is committed',
-    sentence: 'A lock marks committed entries, even if some servers do not know it yet.',
+    sentence:
+      'A lock marks committed entries, even if some servers do not know it yet. On a lane, it marks the leader’s commit.',
   },
   hidden: { name: 'Hidden', sentence: 'This would give away the answer to the open question.' },
 
@@ -434,7 +435,7 @@ export const markKinds = {
   election: {
     name: 'Election starts',
     title: '{server} starts an election for term {term}',
-    sentence: 'The number in the diamond is the new term.',
+    sentence: 'The diamond has the colour of the new term, and its number if the lanes show logs.',
   },
   preElection: {
     name: 'Pre-vote starts',

@@ -145,7 +145,11 @@ const markKinds = {
     sentence: '有这么多投票者的磁盘上存有该条目。横线是该条目任期的颜色。',
   },
   olderTerm: { name: '较早的任期', sentence: '多数派存有该条目，但它来自较早的任期，所以这并不能提交它。' },
-  lock: { name: '已提交', title: '条目 {index} 已提交', sentence: '锁标出已提交的条目，即使有的服务器还不知道。' },
+  lock: {
+    name: '已提交',
+    title: '条目 {index} 已提交',
+    sentence: '锁标出已提交的条目，即使有的服务器还不知道。在泳道上，它标出领导者的提交。',
+  },
   hidden: { name: '已隐藏', sentence: '这会泄露当前问题的答案。' },
 
   currentTerm: { name: '任期', title: '{server} 的任期是 {value}', sentence: '{server} 见过的最新任期。' },
@@ -338,7 +342,11 @@ const markKinds = {
     sentence: '服务器暂停时，泳道是空心或浅色的。',
   },
   lane: { name: '泳道', title: '{server} 的泳道', sentence: '泳道显示一个参与者随时间发生的事。' },
-  election: { name: '选举开始', title: '{server} 为任期 {term} 发起选举', sentence: '菱形中的数字是新的任期。' },
+  election: {
+    name: '选举开始',
+    title: '{server} 为任期 {term} 发起选举',
+    sentence: '菱形的颜色表示新的任期；泳道显示日志时，菱形中还有任期号。',
+  },
   preElection: {
     name: '预投票开始',
     title: '{server} 为任期 {term} 请求预投票',

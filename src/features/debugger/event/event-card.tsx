@@ -1,0 +1,137 @@
+import type { Violation } from '#engine/safety/invariants.ts';
+import { useHeadlineContent } from '#page/headline/headline.tsx';
+import { useLayout } from '#page/layout/use-layout.ts';
+import './event-card.css';
+import { type ReactNode, useMemo } from 'react';
+import { Button } from '#page/controls/button.tsx';
+import { getElementCentre } from '#page/input/pointing.ts';
+import { getHiddenValues } from '#page/scene/focus.ts';
+import { isAwaitingAnswer } from '#page/scene/quiz.ts';
+import { findLatestViolation, useAppState } from '#page/store/hooks.ts';
+import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
+import { openMenu } from '#page/store/view/open-menu.ts';
+import { Icon, ViolationIcon } from '#picture/svg/icons.tsx';
+import { describeViolations, nameViolations } from '#texts/describe/story/notes.ts';
+import { findReceivedAt } from '#timeline/editing/move.ts';
+import { listEventEffects } from '../model/event-effects.ts';
+import { type DebuggerTextContext, getDebuggerTexts } from '../texts/index.ts';
+import { describeArrival, useCurrentEvent } from './current-event.ts';
+import { ChangesRow, ConsequencesRow, MessageRow } from './event-rows.tsx';
+import { describeReason } from './explain-event.ts';
+
+interface Props {
+  /** The variables whose change stands beside the code above the card. */
+  readonly shownInCode?: ReadonlySet<string> | undefined;
+}
+
+/** Says why the current event went as it did, and with which values: its message, its changes and what it sent. */
+export function EventCard({ shownInCode }: Props) {
+  const isPlaying = useAppState((state) => state.playing);
+  // Each event would stand for too short a time to be read.
+  return isPlaying ? <PlayingCard /> : <PausedCard shownInCode={shownInCode} />;
+}
+
+function PlayingCard() {
+  const { card } = useFeatureTexts(getDebuggerTexts);
+  return (
+    <Frame>
+      <p className="event-hint">{card.playing}</p>
+    </Frame>
+  );
+}
+
+function PausedCard({ shownInCode }: Props) {
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
+  const hidden = useAppState(getHiddenValues);
+  const isConcealed = useAppState(isAwaitingAnswer) || hidden.outcomes;
+  // Where finding or writing the rule is the user's task, Raft's values would give it away.
+  const isExercise = useAppState(({ source }) => source.asksForRule === true);
+  const { timeline, step, event } = useCurrentEvent();
+
+  const told = useMemo(() => {
+    if (event === null || isConcealed) return null;
+    const comparesWithRaft = !isExercise && timeline.spec.secret !== true && timeline.spec.code?.isOwn !== true;
+    const effects = listEventEffects(timeline, step, comparesWithRaft);
+    return { ...describeReason(timeline, event, name, texts), effects };
+  }, [timeline, step, event, isConcealed, isExercise, name, texts]);
+
+  const violations = isConcealed ? [] : timeline.violations.filter((violation) => violation.step === step);
+  const untold = useUntoldViolations(violations);
+  const findings = describeViolations(untold, { timeline, name, texts });
+  const received = step === 0 ? undefined : findReceivedAt(timeline, step);
+  const heading = step === 0 ? null : (describeArrival({ timeline, step }, hidden, { texts, name }) ?? told?.title);
+
+  return (
+    <Frame isViolation={violations.length > 0}>
+      <header>
+        <h2>{heading}</h2>
+        <span className="event-number">{formatEventNumber(step, { texts, name })}</span>
+        {event !== null && <MenuButton step={step} i={event.i} />}
+      </header>
+      {untold.length > 0 && (
+        <p className="event-violation">
+          <ViolationIcon size={14} /> {nameViolations(untold, texts)}
+        </p>
+      )}
+      {told === null ? (
+        <p className="event-hint">{isConcealed ? texts.workbench.checksHidden : texts.inspector.startHint}</p>
+      ) : (
+        <p className="event-reason" data-against-raft={told.isAgainstRaft || undefined}>
+          <strong>{told.reason}</strong> <span>{told.background}</span>
+        </p>
+      )}
+      <dl className="event-rows">
+        {received !== undefined && <MessageRow envelope={received} />}
+        {told?.effects.changes && <ChangesRow changes={told.effects.changes} shownInCode={shownInCode} />}
+        {told !== null && <ConsequencesRow effects={told.effects} />}
+      </dl>
+      {findings.map((finding) => (
+        <p key={finding} className="event-finding">
+          {finding}
+        </p>
+      ))}
+    </Frame>
+  );
+}
+
+/** Leaves out the violation that a headline above the card already reports. */
+function useUntoldViolations(violations: readonly Violation[]): readonly Violation[] {
+  const { hasHeadline } = useLayout();
+  const isReported = useHeadlineContent().kind === 'broken';
+  const latest = useAppState(findLatestViolation);
+  return hasHeadline && isReported ? violations.filter((violation) => violation !== latest) : violations;
+}
+
+function Frame({ isViolation = false, children }: { readonly isViolation?: boolean; readonly children: ReactNode }) {
+  const { card } = useFeatureTexts(getDebuggerTexts);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
+    <section className="event-card" aria-label={card.region} data-violation={isViolation || undefined} tabIndex={0}>
+      <div>{children}</div>
+    </section>
+  );
+}
+
+function formatEventNumber(step: number, { texts, name }: DebuggerTextContext): string {
+  const line = step === 0 ? null : (name.script?.findLine(step) ?? null);
+  const { event, lineEvent, stepEvent } = texts.workbench;
+  if (line === null) return event(step);
+  return name.script?.isBesideCode === true ? stepEvent(line, step) : lineEvent(line, step);
+}
+
+/** Most events have no mark in the story that could open their menu. */
+function MenuButton({ step, i }: { readonly step: number; readonly i: number }) {
+  const { card } = useFeatureTexts(getDebuggerTexts);
+  return (
+    <Button
+      className="event-menu"
+      aria-label={card.menu}
+      title={card.menu}
+      aria-haspopup="menu"
+      onClick={({ currentTarget }) => openMenu({ kind: 'event', step, i }, getElementCentre(currentTarget))}
+    >
+      <Icon name="more" size={16} />
+    </Button>
+  );
+}

@@ -1,0 +1,86 @@
+import { createWeakCache } from '#base/memoize.ts';
+import { isTurningFact } from '#story/facts/importance.ts';
+import { listNotes, type StoryNote } from '#story/facts/notes.ts';
+import { findMainFact, listRowFacts } from '#story/facts/row-facts.ts';
+import type { StoryFact } from '#story/facts/types.ts';
+import type { StoryRow } from '#story/rows.ts';
+import type { StoryItem } from '#story/story.ts';
+import { getReceived, isWrongStep } from '#story/story-step.ts';
+import { fillTemplate } from '../../template.ts';
+import { type StoryTextContext, withLogsOf } from './context.ts';
+import { describeNotes, nameViolations } from './notes.ts';
+import { describeFacts, describeStoryItem, joinAroundMainFact, type StoryItemText } from './story.ts';
+
+const cacheBriefText = createWeakCache<StoryRow, StoryItemText>();
+
+/** Describes an item without the facts that the marks in its lanes show, and only names the rules that it violates. */
+export function describeItemBriefly(item: StoryItem, context: StoryTextContext): StoryItemText {
+  if (item.kind === 'fold' || item.kind === 'quiet') return describeStoryItem(item, context);
+
+  const { name, texts, rules } = context;
+  return cacheBriefText(item, [name, texts, rules], () => describeRowBriefly(item, withLogsOf(item.steps, context)));
+}
+
+function describeRowBriefly(row: StoryRow, context: StoryTextContext): StoryItemText {
+  const { timeline, rules } = context;
+  const all = listRowFacts(row, timeline);
+  const main = findMainFact(row, timeline);
+  const facts = all.filter((fact) => main === undefined || fact === main || !isShownByMarks(fact, all));
+  const sentences = describeFacts(facts, context);
+
+  const decidingVote = describeDecidingVote(main, facts, context);
+  if (main !== undefined && decidingVote !== null) sentences.splice(facts.indexOf(main) + 1, 0, decidingVote);
+
+  const { sentence, emphasis } = joinAroundMainFact(sentences, main && facts.indexOf(main), context);
+  const notes = describeNotesBriefly(listNotes(row.steps, timeline, rules), context);
+  if (main === undefined || emphasis === undefined) return { sentence, notes };
+
+  // Commits are so frequent that in bold they would drown the elections and the faults.
+  const isTurningPoint = main.kind !== 'commits' && isTurningFact(main);
+  return { sentence, notes, emphasis: { ...emphasis, isTurningPoint } };
+}
+
+/** Whether a diamond, a tick or an entry in the lanes says as much as the fact's sentence. */
+function isShownByMarks(fact: StoryFact, facts: readonly StoryFact[]): boolean {
+  const tells = (kind: StoryFact['kind']): boolean => facts.some((other) => other.kind === kind);
+  const followsArrival = facts.some(({ kind, steps }) => kind === 'receives' && steps[0] === fact.steps[0]);
+  if (followsArrival || fact.steps.some(isWrongStep)) return false;
+
+  switch (fact.kind) {
+    case 'campaigns':
+      return tells('wins');
+    case 'votes':
+      return tells('wins') || tells('campaigns');
+    case 'sends':
+      return !fact.isRetry && tells('appends');
+    case 'receivesCommand':
+      return tells('appends');
+    case 'answers':
+      return tells('finishes');
+    default:
+      return false;
+  }
+}
+
+/** Null unless the row's main fact is a win by another server's vote, which no other fact names as the deciding one. */
+function describeDecidingVote(
+  main: StoryFact | undefined,
+  facts: readonly StoryFact[],
+  { name, texts }: StoryTextContext,
+): string | null {
+  if (main?.kind !== 'wins' || facts.some(({ kind }) => kind === 'decidingVote')) return null;
+
+  const received = getReceived(main.steps[0]);
+  if (received?.message.type !== 'RequestVoteResponse' || !received.message.voteGranted) return null;
+  return fillTemplate(texts.story.elections.decidedBy, { voter: name(received.from) });
+}
+
+/** A stale read that the settings allow violates no rule, so it keeps its whole sentence. */
+function describeNotesBriefly(notes: readonly StoryNote[], context: StoryTextContext): string[] {
+  const violations = notes.flatMap((note) =>
+    note.kind === 'violation' && note.violation.allowedBy === undefined ? [note.violation] : [],
+  );
+  const others = notes.filter((note) => note.kind !== 'violation' || !violations.includes(note.violation));
+  const sentences = describeNotes(others, context);
+  return violations.length === 0 ? sentences : [...sentences, nameViolations(violations, context.texts)];
+}
