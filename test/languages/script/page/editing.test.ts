@@ -14,6 +14,7 @@ import { showsLogAnswer } from '#languages/script/page/log-answer-state.ts';
 import { prepareEditor, prepareOpening } from '#languages/script/page/opening.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { goToLine, stepByLine } from '#languages/script/page/stepping.ts';
+import { scheduleEdit } from '#languages/script/page/typing.ts';
 import { en as texts } from '#languages/script/texts/english.ts';
 import { openFirstVisitRun } from '#page/scene/first-run.ts';
 import { openPlaylist } from '#page/scene/playlist.ts';
@@ -52,6 +53,14 @@ it('keeps the run during a half-typed line, and then plays up to the mistake', (
   editScript({ text, line: 3 });
   expect(getState().scenario.script).toMatchObject({ text, lines: [{ line: 1 }] });
   expect(savedScripts.get()[0]).toBe(text);
+});
+
+it('hands the last keystrokes to the store before a reload', async () => {
+  const text = `${TEXT}\nS2 cr`;
+  const scheduled = scheduleEdit({ text, line: 5, isTyping: true });
+  dispatchEvent(new Event('pagehide'));
+  expect(getState().scriptDraft).toBe(text);
+  await scheduled;
 });
 
 it('puts a suggested line in the place of a mistyped step, but not of a log', () => {
