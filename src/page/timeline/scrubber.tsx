@@ -27,7 +27,7 @@ import { formatStepPosition, useHostNamer, useTexts } from '../store/texts.ts';
 import { usePins } from './pin-list.ts';
 import './pins.css';
 
-const Pins = lazyComponent(
+export const Pins = lazyComponent(
   () => import('./pins.tsx'),
   'picture',
   () => null,

@@ -1,10 +1,11 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { WhatIfActions } from '#page/headline/headline-actions.tsx';
 import { toggleDebugger } from '#page/layout/panes.ts';
 import { appStore } from '#page/store/store.ts';
+import { Pins } from '#page/timeline/scrubber.tsx';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -18,6 +19,8 @@ import { app, applyActions, openDefaultRun, openSceneAt, serverUpStates, world }
 const crashAt = (at: number): ScheduledActionJson => ({ at, do: 'crash', server: 'S1' });
 const command: ScheduledActionJson = { at: 700, do: 'submit', client: 'C1', command: 'set x 7' };
 const pinLabels = () => [...document.querySelectorAll('.pin')].map(({ textContent }) => textContent);
+
+beforeAll(() => Pins.code.load());
 
 function show(actions: readonly ScheduledActionJson[], atMs: number): void {
   openDefaultRun({ actions }, atMs);
