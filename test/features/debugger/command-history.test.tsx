@@ -9,6 +9,7 @@ import { askWhyNot, openPane } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { narrator } from '#page/scene/narration.ts';
 import { openCommandHistory, openMenu } from '#page/store/view/open-menu.ts';
+import { Pins } from '#page/timeline/scrubber.tsx';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
 import { fillTemplate } from '#texts/template.ts';
 import { en } from '../../english.ts';
@@ -77,6 +78,7 @@ describe('the history of a command that no log has', () => {
   });
 
   it('opens from its pin, which before the command still leads there', async () => {
+    await Pins.code.load();
     render(<PlaybackBar />);
     const press = async (): Promise<void> => {
       act(() => screen.getByRole('slider', { name: /y=3/ }).focus());
