@@ -80,7 +80,7 @@ export function RangeEditor({ item, index, children }: RangeEditorProps) {
                         type="radio"
                         name={id + end}
                         aria-label={messages.chooseEnd[end](stop)}
-                        aria-describedby={id + stop}
+                        aria-describedby={`${id}${stop}`}
                         checked={range[end] === stop}
                         onChange={() => choose(end, stop)}
                       />
@@ -88,7 +88,7 @@ export function RangeEditor({ item, index, children }: RangeEditorProps) {
                   </td>
                 ))}
                 <td>{stop}</td>
-                <td id={id + stop}>
+                <td id={`${id}${stop}`}>
                   {localize(text)} {question !== undefined && <b>{localize(question)}</b>}
                 </td>
               </tr>

@@ -195,7 +195,10 @@ function skipToNextStop(): void {
 export async function rewindToPreviousStop(): Promise<void> {
   if (nextScene().isLoading) return;
   const { dismissedStop, isAtClosingScreen, playing, pause } = appStore.getState();
-  if (isAtClosingScreen) return showClosingScreen(false);
+  if (isAtClosingScreen) {
+    showClosingScreen(false);
+    return;
+  }
 
   // If playback is still at the stop that it started from, pause there instead of going back further.
   if (playing && getStopFinder(appStore.getState()).at(appStore.playhead.position()) !== null) {

@@ -22,6 +22,8 @@ import { playlistItemSchema } from './playlist-schema.ts';
  * English.
  */
 
+const EMPTY_SLIDE = { title: '', text: '' };
+
 export function validatePlaylist(json: unknown): Result<Playlist, string> {
   const { raftlightPlaylist: version, scenes } = (json ?? {}) as { readonly [member: string]: unknown };
   if (typeof version === 'number' && version > PLAYLIST_VERSION)
@@ -56,7 +58,8 @@ function validateItem(written: unknown): Result<PlaylistItem, string> {
     return fail(`“${name.slice(0, 60)}” is not in the library. Correct or remove it.`);
   }
   if (item.slide !== undefined) {
-    const { title = '', text = '' }: Partial<typeof item.slide> = item.slide;
+    // A file may leave out either member.
+    const { title, text } = { ...EMPTY_SLIDE, ...item.slide };
     return ok({ ...item, slide: { title, text: text.replaceAll('\r\n', '\n') } });
   }
 
