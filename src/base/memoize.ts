@@ -13,22 +13,16 @@ export function weakMemoize<K extends object, V extends object>(compute: (key: K
   };
 }
 
-/** Like `weakMemoize`, but keeps only the results for the `capacity` arguments that were used last. */
-export function memoizeRecent<K extends object, V extends object>(
-  capacity: number,
-  compute: (key: K) => V,
-): (key: K) => V {
-  const results = new WeakMap<K, V>();
-  let recent: WeakRef<K>[] = [];
-
+/** Memoizes a function by the identity of its argument, for the `capacity` arguments that were used last. */
+export function memoizeRecent<K, V>(capacity: number, compute: (key: K) => V): (key: K) => V {
+  const results = new Map<K, V>();
   return (key) => {
     const result = results.get(key) ?? compute(key);
-    if (recent[0]?.deref() === key) return result;
-
+    results.delete(key);
     results.set(key, result);
-    recent = [new WeakRef(key), ...recent.filter((other) => other.deref() !== key)];
-    const evicted = recent.splice(capacity)[0]?.deref();
-    if (evicted !== undefined) results.delete(evicted);
+
+    const [oldest = key] = results.keys();
+    if (results.size > capacity) results.delete(oldest);
     return result;
   };
 }

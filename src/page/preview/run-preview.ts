@@ -52,5 +52,5 @@ async function previewRunLink(): Promise<void> {
   });
 }
 
-// The notice stays, and the page reports what is wrong with the link.
-previewRunLink().catch((error: unknown) => console.debug('No preview:', error));
+// If the preview fails, the notice stays, and the page reports what is wrong with the link.
+previewRunLink().catch(() => undefined);

@@ -38,5 +38,5 @@ async function showCover(): Promise<void> {
   });
 }
 
-// The notice stays.
-showCover().catch((error: unknown) => console.debug('No preview:', error));
+// If the preview fails, the notice stays.
+showCover().catch(() => undefined);

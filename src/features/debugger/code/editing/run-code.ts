@@ -74,19 +74,11 @@ export async function runCode(text: string, options: EditOptions = {}): Promise<
 
   const { timeline } = variant.value;
   const effect = await withProgressBar(runWork(findShownEffect(state, timeline, original), { signal }));
-  const isExercise = getCodeExercise(state) !== undefined;
-  const otherReruns = isExercise ? await rerunOtherBranches(state, text) : [];
+  const otherReruns = await rerunOtherBranches(state, text);
   if (effect === undefined || signal.aborted || appStore.getState().editId !== state.editId) return;
 
   const cursor = simulateTo(timeline, effect?.differs === true ? effect : state.cursor, current.endUs);
-  const rerun = { variant: variant.value, cursor };
-  if (isExercise) showRun((now) => withReruns(now, new Map([...otherReruns, [state.branchId, rerun]])), options);
-  else {
-    const name = getRunName(timeline, state);
-    const isVersion = getRunRules(state).action === 'line';
-    showRun((now) => withEditedRun(now, { ...rerun, name, isVersion }), options);
-  }
-
+  showRun((now) => withRun(now, { variant: variant.value, cursor }, otherReruns, state), options);
   // The headline of a presentation then tells the event whose lines are shown.
   if (effect?.differs === true && isPresentationMode(state)) appStore.getState().seekStep(cursor.step);
   if (effect !== null) setLastEdit({ ...effect, spec: timeline.spec, lineId });
@@ -95,8 +87,17 @@ export async function runCode(text: string, options: EditOptions = {}): Promise<
   if (lapses.length > 0 && currentTimeline(appStore.getState()) === timeline) notify(lapses);
 }
 
-/** Returns the other branches' runs under this code, by branch ID. One whose own settings the code lacks is left out. */
+function withRun(now: UndoSnapshot, rerun: Rerun, others: [number, Rerun][], state: AppState): UndoSnapshot {
+  if (getCodeExercise(state) !== undefined) return withReruns(now, new Map([...others, [state.branchId, rerun]]));
+
+  const name = getRunName(rerun.variant.timeline, state);
+  return withEditedRun(now, { ...rerun, name, isVersion: getRunRules(state).action === 'line' });
+}
+
+/** In an exercise, returns the other branches' runs under this code, by ID. One whose settings the code lacks is left out. */
 async function rerunOtherBranches(state: AppState, code: string): Promise<[number, Rerun][]> {
+  if (getCodeExercise(state) === undefined) return [];
+
   const reruns: [number, Rerun][] = [];
   for (const branch of state.branches) {
     const switched = withCurrentBranch(state, branch.id);
