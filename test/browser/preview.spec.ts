@@ -57,6 +57,17 @@ async function watchTakeover(page: Page, hash: string) {
   return { previewed, text, shown: await readDiscs(page, '#root') };
 }
 
+type Discs = Awaited<ReturnType<typeof readDiscs>>;
+
+/** A few pixels decide whether a disc has room for its role and its term, so one of the two may say less. */
+function expectSameServers(previewed: Discs, shown: Discs): void {
+  expect(previewed.map(({ name }) => name)).toEqual(shown.map(({ name }) => name));
+  for (const [index, { words }] of shown.entries()) {
+    const [fewer, more] = [words, at(previewed, index).words].sort((a, b) => a.length - b.length);
+    expect(more).toEqual(expect.arrayContaining(fewer ?? []));
+  }
+}
+
 async function createRandomLink(seed: number, dice: RandomStream) {
   const scenario = generateScenario(seed, 'plain', dice) as Scenario;
   const view = dice.chance(20) ? { language: 'zh-Hans' } : {};
@@ -78,7 +89,7 @@ for (let seed = firstSeed(); seed < firstSeed() + sampleSize(6, 200, 12); seed++
 
     expect(text).toContain(remark);
     expect(previewed.length).toBeGreaterThan(2);
-    expect(previewed.map(({ words }) => words)).toEqual(shown.map(({ words }) => words));
+    expectSameServers(previewed, shown);
     for (const [index, { name, x, y, radius }] of shown.entries())
       expect(Math.hypot(x - at(previewed, index).x, y - at(previewed, index).y), name).toBeLessThan(radius);
   });
@@ -92,12 +103,7 @@ for (const [index, id] of coveredScenes.slice(0, sampleSize(2, coveredScenes.len
   test(`the cover of ${id} shows the servers with which the scene opens`, async ({ page }) => {
     await page.setViewportSize(at([PHONE, LAPTOP, WIDE], index % 3));
     const { previewed, shown } = await watchTakeover(page, `#/scene/${id}`);
-    // A disc's size decides whether it has words.
-    for (const [nth, { words }] of shown.entries()) {
-      const previewedWords = at(previewed, nth).words;
-      if (previewedWords.length === words.length) expect(previewedWords).toEqual(words);
-    }
-    expect(previewed.map(({ name }) => name)).toEqual(shown.map(({ name }) => name));
+    expectSameServers(previewed, shown);
   });
 }
 

@@ -12,12 +12,17 @@ import { drawPreviewRing, drawPreviewTable } from './drawings.ts';
 import { type PreviewContent, showPreview } from './frame.ts';
 import { findLinkedMoment } from './linked-moment.ts';
 
-function findRemark({ notes, details }: PageLink): PreviewContent['remark'] {
-  const note = notes === 'damaged' ? undefined : notes?.at(-1);
+function findMomentTitle({ details }: PageLink): string | undefined {
+  return details === 'damaged' ? undefined : details?.title;
+}
+
+function findRemark(link: PageLink, step: number): PreviewContent['remark'] {
+  const note = link.notes === 'damaged' ? undefined : link.notes?.at(-1);
   if (note !== undefined) return { kind: 'note', text: note.text };
 
-  const title = details === 'damaged' ? undefined : details?.title;
-  return title === undefined ? null : { kind: 'title', text: title };
+  // The page gives a title a strip only to offer the way to its moment.
+  const title = findMomentTitle(link);
+  return title === undefined || step === 0 ? null : { kind: 'title', text: title };
 }
 
 async function previewRunLink(): Promise<void> {
@@ -40,9 +45,9 @@ async function previewRunLink(): Promise<void> {
   const input = createFigureInput(scenario, timeline, moment, 0, texts);
   showPreview({
     language,
-    title: texts.sayings[title] ?? title,
+    title: findMomentTitle(link.value) ?? texts.sayings[title] ?? title,
     summary: input.notRaft.length > 0 ? formatNotRaftWarning(input) : '',
-    remark: findRemark(link.value),
+    remark: findRemark(link.value, step),
     rows: listLogRows(timeline.worldAt(step)).length,
     stage: null,
     preferredSizes: null,
