@@ -287,7 +287,8 @@ export const dialogs = {
       copied: 'Link copied.',
       tooLong: 'This link is longer than 2,000 characters, and some programs truncate long links.',
       withResult: 'The link opens the run, search or experiment that this page shows.',
-      withoutOwnData: 'The link opens this page. It does not include your own run, progress, playlist or files.',
+      withoutOwnData:
+        'The link opens this page. It does not include your own run, progress, playlist or files. A playlist has its own link, in its … menu under Teach.',
     },
     inLanguage: 'Always open in English',
   },

@@ -275,7 +275,8 @@ export const dialogs: Texts['dialogs'] = {
       copied: '链接已复制。',
       tooLong: '这个链接超过 2,000 个字符，有些程序会截断它。',
       withResult: '链接会打开本页显示的运行、搜索或实验。',
-      withoutOwnData: '链接会打开本页，不含您自己的运行、进度、播放列表和文件。',
+      withoutOwnData:
+        '链接会打开本页，不含您自己的运行、进度、播放列表和文件。播放列表有自己的链接，在“教学”页它的“…”菜单中。',
     },
     inLanguage: '对所有人都以中文打开，否则用读者自己的语言',
   },

@@ -74,7 +74,8 @@ export const playlistCards = {
     text: 'Text of the slide',
     example: 'When the election timer ends:\n    currentTerm += 1\n    votedFor = me',
     about: 'Plain text. Start a line with a space to set it as code.',
-    tooLong: 'This slide is too long to read on a projector. Shorten its lines, or split it into two slides.',
+    tooLong:
+      'This slide is too long for a projector. Keep lines of code under 55 characters, and the slide under 15 lines.',
   },
   place: (place: number, all: number) => `${place} / ${all}`,
   previous: (title: string) => `Previous scene: ${title}`,

@@ -69,7 +69,7 @@ export const playlistCards: typeof english = {
     text: '幻灯片正文',
     example: '选举定时器到期时：\n    currentTerm += 1\n    votedFor = me',
     about: '纯文本。以空格开头的行显示为代码。',
-    tooLong: '这张幻灯片太长，投影时看不清。请缩短各行，或把它分成两张。',
+    tooLong: '这张幻灯片太长，投影时看不清。每行代码请少于 55 个字符，整张少于 15 行。',
   },
   place: (place, all) => `${place} / ${all}`,
   previous: (title) => `上一个场景：${title}`,
