@@ -22,7 +22,7 @@ const allowedImporters = {
   diff: ['languages/code', 'page/headline'],
   valibot: ['languages/code', 'scenario', 'timeline', 'plugins/class'],
   'jsonc-parser': ['scenario'],
-  '@zip.js/zip.js/lib/zip-core-custom.js': ['features/grading'],
+  '@zip.js': ['features/grading'],
   htmlparser2: ['features/grading'],
   fflate: ['plugins/diagnose'],
   minisearch: ['page/search'],
