@@ -288,7 +288,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   notice: { open: afterCommand(en.logs.toDifference), shows: '.notice', sizes: ['phone', 'sideways', 'tablet'] },
   debugger: {
     open: afterKey('p'),
-    shows: '.action-bar',
+    shows: '.event-card',
     sizes: [...TOUCH, 'laptop', 'wide'],
     hasTabs: true,
   },

@@ -6,7 +6,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { compareServers, type ServerChanges } from './server-changes.ts';
 
 /** What a server does in a step besides changing its variables and sending. */
-export type SideEffect = 'electionTimer' | 'heartbeatTimer' | 'written' | 'writing' | 'holdsMessages';
+type SideEffect = 'electionTimer' | 'heartbeatTimer' | 'written' | 'writing' | 'holdsMessages';
 
 export interface EventEffects {
   /** Null unless a server has taken the step. */
