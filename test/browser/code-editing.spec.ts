@@ -25,14 +25,14 @@ test('without log.deleteFrom, two servers apply different commands, also from th
   await expect(page.locator('.code-path [data-row="-append.delete"]')).toBeInViewport();
 
   const harm = 'S1 and S2 apply different entries at index 1.';
-  await expect(page.locator('.code-pane')).toContainText(harm);
+  await expect(page.locator('.event-card')).toContainText(harm);
   const hash = await page.evaluate(() => window.raftlight?.stateHash());
   await waitUntilIdle(page);
 
   const recipient = await context.newPage();
   await recipient.goto(page.url());
   await expect(recipient.locator('.topbar-not-raft')).toContainText(en.edits.code);
-  await expect(recipient.locator('.code-pane')).toContainText(harm);
+  await expect(recipient.locator('.event-card')).toContainText(harm);
   expect(await recipient.evaluate(() => window.raftlight?.stateHash())).toBe(hash);
 });
 

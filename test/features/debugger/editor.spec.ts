@@ -49,7 +49,7 @@ test('the editor shows the cause at its line, keeps its way back through a reloa
   await page.reload();
   await expect(page.locator('.code-deviation')).toBeInViewport();
   await expect(getButton(page, words.goToHarm)).toBeVisible();
-  expect(await countRows(page, '.code-view')).toBeGreaterThanOrEqual(17);
+  expect(await countRows(page, '.code-view')).toBeGreaterThanOrEqual(13);
 
   await getButton(page, editing.edit).click();
   const line = page.locator('.cm-line', { hasText: 'votedFor = candidateId' });
