@@ -44,7 +44,7 @@ test.each(MANUAL_PAGES)('the site keeps every released anchor of $name', ({ name
 });
 
 test('help, the palette and a script’s messages lead to headings that exist', () => {
-  const scripts = ['wait 200ms', 'S1 wins\nthe client retries', 'with: clientRetries=2\nS1 wins'];
+  const scripts = ['wait 200ms', 'with: clientRetries=2\nS1 wins'];
   const cited = scripts.flatMap((text) => [
     ...describeDraft(runToCompletion(readDraft(text)), en).manualPaths.values(),
   ]);

@@ -117,7 +117,7 @@ describe('run links', () => {
     ['#/elsewhere', 'foreign'],
     ['#x', 'foreign'],
     ['#/run/', 'cutOff'],
-    ['#/run/v6.AAAA.00000000', 'newer'],
+    ['#/run/v7.AAAA.00000000', 'newer'],
     ['#/run/v0.AAAA.00000000', 'foreign'],
     ['#/run/v1.AAAA.00000000', 'changed'],
     ['#/run/v1.AAAA', 'cutOff'],

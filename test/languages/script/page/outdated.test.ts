@@ -48,5 +48,5 @@ it('links to a script with narration by a version that makes older pages update'
   const hash = await buildLinkHash();
   expect(hash).toMatch(/^#\/run\/v3\./);
   expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
-  expect(await openUrlHash('#/run?script=S1+wins&v=6')).toMatchObject({ problem: { kind: 'newer' } });
+  expect(await openUrlHash('#/run?script=S1+wins&v=7')).toMatchObject({ problem: { kind: 'newer' } });
 });
