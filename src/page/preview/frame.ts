@@ -44,7 +44,7 @@ export function showPreview(content: PreviewContent): void {
   preview.lang = content.language;
   preview.inert = true;
   preview.innerHTML = renderFrame(content, readHeadline(notice, content.language), viewport, hasTable);
-  document.body.append(preview);
+  notice.before(preview);
 
   try {
     dividePicture(preview, content);

@@ -41,7 +41,8 @@ export async function removePreview(root: HTMLElement, linkOpened: Promise<unkno
   const preview = document.getElementById('preview');
   if (preview === null) return;
 
-  // The seek to the moment and the note follow the first picture, and the page's notices must not wait for them.
+  // The seek to the moment and the note follow the app's first picture, which the preview covers for a limited time.
+  preview.toggleAttribute('data-covers-app', true);
   await Promise.race([linkOpened, new Promise<void>((resolve) => setPageTimeout(resolve, MAX_WAIT_MS))]);
   if (!isPictureComplete(root)) await waitForCompletePicture(root);
 
