@@ -86,6 +86,7 @@ const COMPACT_QUIET_GAP = 3;
 export const PILL_HEIGHT = 17;
 /** The space above and below the words of a row in a graph. */
 const GRAPH_TEXT_PADDING = 5.5;
+const REMARK_GAP = 6;
 /** In a narrower column, a graph's sentences are set smaller. */
 const MIN_FULL_SIZE_TEXT_WIDTH = 260;
 
@@ -527,11 +528,18 @@ function drawEmphasized(
   const { textLeft, textWidth } = layout;
   const pale = { size: SMALL_FONT_SIZE, ink: 'text-2' } as const;
   const first = drawParagraph(before, textLeft, top, textWidth, pale);
-  const middle = drawParagraph(main, textLeft, top + first.height, textWidth, {
-    size: getSentenceSize(layout),
-    ink: 'text',
-    isStrong: isTurningPoint,
-  });
+  const style = { size: getSentenceSize(layout), ink: 'text', isStrong: isTurningPoint } as const;
+  const middle = drawParagraph(main, textLeft, top + first.height, textWidth, style);
+
+  // In a graph, a short remark shares the main fact's line, which keeps the rows even.
+  const mainWidth = estimateTextWidth(main, style.size) + REMARK_GAP;
+  const sharesLine = layout.isGraph === true && mainWidth + estimateTextWidth(after, pale.size) <= textWidth;
+  if (after !== '' && sharesLine) {
+    const remark = captionAt(textLeft + mainWidth, top + first.height + middle.height / 2, after, pale);
+    const marks = [...first.marks, ...middle.marks, ...withMeaning('decoration', [remark])];
+    return { marks, height: first.height + middle.height };
+  }
+
   const last = drawParagraph(after, textLeft, top + first.height + middle.height, textWidth, pale);
   return {
     marks: [...first.marks, ...middle.marks, ...last.marks],

@@ -60,12 +60,15 @@ function PausedCard({ shownInCode }: Props) {
   const untold = useUntoldViolations(violations);
   const findings = describeViolations(untold, { timeline, name, texts });
   const received = step === 0 ? undefined : findReceivedAt(timeline, step);
-  const heading = step === 0 ? null : (describeArrival({ timeline, step }, hidden, { texts, name }) ?? told?.title);
+  const arrival = step === 0 ? null : describeArrival({ timeline, step }, hidden, { texts, name });
+  const heading = step === 0 ? null : (arrival ?? told?.title);
+  // Below the code, no row of the story says what has come of the message.
+  const outcome = shownInCode !== undefined && arrival !== null ? told?.title : undefined;
 
   return (
     <Frame isViolation={violations.length > 0}>
       <header>
-        <h2>{heading}</h2>
+        <h2>{outcome === undefined ? heading : `${heading}${texts.common.signs.colon}${outcome}`}</h2>
         <span className="event-number">{formatEventNumber(step, { texts, name })}</span>
         {event !== null && <MenuButton step={step} i={event.i} />}
       </header>

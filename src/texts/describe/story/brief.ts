@@ -1,5 +1,5 @@
 import { createWeakCache } from '#base/memoize.ts';
-import { isTurningFact } from '#story/facts/importance.ts';
+import { getImportance, Importance, isTurningFact } from '#story/facts/importance.ts';
 import { listNotes, type StoryNote } from '#story/facts/notes.ts';
 import { findMainFact, listRowFacts } from '#story/facts/row-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
@@ -13,7 +13,7 @@ import { describeFacts, describeStoryItem, joinAroundMainFact, type StoryItemTex
 
 const cacheBriefText = createWeakCache<StoryRow, StoryItemText>();
 
-/** Describes an item without the facts that the marks in its lanes show, and only names the rules that it violates. */
+/** Describes an item by its main fact and few others, and only names the rules that it violates. */
 export function describeItemBriefly(item: StoryItem, context: StoryTextContext): StoryItemText {
   if (item.kind === 'fold' || item.kind === 'quiet') return describeStoryItem(item, context);
 
@@ -25,7 +25,7 @@ function describeRowBriefly(row: StoryRow, context: StoryTextContext): StoryItem
   const { timeline, rules } = context;
   const all = listRowFacts(row, timeline);
   const main = findMainFact(row, timeline);
-  const facts = all.filter((fact) => main === undefined || fact === main || !isShownByMarks(fact, all));
+  const facts = all.filter((fact) => main === undefined || fact === main || deservesWords(fact, all));
   const sentences = describeFacts(facts, context);
 
   const decidingVote = describeDecidingVote(main, facts, context);
@@ -40,26 +40,14 @@ function describeRowBriefly(row: StoryRow, context: StoryTextContext): StoryItem
   return { sentence, notes, emphasis: { ...emphasis, isTurningPoint } };
 }
 
-/** Whether a diamond, a tick or an entry in the lanes says as much as the fact's sentence. */
-function isShownByMarks(fact: StoryFact, facts: readonly StoryFact[]): boolean {
-  const tells = (kind: StoryFact['kind']): boolean => facts.some((other) => other.kind === kind);
-  const followsArrival = facts.some(({ kind, steps }) => kind === 'receives' && steps[0] === fact.steps[0]);
-  if (followsArrival || fact.steps.some(isWrongStep)) return false;
+/** A refusal's reason, the deciding vote, the reply to a client, and an unusual arrival. No mark can say these. */
+const KEPT_KINDS: readonly StoryFact['kind'][] = ['rejects', 'decidingVote', 'finishes', 'receives'];
 
-  switch (fact.kind) {
-    case 'campaigns':
-      return tells('wins');
-    case 'votes':
-      return tells('wins') || tells('campaigns');
-    case 'sends':
-      return !fact.isRetry && tells('appends');
-    case 'receivesCommand':
-      return tells('appends');
-    case 'answers':
-      return tells('finishes');
-    default:
-      return false;
-  }
+/** Whether a fact other than the main one is told. The marks in the lanes and the event's card have the rest. */
+function deservesWords(fact: StoryFact, facts: readonly StoryFact[]): boolean {
+  const followsArrival = facts.some(({ kind, steps }) => kind === 'receives' && steps[0] === fact.steps[0]);
+  if (followsArrival || fact.steps.some(isWrongStep)) return true;
+  return KEPT_KINDS.includes(fact.kind) || getImportance(fact) >= Importance.outcome;
 }
 
 /** Null unless the row's main fact is a win by another server's vote, which no other fact names as the deciding one. */
@@ -75,12 +63,10 @@ function describeDecidingVote(
   return fillTemplate(texts.story.elections.decidedBy, { voter: name(received.from) });
 }
 
-/** A stale read that the settings allow violates no rule, so it keeps its whole sentence. */
+/** A violation is only named, and the card says how it came about. A stale read that the settings allow violates no rule. */
 function describeNotesBriefly(notes: readonly StoryNote[], context: StoryTextContext): string[] {
   const violations = notes.flatMap((note) =>
     note.kind === 'violation' && note.violation.allowedBy === undefined ? [note.violation] : [],
   );
-  const others = notes.filter((note) => note.kind !== 'violation' || !violations.includes(note.violation));
-  const sentences = describeNotes(others, context);
-  return violations.length === 0 ? sentences : [...sentences, nameViolations(violations, context.texts)];
+  return violations.length === 0 ? describeNotes(notes, context) : [nameViolations(violations, context.texts)];
 }
