@@ -81,9 +81,9 @@ const whys = {
     'A rejection counts only if it is about the index just before nextIndex. {who}’s nextIndex is now {nextIndex}, and this rejection is about index {prevLogIndex}.',
   matchIsKnown: '{who} knows that the logs match up to index {matchIndex}, so this rejection is stale.',
   entryOfOwnTerm:
-    '{stored} of {voters} servers store index {index}, and the entry is from the leader’s own term {currentTerm}. So every future leader will have this entry and all earlier ones.',
+    '{who} knows that {stored} of {voters} servers store index {index}, and the entry is from the leader’s own term {currentTerm}. So every future leader will have this entry and all earlier ones.',
   entryOfOldTerm:
-    '{stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
+    '{who} knows that {stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
   tooFewCopies: 'As far as {who} knows, {stored} of {voters} voters store index {index}. That is not a majority yet.',
   pipelineGoesBack:
     'The follower has no matching entry at index {prevLogIndex}. {who} knows that the logs match up to index {matchIndex}, and resends everything after that.',

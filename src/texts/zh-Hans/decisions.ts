@@ -68,9 +68,9 @@ const whys = {
     '只有针对 nextIndex 前一个索引的拒绝才算数。{who} 的 nextIndex 现在是 {nextIndex}，而这个拒绝针对索引 {prevLogIndex}。',
   matchIsKnown: '{who} 知道日志到索引 {matchIndex} 为止一致，所以这个拒绝是旧的。',
   entryOfOwnTerm:
-    '{voters} 台服务器中有 {stored} 台存有索引 {index}，条目属于领导者自己的任期 {currentTerm}。所以更晚任期的领导者都不会缺少它，也不会缺少它之前的内容。',
+    '{who} 知道 {voters} 台服务器中有 {stored} 台存有索引 {index}，条目属于领导者自己的任期 {currentTerm}。所以更晚任期的领导者都不会缺少它，也不会缺少它之前的内容。',
   entryOfOldTerm:
-    '{voters} 台服务器中有 {stored} 台存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。旧条目的副本不算数，因为多数派并不总能保证它们安全。',
+    '{who} 知道 {voters} 台服务器中有 {stored} 台存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。旧条目的副本不算数，因为多数派并不总能保证它们安全。',
   tooFewCopies: '据 {who} 所知，{voters} 个投票者中有 {stored} 个存有索引 {index}。这还不是多数派。',
   pipelineGoesBack:
     '跟随者在索引 {prevLogIndex} 处没有吻合的条目。{who} 知道它存有到索引 {matchIndex} 的一切，于是重新发送其后的内容。',
