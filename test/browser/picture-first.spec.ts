@@ -7,8 +7,8 @@ test.use({ viewport: { width: 1366, height: 650 } });
 
 const RUN = '#/run?do=set-x-1@400ms,set-y-2@440ms,crash-leader@600ms,set-x-4@1100ms&at=400ms';
 const PANES = [
-  { name: 'Code', key: 's', selector: '.region-code' },
-  { name: 'Story', key: 'p', selector: '.region-story' },
+  { name: 'Code', key: 's', selector: '.region-code', content: 'currentTerm' },
+  { name: 'Story', key: 'p', selector: '.region-story', content: 'S1' },
 ];
 
 /** The event that the transport shows, and a pane's text with its current row. */
@@ -60,11 +60,11 @@ async function film(page: Page, selector: string, input: () => Promise<void>): P
   return [...frames.slice(0, 4), ...frames.slice(-1)];
 }
 
-for (const { name, key, selector } of PANES) {
+for (const { name, key, selector, content } of PANES) {
   test(`${name} keeps its content for two frames of a step, and is complete in the third`, async ({ page }) => {
     await openScenePage(page, RUN);
     await page.keyboard.press(key);
-    await expect(page.locator(selector)).toContainText('S1');
+    await expect(page.locator(selector)).toContainText(content);
 
     for (const arrow of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) {
       const [before, first, second, third, rest] = await film(page, selector, () => page.keyboard.press(arrow));

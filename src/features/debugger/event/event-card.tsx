@@ -17,7 +17,7 @@ import { listEventEffects } from '../model/event-effects.ts';
 import { type DebuggerTextContext, getDebuggerTexts } from '../texts/index.ts';
 import { describeArrival, useCurrentEvent } from './current-event.ts';
 import { ChangesRow, ConsequencesRow, MessageRow } from './event-rows.tsx';
-import { describeReason } from './explain-event.ts';
+import { describeReason, type EventReason } from './explain-event.ts';
 
 interface Props {
   /** The variables whose change stands beside the code above the card. */
@@ -77,9 +77,10 @@ function PausedCard({ shownInCode }: Props) {
           <ViolationIcon size={14} /> {nameViolations(untold, texts)}
         </p>
       )}
-      {told === null ? (
+      {told === null && (
         <p className="event-hint">{isConcealed ? texts.workbench.checksHidden : texts.inspector.startHint}</p>
-      ) : (
+      )}
+      {told !== null && !repeatsHeading(told, heading) && (
         <p className="event-reason" data-against-raft={told.isAgainstRaft || undefined}>
           <strong>{told.reason}</strong> <span>{told.background}</span>
         </p>
@@ -96,6 +97,11 @@ function PausedCard({ shownInCode }: Props) {
       ))}
     </Frame>
   );
+}
+
+/** The sentence of an action such as "The network heals" is its title with a full stop. */
+function repeatsHeading({ reason, background }: EventReason, heading: string | null | undefined): boolean {
+  return background === '' && reason.slice(0, -1) === heading;
 }
 
 /** Leaves out the violation that a headline above the card already reports. */
