@@ -73,6 +73,15 @@ it('does not repeat below the code what stands beside its lines', () => {
   expect(listChanges()).toEqual([en.card.inCode('currentTerm, votedFor')]);
 });
 
+it('names an arrival once in the heading below the code', () => {
+  openScript(REPAIR);
+  render(<CodeEventCard />);
+  for (let step = 1; step <= 40; step++) {
+    seekStep(step);
+    expect(find('h2')?.textContent).not.toMatch(/receives.*receives/);
+  }
+});
+
 it('puts Raft’s value beside one that departs from it, and names the violation', () => {
   openScript(COMMIT_GOES_BACK);
   seekToViolation();

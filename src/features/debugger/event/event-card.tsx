@@ -63,7 +63,8 @@ function PausedCard({ shownInCode }: Props) {
   const arrival = step === 0 ? null : describeArrival({ timeline, step }, hidden, { texts, name });
   const heading = step === 0 ? null : (arrival ?? told?.title);
   // Below the code, no row of the story says what has come of the message.
-  const outcome = shownInCode !== undefined && arrival !== null ? told?.title : undefined;
+  const hasOutcome = arrival !== null && event?.fact.type !== 'MessageReceived';
+  const outcome = shownInCode !== undefined && hasOutcome ? told?.title : undefined;
 
   return (
     <Frame isViolation={violations.length > 0}>
