@@ -49,7 +49,7 @@ const listFreezes = weakMemoize(({ actions }: ClusterSpec) =>
   actions.filter(({ action }) => action.do === 'freezeTimer'),
 );
 
-/** Whether every frozen timer of the run is scaffolding, which a view can tell without knowing the moment. */
+/** Whether every frozen timer of the run is scaffolding. The answer does not depend on the cursor. */
 export function areFrozenTimersScaffolding(spec: ClusterSpec): boolean {
   if (spec.script !== undefined) return true;
   const freezes = listFreezes(spec);

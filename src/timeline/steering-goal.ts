@@ -3,7 +3,7 @@ import { formatAddress, parseAddressOrThrow } from '#engine/cluster/names.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 
-/** What a steering command is to achieve. Its name in a scenario says just this. */
+/** The goal of a steering command. A scenario names the command by this goal. */
 export interface SteeringGoal {
   readonly kind: 'elect' | 'replicate';
   readonly server: ServerId;

@@ -40,7 +40,7 @@ export function EventChecks({ timeline, step }: TimelineStep) {
   );
 }
 
-/** The checks of an event that the `listed` lines of code do not make. They belong to extensions. */
+/** Shows the checks that extensions make in an event, which the `listed` lines of code do not cover. */
 export function UnlistedChecks({ timeline, step, listed }: TimelineStep & { readonly listed: readonly ListingLine[] }) {
   const checks = useMemo(() => listDecisionsAt(timeline, step), [timeline, step]);
   const isListed = ({ decision }: StepDecision): boolean =>

@@ -435,7 +435,7 @@ export const markKinds = {
   election: {
     name: 'Election starts',
     title: '{server} starts an election for term {term}',
-    sentence: 'The diamond has the colour of the new term, and its number if the lanes show logs.',
+    sentence: 'The diamond has the colour of the new term. If the lanes show logs, it also shows the term’s number.',
   },
   preElection: {
     name: 'Pre-vote starts',
