@@ -1,4 +1,5 @@
 import type { Violation } from '#engine/safety/invariants.ts';
+import { isClient } from '#engine/simulation/types.ts';
 import { useHeadlineContent } from '#page/headline/headline.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import './event-card.css';
@@ -62,8 +63,9 @@ function PausedCard({ shownInCode }: Props) {
   const received = step === 0 ? undefined : findReceivedAt(timeline, step);
   const arrival = step === 0 ? null : describeArrival({ timeline, step }, hidden, { texts, name });
   const heading = step === 0 ? null : (arrival ?? told?.title);
-  // Below the code, no row of the story says what has come of the message.
-  const hasOutcome = arrival !== null && event?.fact.type !== 'MessageReceived';
+  // Below the code, no row of the story says what has come of the message. At a client, the reason does.
+  const isAtServer = received !== undefined && !isClient(received.to);
+  const hasOutcome = arrival !== null && isAtServer && event?.fact.type !== 'MessageReceived';
   const outcome = shownInCode !== undefined && hasOutcome ? told?.title : undefined;
 
   return (
