@@ -92,6 +92,8 @@ export class Timeline {
   readonly violations: Violation[];
   /** Stale values returned to clients, where the settings permit them. */
   readonly staleReads: readonly Violation[];
+  /** The steps of the answers whose linearizability is neither proved nor refuted. */
+  readonly uncheckedAnswers: readonly number[];
   readonly termChanges: TermChange[];
   readonly commitments: CommitHistory;
   readonly elections: ElectionHistory;
@@ -124,6 +126,7 @@ export class Timeline {
     this.segments = segments;
     this.monitor = monitor;
     this.staleReads = monitor.staleReads;
+    this.uncheckedAnswers = monitor.uncheckedAnswers;
     this.frontier = last.engine.open(last.world, false);
     this.replayRun = last.engine.open(last.world, false);
     this.worldCache.set(step, last.world);

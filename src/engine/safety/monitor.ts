@@ -117,6 +117,11 @@ export class InvariantMonitor {
     return this.stale.all;
   }
 
+  /** The steps of the answers so far whose linearizability is neither proved nor refuted. */
+  get uncheckedAnswers(): readonly number[] {
+    return this.facts.uncheckedAnswers.all;
+  }
+
   mark(): MonitorMark {
     return {
       facts: this.facts.mark(),

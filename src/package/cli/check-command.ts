@@ -18,6 +18,7 @@ import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts
 import { isLink, type LinkArgument, TASK_LINK_PARTS } from './link-argument.ts';
 import { type OutputTarget, writeOutput } from './output.ts';
 import { getFileArgument, parseArguments, type Subcommand, UsageError } from './subcommand.ts';
+import { formatUncheckedAnswers } from './unchecked-answers.ts';
 import { formatViolation } from './violations.ts';
 
 interface CheckArguments {
@@ -119,6 +120,7 @@ function checkTask(scenario: Scenario, link: LinkArgument | null, options: TaskO
 interface SeedOutcome {
   readonly seed: number;
   readonly violations: readonly Violation[];
+  readonly uncheckedAnswers: readonly number[];
   readonly healing: RecoveryResult;
   readonly faults: readonly ClusterPlacedAction[];
   /** The first failure of edited code before the healing. */
@@ -132,6 +134,7 @@ interface SeedOutcome {
 function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
   const failures: SeedOutcome[] = [];
+  const incompleteSeeds: number[] = [];
   const shortestUs = MIN_FAULTY_TIMEOUTS * spec.electionTimeout.lowUs;
   if (args.faults && getLastActionUs(spec) > shortestUs) {
     const late = `actions after ${formatFixedMs(shortestUs)} ms are not played with every seed; --no-faults plays them all`;
@@ -141,6 +144,10 @@ function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): Exit
   for (let seed = args.firstSeed; seed <= args.lastSeed; seed++) {
     io.progress?.(`Seed ${seed} of ${args.firstSeed}..${args.lastSeed}, ${failures.length} failed`);
     const outcome = args.faults ? runWithFaults(spec, seed) : runWithoutFaults(spec, seed, io);
+    if (outcome.uncheckedAnswers.length > 0) {
+      incompleteSeeds.push(seed);
+      if (!args.json) io.out(`seed ${seed}: ${formatUncheckedAnswers(outcome.uncheckedAnswers)}\n`);
+    }
     if (outcome.violations.length === 0 && outcome.healing.ok && outcome.codeFailure === undefined) continue;
     failures.push(outcome);
     if (!args.json) io.out(`${failureText(outcome, scenario)}\n`);
@@ -151,7 +158,7 @@ function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): Exit
   const total = args.lastSeed - args.firstSeed + 1;
   const crashed = failures.filter((each) => each.violations.length === 0 && each.codeFailure !== undefined).length;
   const stuck = failures.length - unsafe - crashed;
-  if (args.json) io.out(`${JSON.stringify(buildJsonReport(args, total, failures), null, 2)}\n`);
+  if (args.json) io.out(`${JSON.stringify(buildJsonReport(args, total, failures, incompleteSeeds), null, 2)}\n`);
   else io.out(`${formatSummary(args, total, unsafe, stuck, crashed)}\n`);
 
   if (unsafe + crashed > 0) return ExitCode.unsafe;
@@ -159,9 +166,15 @@ function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): Exit
 }
 
 function runWithFaults(spec: ClusterSpec, seed: number): SeedOutcome {
-  const { violations, healing, spec: played, faultySteps } = runSwarm(seed, () => ({ ...spec, seed }));
+  const {
+    violations,
+    uncheckedAnswers,
+    healing,
+    spec: played,
+    faultySteps,
+  } = runSwarm(seed, () => ({ ...spec, seed }));
   const codeFailure = findCodeFailure({ ...played, actions: [...spec.actions, ...played.actions] }, faultySteps);
-  return { seed, violations, healing, faults: played.actions, codeFailure };
+  return { seed, violations, uncheckedAnswers, healing, faults: played.actions, codeFailure };
 }
 
 /** Replays a run with trace events, which alone name a failing line. */
@@ -191,6 +204,7 @@ function runWithoutFaults(spec: ClusterSpec, seed: number, io: CliIo): SeedOutco
   return {
     seed,
     violations: [...violations, ...healing.violations],
+    uncheckedAnswers: monitor.uncheckedAnswers,
     healing,
     faults: [],
     codeFailure: findCodeFailure(own, run.step),
@@ -219,11 +233,17 @@ function formatSummary(args: CheckArguments, total: number, unsafe: number, stuc
   return `seeds ${args.firstSeed}..${args.lastSeed}: ${passed} passed, ${unsafe} unsafe, ${stuck} without progress${failedCode}`;
 }
 
-function buildJsonReport(args: CheckArguments, total: number, failures: readonly SeedOutcome[]): unknown {
+function buildJsonReport(
+  args: CheckArguments,
+  total: number,
+  failures: readonly SeedOutcome[],
+  incompleteSeeds: readonly number[],
+): unknown {
   return {
     seeds: [args.firstSeed, args.lastSeed],
     faults: args.faults,
     passed: total - failures.length,
+    incompleteSeeds: incompleteSeeds.length > 0 ? incompleteSeeds : undefined,
     failures: failures.map(({ seed, violations, healing, codeFailure }) => ({
       seed,
       codeFailure,

@@ -45,6 +45,7 @@ import { openRecorders } from './recorders.ts';
 import { findScriptLimit, formatScript, listPlayedLines, playedLineToJson, printOtherVerdicts } from './script.ts';
 import { formatClusterState } from './state.ts';
 import { getFileArgument, parseArguments, parseTimeOption, type Subcommand, UsageError } from './subcommand.ts';
+import { formatUncheckedAnswers } from './unchecked-answers.ts';
 import { formatViolation } from './violations.ts';
 
 interface RunArguments {
@@ -155,6 +156,7 @@ async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Pr
   const found: RunFindings = {
     violations,
     staleReads: monitor.staleReads,
+    uncheckedAnswers: monitor.uncheckedAnswers,
     broken,
     codeFailures,
     interventions: actions.interventions,
@@ -226,6 +228,7 @@ function formatUnfinished({
 interface RunFindings {
   readonly violations: readonly Violation[];
   readonly staleReads: readonly Violation[];
+  readonly uncheckedAnswers: readonly number[];
   readonly broken: readonly string[];
   readonly codeFailures: readonly CodeFailure[];
   readonly interventions: readonly Intervention[];
@@ -242,7 +245,7 @@ interface Intervention {
 function buildJsonReport(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, broken, codeFailures, interventions }: RunFindings,
+  { violations, staleReads, uncheckedAnswers, broken, codeFailures, interventions }: RunFindings,
 ): { readonly [member: string]: Json | undefined } {
   const withNames = ({ otherStep: _, clause: __, ...violation }: Violation): Json => {
     return { ...violation, servers: violation.servers.map((id) => `S${id}`) };
@@ -261,6 +264,7 @@ function buildJsonReport(
     interventions: interventions.map(({ message }) => message),
     violations: violations.map(withNames),
     staleReads: staleReads.map(withNames),
+    uncheckedAnswers: uncheckedAnswers.length > 0 ? uncheckedAnswers : undefined,
     servers: serversToJson(world),
     processes: isSmallProtocol(scenario) ? processesToJson(world) : undefined,
     clients: clientsToJson(world),
@@ -273,7 +277,7 @@ function buildJsonReport(
 function formatReport(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, broken, codeFailures, interventions, name }: RunFindings,
+  { violations, staleReads, uncheckedAnswers, broken, codeFailures, interventions, name }: RunFindings,
   state: boolean,
 ): string[] {
   const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
@@ -295,6 +299,7 @@ function formatReport(
   }
   for (const violation of violations) lines.push(formatViolation(violation, name));
   for (const failure of codeFailures) lines.push(formatCodeFailure(failure, scenario));
+  if (uncheckedAnswers.length > 0) lines.push(formatUncheckedAnswers(uncheckedAnswers));
 
   // A script specifies no times, so the virtual time would mean nothing to its author.
   const isScripted = spec.script !== undefined && world.step <= findLastScriptedStep(spec);

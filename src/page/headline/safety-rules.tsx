@@ -20,6 +20,10 @@ function listStaleReads(state: AppState): readonly Violation[] {
   return currentTimeline(state).staleReads.filter(({ step }) => step <= state.cursor.step);
 }
 
+function listUncheckedAnswers(state: AppState): readonly number[] {
+  return currentTimeline(state).uncheckedAnswers.filter((step) => step <= state.cursor.step);
+}
+
 function getDepartures(state: AppState): Departures | null {
   return deviationNotesPort.peek()?.countDepartures(currentTimeline(state), state.cursor.step) ?? null;
 }
@@ -39,6 +43,7 @@ export function InvariantStatus() {
   const { narration, invariants } = useTexts();
   const broken = useAppStateShallow(findFirstViolationSteps);
   const staleReads = useAppStateShallow(listStaleReads);
+  const uncheckedAnswers = useAppStateShallow(listUncheckedAnswers);
   const departures = useAppStateShallow(getDepartures);
   const rules = useAppState((state) => listCountedInvariants(currentTimeline(state).spec));
   const hasEditedCode = useAppState((state) => currentTimeline(state).spec.code !== undefined);
@@ -59,6 +64,8 @@ export function InvariantStatus() {
     // The settings allow the read, so it breaks no rule. But a tick beside it would say that all is well.
     const stales = narration.staleReads(staleReads.length);
     if (stale !== undefined) return { label: stales, short: stales, className: 'safety broken' };
+    const unchecked = narration.unchecked(uncheckedAnswers.length);
+    if (uncheckedAnswers.length > 0) return { label: unchecked, short: unchecked, className: 'safety broken' };
     if (departures !== null && departures.count > 0) {
       const short = narration.departs(departures.count, departures.uncheckedAfter);
       return { label: narration.holdsBut(rules.length, short), short, className: 'safety broken' };
@@ -69,12 +76,14 @@ export function InvariantStatus() {
 
   const item = (rule: InvariantName) => {
     const allowed = broken[rule] === undefined && stale?.invariant === rule ? stale : undefined;
-    const step = broken[rule] ?? allowed?.step;
+    const uncheckedStep = rule === 'linearizability' ? uncheckedAnswers[0] : undefined;
+    const step = broken[rule] ?? allowed?.step ?? uncheckedStep;
     const { title, statement } = invariants[rule];
     return (
       <li key={rule} className={step === undefined ? undefined : 'broken'}>
         <span>
-          <b className="safety-name">{title}</b> {statement} {allowed !== undefined && narration.staleAllowed}
+          <b className="safety-name">{title}</b> {statement} {allowed !== undefined && narration.staleAllowed}{' '}
+          {uncheckedStep !== undefined && narration.uncheckedWhy}
         </span>
         {step !== undefined && (
           <Button variant="quiet" popoverTarget={list} onClick={() => appStore.getState().seekStep(step)}>

@@ -26,6 +26,8 @@ export const narration = {
   broken: (count: number, all: number) => `${count} of ${all} safety rules violated`,
   staleReads: (count: number) => fillTemplate('{count} {count:read was|reads were} stale', { count }),
   staleAllowed: 'The settings of this run allow stale reads.',
+  unchecked: (count: number) => fillTemplate('{count} {count:answer|answers} not fully checked', { count }),
+  uncheckedWhy: 'The requests could have run in too many orders to try them all, so a violation may have been missed.',
   safetyRules: 'Safety rules',
   fewerRules: 'Edited code is checked against fewer rules, because it can be safe without working like Raft.',
   guarantees: 'Client guarantees',

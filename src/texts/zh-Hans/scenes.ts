@@ -16,6 +16,8 @@ export const narration: Texts['narration'] = {
   brokenShort: (count) => `违反 ${count} 条`,
   staleReads: (count) => `${count} 次读取得到了旧值`,
   staleAllowed: '这次运行的设置允许读到旧值。',
+  unchecked: (count) => `${count} 个应答未能完全检查`,
+  uncheckedWhy: '这些请求可能的执行顺序太多，没有全部尝试，因此可能漏掉了违规。',
   broken: (count, all) => `${all} 条安全规则中 ${count} 条被违反`,
   safetyRules: '安全规则',
   fewerRules: '修改后的代码只按部分规则检查，因为即使做法与 Raft 不同，它也可能是安全的。',

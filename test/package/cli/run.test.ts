@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { en } from '../../english.ts';
+import { TOO_MANY_ORDERS } from '../../scenario/too-many-orders.ts';
 import { runCliInMemory } from './memory-io.ts';
 
 describe('a client whose redirect the network duplicates', () => {
@@ -61,5 +63,26 @@ describe('the state of a small protocol', () => {
     const { output } = await runCliInMemory('run scene:paxos --until 5s --json');
     const processes = [1, 2, 3].map((id) => ({ id: `S${id}`, remembers: { chosen: 'x=1' } }));
     expect(JSON.parse(output)).toMatchObject({ servers: [], processes });
+  });
+});
+
+describe('a run whose requests have too many orders to try', () => {
+  const files = { 'a.json': TOO_MANY_ORDERS };
+
+  it.each(['run a.json --until 2s', 'check a.json --seeds 1 --no-faults'])('is flagged by "%s"', async (command) => {
+    const { output, exit } = await runCliInMemory(command, files);
+    expect(output).toContain(en.narration.uncheckedWhy);
+    expect(exit).toBe(0);
+  });
+
+  it('is not flagged while the search can decide', async () => {
+    const { output } = await runCliInMemory('run a.json --until 1590ms', files);
+    expect(output).toContain('stateHash');
+    expect(output).not.toContain(en.narration.uncheckedWhy);
+  });
+
+  it('lists the unchecked answer in its JSON', async () => {
+    const { output } = await runCliInMemory('run a.json --until 2s --json', files);
+    expect(JSON.parse(output)).toMatchObject({ violations: [], uncheckedAnswers: [expect.any(Number)] });
   });
 });

@@ -9,6 +9,7 @@ import { interpreterPort } from '#scenario/code.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { RAFT_CODE } from '../../languages/code/programs.ts';
+import { TOO_MANY_ORDERS } from '../../scenario/too-many-orders.ts';
 import { ANY, consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
 
@@ -137,4 +138,14 @@ it('does not say that all is well after a stale read that the settings allow', a
   expect(timeline().violations).toEqual([]);
   expect(screen.getByRole('button', { name: en.narration.staleReads(1) })).toBeInTheDocument();
   expect(screen.getByText(en.narration.staleAllowed, { exact: false })).toBeInTheDocument();
+});
+
+it('does not say that all is well after an answer that could not be fully checked', () => {
+  act(() => app().openScenario(TOO_MANY_ORDERS, { kind: 'custom' }));
+  render(<InvariantStatus />);
+  seekToMs(1600);
+  expect(screen.getByRole('button', { name: en.narration.holds(20) })).toBeInTheDocument();
+  seekToMs(2000);
+  expect(screen.getByRole('button', { name: en.narration.unchecked(1) })).toBeInTheDocument();
+  expect(screen.getByText(en.narration.uncheckedWhy, { exact: false })).toBeInTheDocument();
 });

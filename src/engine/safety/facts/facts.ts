@@ -49,6 +49,7 @@ const KINDS = [
   'replay',
   'answers',
   'disputes',
+  'uncheckedAnswers',
   'unsafeLeases',
 ] as const;
 
@@ -82,6 +83,8 @@ export class MonitorFacts {
   readonly answers: ObservedAnswers = new RewindableMap();
   /** The keys for which clients got an answer that the log order does not explain. */
   readonly disputes = new RewindableMap<string, LinearizabilityDispute>();
+  /** The steps of the answers that were accepted without proof, because the search for an order was cut short. */
+  readonly uncheckedAnswers = new RewindableList<number>();
   /** Until when a lease may be wrong, by the assumption that the run has broken. */
   readonly unsafeLeases = new RewindableMap<LeaseExcuse, UnsafePeriod>();
 

@@ -76,7 +76,7 @@ function findNewerAnswer(
 
 /**
  * Search budgets in visited states: per key over the whole run, and per search. Once a key's budget is spent, the log
- * order alone decides, and a report says so.
+ * order alone decides, and the result says so, whichever way it goes.
  */
 const MAX_STATES_PER_KEY = 20_000;
 const MAX_STATES_PER_SEARCH = 4_000;
@@ -124,6 +124,7 @@ function tryOtherOrders(
   if (isWrong) reported = [...reported, name];
   else hasOtherOrder = true;
   facts.disputes.set(key, { hasOtherOrder, effort, reported });
+  if (!isWrong && !isSearchComplete) facts.uncheckedAnswers.add(finished.finishedStep);
   if (!isWrong) return;
 
   const counterexample = describeAnswer(answer, contradicting);

@@ -17,6 +17,8 @@ export interface SwarmResult {
   readonly steps: number;
   readonly faults: ReadonlyMap<SwarmFault, number>;
   readonly violations: readonly Violation[];
+  /** The steps of the answers whose linearizability is neither proved nor refuted. */
+  readonly uncheckedAnswers: readonly number[];
   readonly healing: RecoveryResult;
 }
 
@@ -101,6 +103,7 @@ class Swarm {
       steps: healing.run.step,
       faults,
       violations: [...violations, ...healing.violations],
+      uncheckedAnswers: this.monitor.uncheckedAnswers,
       healing,
     };
   }
