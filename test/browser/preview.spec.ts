@@ -62,8 +62,11 @@ type Discs = Awaited<ReturnType<typeof readDiscs>>;
 /** A few pixels decide whether a disc has room for its role and its term, so one of the two may say less. */
 function expectSameServers(previewed: Discs, shown: Discs): void {
   expect(previewed.map(({ name }) => name)).toEqual(shown.map(({ name }) => name));
-  for (const [index, { words }] of shown.entries()) {
-    const [fewer, more] = [words, at(previewed, index).words].sort((a, b) => a.length - b.length);
+  for (const [index, { name, words, x, y, radius }] of shown.entries()) {
+    const before = at(previewed, index);
+    expect(Math.hypot(x - before.x, y - before.y), name).toBeLessThan(radius);
+
+    const [fewer, more] = [words, before.words].sort((a, b) => a.length - b.length);
     expect(more).toEqual(expect.arrayContaining(fewer ?? []));
   }
 }
@@ -90,8 +93,6 @@ for (let seed = firstSeed(); seed < firstSeed() + sampleSize(6, 200, 12); seed++
     expect(text).toContain(remark);
     expect(previewed.length).toBeGreaterThan(2);
     expectSameServers(previewed, shown);
-    for (const [index, { name, x, y, radius }] of shown.entries())
-      expect(Math.hypot(x - at(previewed, index).x, y - at(previewed, index).y), name).toBeLessThan(radius);
   });
 }
 
@@ -100,8 +101,8 @@ const coveredScenes = readdirSync('dist/covers')
   .map((file) => file.replace('.en.json', ''));
 
 for (const [index, id] of coveredScenes.slice(0, sampleSize(2, coveredScenes.length, 6)).entries()) {
-  test(`the cover of ${id} shows the servers with which the scene opens`, async ({ page }) => {
-    await page.setViewportSize(at([PHONE, LAPTOP, WIDE], index % 3));
+  test(`the cover of ${id} has the scene’s servers in the page’s places`, async ({ page }) => {
+    await page.setViewportSize(at(VIEWPORTS, index % VIEWPORTS.length));
     const { previewed, shown } = await watchTakeover(page, `#/scene/${id}`);
     expectSameServers(previewed, shown);
   });

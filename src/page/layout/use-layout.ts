@@ -2,7 +2,6 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { createWeakCache } from '#base/memoize.ts';
-import type { TableColumn } from '#scenario/types.ts';
 import { areLogsPremise, findPremises } from '#story/moment/premises.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
@@ -27,7 +26,7 @@ import type { ScreenSize } from '../store/view/view-types.ts';
 import type { Layout, SceneFacts } from './layout.ts';
 import { computeLayout, hasRoomForOneFrame, PANES_BY_LINK_NAME } from './layout.ts';
 import { getProtocolPanes } from './protocol-panes.ts';
-import type { StageNeeds } from './stage.ts';
+import { listStageNeeds, type StageNeeds } from './stage.ts';
 import { readViewport } from './viewport.ts';
 
 /** Connects the pure layout function to the store and the window. */
@@ -44,20 +43,11 @@ function getPrimaryPane(state: AppState): PaneId {
 
 /** In a presentation, this many entries fit beside the cluster. */
 const MAX_ENTRIES_BESIDE_CLUSTER = 4;
-/** The columns that the table has only on request. */
-const EXTRA_COLUMNS: readonly TableColumn[] = ['lastApplied', 'disk', 'progress', 'sessions'];
 
 function getStageNeeds(survey: SceneSurvey, state: AppState): StageNeeds {
-  const { subject, entries, stops } = survey;
-  const columns = stops.flatMap(({ focus }) => focus?.columns ?? []).concat(state.scenario.view?.columns ?? []);
   const isOneFrame = hasRoomForOneFrame(state, state.viewport);
-  return {
-    subject,
-    entries,
-    extraColumns: new Set(columns.filter((column) => EXTRA_COLUMNS.includes(column))).size,
-    tallyColumns: narrator.peek()?.countSceneTallyColumns(survey, state, isOneFrame) ?? 0,
-    hasQuestions: stops.some(({ question }) => question !== undefined),
-  };
+  const tallyColumns = narrator.peek()?.countSceneTallyColumns(survey, state, isOneFrame) ?? 0;
+  return listStageNeeds(survey, state.scenario.view, tallyColumns);
 }
 
 const getCachedPremises = createWeakCache<SceneSurvey, SceneFacts['premises']>();

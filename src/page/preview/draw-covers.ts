@@ -11,7 +11,8 @@ import { getStops, isSmallProtocol } from '#scenario/types.ts';
 import { getTexts, type Language, listLanguages, loadTexts } from '#texts/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getPreferredSize, type PictureSplit } from '../layout/picture-split.ts';
-import { arrangeStage } from '../layout/stage.ts';
+import { arrangeStage, listStageNeeds, type Stage } from '../layout/stage.ts';
+import { countFrameTallyColumns } from '../scene/frame-tallies.ts';
 import { surveyScene } from '../scene/survey-scene.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
 import { drawPreviewRing, drawPreviewTable } from './drawings.ts';
@@ -26,6 +27,26 @@ interface CoverScreen {
 
 /** The height of a row of the table on a phone, and of its header and counts. */
 const PHONE_TABLE = { row: 36, margins: 42 };
+/** The shapes that the ring's region has on common screens, in px. A cover is scaled from the nearest one. */
+const RING_REGIONS: readonly Size[] = [
+  { width: 344, height: 150 },
+  { width: 344, height: 190 },
+  { width: 374, height: 250 },
+  { width: 374, height: 350 },
+  { width: 412, height: 252 },
+  { width: 470, height: 380 },
+  { width: 480, height: 620 },
+  { width: 590, height: 380 },
+  { width: 680, height: 890 },
+  { width: 772, height: 435 },
+  { width: 790, height: 730 },
+  { width: 970, height: 280 },
+  { width: 970, height: 600 },
+  { width: 1310, height: 400 },
+  { width: 1310, height: 480 },
+  { width: 1310, height: 600 },
+  { width: 1310, height: 870 },
+];
 const SURVEY_LIMIT = { atUs: 60 * US_PER_SECOND, steps: 1500 };
 
 function listCoverScreens(rows: number, tableShare: number): readonly CoverScreen[] {
@@ -56,7 +77,8 @@ async function drawCover({ id, title, goal }: ListedScene, language: Language): 
 
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const stops = getStops(scenario);
-  const { positions, subject, entries, fullestWorld, idleClients } = surveyScene(timeline, stops, SURVEY_LIMIT);
+  const survey = surveyScene(timeline, stops, SURVEY_LIMIT);
+  const { positions, fullestWorld, idleClients } = survey;
   const openingStops = stops.filter((_, index) => positions[index]?.asked?.step === 0);
   const views = [scenario.view, ...openingStops.map(({ focus }) => focus)];
   if (openingStops.some(({ question, figure }) => question !== undefined || figure !== undefined)) return null;
@@ -69,22 +91,25 @@ async function drawCover({ id, title, goal }: ListedScene, language: Language): 
   const input = createFigureInput(scenario, timeline, { step: 0, atUs: 0 }, 0, texts);
   const rows = listLogRows(timeline.worldAt(0)).length;
   const hasQuestions = stops.some(({ question }) => question !== undefined);
-  const needs = { subject, entries, extraColumns: 0, tallyColumns: 0, hasQuestions };
-  const stage = arrangeStage(needs, ['cluster', 'logs'], 'laptop', false);
-  const hasTable = views.every((view) => view?.table !== 'folded' && view?.cells !== 'neutral');
+  const getStage = (isOneFrame: boolean): Stage => {
+    const tallyColumns = countFrameTallyColumns(survey, scenario.view, { questionIndex: -1, isOneFrame });
+    return arrangeStage(listStageNeeds(survey, scenario.view, tallyColumns), ['cluster', 'logs'], 'laptop', false);
+  };
+  const stage = getStage(false);
+  const framed = { stage: getStage(true), column: 'reading' } as const;
+  const getSize = (pane: 'cluster' | 'logs'): Size => getPreferredSize(pane, rows, framed);
 
-  const rings: CoverDrawing[] = [];
-  const tables: CoverDrawing[] = [];
-  for (const { screen, space, split } of listCoverScreens(rows, stage.tableShare)) {
-    const [ringRegion, tableRegion] = hasTable ? divide(space, split) : [space, null];
-    rings.push({ ...ringRegion, svg: drawPreviewRing(input, ringRegion, idleClients) });
-    if (tableRegion === null) continue;
-
+  const rings = RING_REGIONS.map((region) => ({ ...region, svg: drawPreviewRing(input, region, idleClients) }));
+  const drawTable = ({ screen, space, split }: CoverScreen): CoverDrawing => {
+    const [ringRegion, tableRegion] = divide(space, split);
     const options = { screen, stage, ringRegion, fullestWorld, omits: scenario.view?.omits };
-    tables.push({ ...tableRegion, svg: drawPreviewTable(input, tableRegion, options) });
-  }
+    return { ...tableRegion, svg: drawPreviewTable(input, tableRegion, options) };
+  };
+  const isTableFolded = views.some((view) => view?.table === 'folded');
+  // Neutral cells hide the terms, which the preview's table would show.
+  const hasNeutralCells = views.some((view) => view?.cells === 'neutral');
+  const tables = hasNeutralCells ? [] : listCoverScreens(rows, stage.tableShare).map(drawTable);
 
-  const getSize = (pane: 'cluster' | 'logs'): Size => getPreferredSize(pane, rows, { stage, column: 'reading' });
   return {
     title: texts.sayings[title] ?? title,
     summary: texts.sayings[goal] ?? goal,
@@ -92,7 +117,7 @@ async function drawCover({ id, title, goal }: ListedScene, language: Language): 
     stage,
     preferredSizes: hasQuestions ? [getSize('cluster'), getSize('logs')] : null,
     rings,
-    tables,
+    tables: isTableFolded ? null : tables,
   };
 }
 

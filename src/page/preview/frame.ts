@@ -120,13 +120,15 @@ function renderStacked({ rows, stage }: PreviewContent, { head, ring, table, scr
   attributes.push(table === '' ? 'data-slots="0"' : 'data-slots="1" data-beside="logs"');
   if (stage !== null) attributes.push(`data-subject="${stage.subject}"`);
   const style = `--rows: ${rows}; --table-share: ${stage?.tableShare ?? 0}%`;
+  // In a scene on a phone, the actions are folded into the row of "Continue".
+  const hasFoot = screen !== 'phone' || stage === null;
 
   return `<div class="pane live live-${screen}" ${attributes.join(' ')} style="${style}">
     ${head}${ring}
     ${table && `<div class="live-panels">${table}</div>`}
     ${isSmallScreen(screen) ? '<div class="live-asks"><div class="live-more"></div></div>' : ''}
     ${isSmallScreen(screen) && table === '' ? '<div class="tab-list"></div>' : ''}
-    <div class="live-foot"></div>
+    ${hasFoot ? '<div class="live-foot"></div>' : ''}
   </div>`;
 }
 

@@ -8,10 +8,10 @@ export interface CoverDrawing extends Size {
 }
 
 export interface SceneCover extends Pick<PreviewContent, 'title' | 'summary' | 'rows' | 'stage' | 'preferredSizes'> {
-  /** One for each common kind of screen. */
+  /** One for each common shape of the ring's region. */
   readonly rings: readonly CoverDrawing[];
-  /** Empty if the scene opens without the table. */
-  readonly tables: readonly CoverDrawing[];
+  /** Null if the scene opens without the table. Empty if only the table's space is kept. */
+  readonly tables: readonly CoverDrawing[] | null;
 }
 
 function findBestFit(drawings: readonly CoverDrawing[], region: Size): string {
@@ -34,7 +34,7 @@ async function showCover(): Promise<void> {
     language,
     remark: null,
     drawRing: (region) => findBestFit(rings, region),
-    drawTable: tables.length === 0 ? null : (region) => findBestFit(tables, region),
+    drawTable: tables === null ? null : (region) => findBestFit(tables, region),
   });
 }
 

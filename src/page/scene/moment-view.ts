@@ -1,8 +1,6 @@
-import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { RingLayer } from '#picture/cluster/cluster.ts';
 import type { TableLayers } from '#picture/logs/table-types.ts';
-import { countTallyColumns } from '#picture/logs/tallies.ts';
 import { createRingLayer, createTableLayers } from '#picture/moment-layers.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { deriveMomentView, type MomentView } from '#story/moment/moment-view.ts';
@@ -19,6 +17,7 @@ import { currentTimeline } from '../store/store.ts';
 import { getCurrentNamer } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { getHiddenValues } from './focus.ts';
+import { countFrameTallyColumns } from './frame-tallies.ts';
 import { getDisplayedQuestion } from './quiz.ts';
 import type { SceneSurvey } from './survey-scene.ts';
 
@@ -35,31 +34,10 @@ const cacheColumns = createWeakCache<SceneSurvey, number>();
  * question to its answer, or else covers the ordinary stops.
  */
 export function countSceneTallyColumns(survey: SceneSurvey, state: AppState, isOneFrame: boolean): number {
-  const { run, stops, positions } = survey;
-  const { view } = state.scenario;
   const questionIndex = isOneFrame ? -1 : (getDisplayedQuestion(state)?.stopIndex ?? -1);
-  const countAt = (step: number | undefined, outcomes: boolean, topic?: Topic): number => {
-    if (step === undefined) return 0;
-    const hidden = { ...NOTHING_HIDDEN, outcomes };
-    // Read as in motion, because the trail is not needed.
-    return countTallyColumns(
-      deriveMomentView({ timeline: run, step, stops, hidden, topic, table: view, isMoving: true }).majorities,
-    );
-  };
-
-  return cacheColumns(survey, [questionIndex, isOneFrame], () => {
-    const frameEnd = positions[questionIndex]?.decided?.step ?? Infinity;
-    const counts = stops.flatMap((stop, index) => {
-      const { asked, decided } = positions[index] ?? {};
-      if (isOneFrame ? stop.question !== undefined : index === questionIndex)
-        return [countAt(asked?.step, true), countAt(decided?.step, false, { kind: 'answer', stop })];
-
-      const step = asked?.step ?? Infinity;
-      const isInFrame = index > questionIndex && step < frameEnd;
-      return isInFrame && stop.question === undefined ? countAt(step, false, { kind: 'stop', stop }) : [];
-    });
-    return Math.max(0, ...counts);
-  });
+  return cacheColumns(survey, [questionIndex, isOneFrame], () =>
+    countFrameTallyColumns(survey, state.scenario.view, { questionIndex, isOneFrame }),
+  );
 }
 
 /** Whether the next stop has an unanswered question. At the opening of a scene, every stop counts. */
