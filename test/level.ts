@@ -8,7 +8,7 @@ const currentRank = LEVELS.indexOf(requested as TestLevel);
 if (currentRank < 0) throw new Error(`TEST_LEVEL: expected one of ${LEVELS.join(', ')}; found "${requested}"`);
 
 /** The share of a random sample that CI takes. */
-const CI_SHARE = 1 / 12;
+const CI_SHARE = 1 / 24;
 /** The share of the rest that the release level adds. */
 const RELEASE_SHARE = 1 / 4;
 

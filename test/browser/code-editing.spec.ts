@@ -17,7 +17,10 @@ async function chooseOnCard(page: Page, id: string, name: string): Promise<void>
   await page.locator('.code-card').getByRole('button', { name, exact: true }).click();
 }
 
-test('without log.deleteFrom, two servers apply different commands, also from the link', async ({ page, context }) => {
+test('without log.deleteFrom, two servers apply different commands, also from the link', { tag: '@release' }, async ({
+  page,
+  context,
+}) => {
   await openScenePage(page, `#/run?script=${encodeURIComponent(CONFLICT)}`);
   await page.locator('.cm-content').press('Escape');
   await page.keyboard.press('s');

@@ -34,7 +34,9 @@ async function receive(page: Page, hash: string, viewport: typeof PHONE): Promis
   return strip;
 }
 
-test('a question, an answer and a second question go between a laptop and a phone', async ({ page }) => {
+test('a question, an answer and a second question go between a laptop and a phone', { tag: '@release' }, async ({
+  page,
+}) => {
   await page.setViewportSize(LAPTOP);
   await openPage(page, '#/run?do=set-k-7@400ms&at=420ms');
   await page.getByRole('button', { name: en.topbar.share, exact: true }).click();

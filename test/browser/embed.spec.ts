@@ -395,7 +395,9 @@ test.describe('below 1,000 px of text', () => {
     return host.frameLocator('iframe');
   }
 
-  test('a comparison scrolls to where its runs part, and leaves its host alone', async ({ page }) => {
+  test('a comparison scrolls to where its runs part, and leaves its host alone', { tag: '@release' }, async ({
+    page,
+  }) => {
     await compareWithPreVote(page);
     await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
     await page.locator('summary', { hasText: en.embed.frame }).click();

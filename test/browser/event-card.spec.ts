@@ -64,14 +64,16 @@ async function watchPlaces(page: Page): Promise<() => Promise<string[]>> {
 }
 
 for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE, sideways: SIDEWAYS }))
-  test.describe(`on a ${screen} screen`, () => {
+  test.describe(`on a ${screen} screen`, { tag: screen === 'sideways' ? '@release' : [] }, () => {
     test.use(options);
 
     for (const [run, hash, tab] of [
       ['the story of free play', FREE_PLAY, en.shell.story],
       ['the code of a scene', SCENE, en.shell.code],
     ] as const)
-      test(`the card and the buttons stand still in every frame of ${run}`, async ({ page }) => {
+      test(`the card and the buttons stand still in every frame of ${run}`, {
+        tag: hash === SCENE && screen === 'laptop' ? '@release' : [],
+      }, async ({ page }) => {
         await page.emulateMedia({ reducedMotion: 'no-preference' });
         await openDebugger(page, hash, tab);
         const listPlaces = await watchPlaces(page);

@@ -165,7 +165,7 @@ test('a hosted page updates itself for a link that it does not understand, and l
   host.close();
 });
 
-test('a tab keeps its breakpoints when a link makes it update itself', async ({ browser }) => {
+test('a tab keeps its breakpoints when a link makes it update itself', { tag: '@release' }, async ({ browser }) => {
   const host = await serveAsWebHost();
   const page = await browser.newPage({ serviceWorkers: 'allow' });
   await openScene(page, `${host.url}#/scene/first-election`, 'The first election');
@@ -185,7 +185,7 @@ test('a tab keeps its breakpoints when a link makes it update itself', async ({ 
   host.close();
 });
 
-test('a hosted page updates itself for a subpage that it does not know', async ({ browser }) => {
+test('a hosted page updates itself for a subpage that it does not know', { tag: '@release' }, async ({ browser }) => {
   const host = await serveAsWebHost();
   const page = await browser.newPage({ serviceWorkers: 'allow' });
   await openScene(page, `${host.url}#/scene/first-election`, 'The first election');

@@ -84,7 +84,7 @@ async function createRandomLink(seed: number, dice: RandomStream) {
   return { hash: await appendLinkNotes(hash, [note], deflateCompression), remark };
 }
 
-for (let seed = firstSeed(); seed < firstSeed() + sampleSize(6, 200, 12); seed++) {
+for (let seed = firstSeed(); seed < firstSeed() + sampleSize(6, 200); seed++) {
   test(`the preview of random link ${seed} has the page’s servers in the page’s places`, async ({ page }) => {
     const { hash, remark } = await createRandomLink(seed, new RandomStream(seed, 91));
     await page.setViewportSize(at(VIEWPORTS, seed % VIEWPORTS.length));

@@ -184,7 +184,10 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   expect(sent).toEqual([]);
 });
 
-test('two rounds of results leave the picture its room on a 4:3 projector', async ({ browser, server }) => {
+test('two rounds of results leave the picture its room on a 4:3 projector', { tag: '@release' }, async ({
+  browser,
+  server,
+}) => {
   const viewport = { width: 1024, height: 768 };
   const page = await (await browser.newContext({ viewport, serviceWorkers: 'block' })).newPage();
   const code = await openClass(page, server, 'last-trap', en.menus.present);

@@ -131,9 +131,9 @@ who can win?
 can S4 win?
 S4 tries to become leader`;
 
-test('a script goes into the playlist, is presented and polled, survives a live crash, and becomes a quiz', async ({
-  browser,
-}) => {
+test('a script goes into the playlist, is presented and polled, survives a live crash, and becomes a quiz', {
+  tag: '@release',
+}, async ({ browser }) => {
   test.slow();
   const server = await new ClassServerProcess().start();
   const others = browser.contexts();

@@ -59,7 +59,7 @@ for (const [name, viewport, query] of [
   });
 }
 
-test('in a tall window, no server or entry moves in any frame of a question', async ({ page }) => {
+test('in a tall window, no server or entry moves in any frame of a question', { tag: '@release' }, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 790 });
   await openPage(page, '#/scene/consistency-check?stop=2');
   await stopClock(page);

@@ -43,7 +43,7 @@ function describeStoryAndPins(): string[] {
 
 it('elects a leader after any action in or near a steering command, and tells of no scaffolding', async () => {
   await narrator.load();
-  const count = sampleSize(20, 2000, 200);
+  const count = sampleSize(20, 2000);
   let interruptions = 0;
 
   for (let seed = firstSeed(); seed < firstSeed() + count; seed++) {

@@ -9,7 +9,7 @@ import { FIRST_ADDRESS, INPUTS, type Input, STEPS } from './inputs.ts';
 import { playInput } from './play-input.ts';
 import { observe } from './rules.tsx';
 
-const SEQUENCES = sampleSize(2, 150, 12);
+const SEQUENCES = sampleSize(2, 150);
 const FRAME_MS = 100;
 
 interface TimedInput {

@@ -26,7 +26,7 @@ vi.mock('#features/find-run/state/code-verdict-store.ts', async (load) => ({
   requestCodeVerdict: () => undefined,
 }));
 
-const SEQUENCES = sampleSize(3, 2000, 40);
+const SEQUENCES = sampleSize(3, 2000, 20);
 const INPUTS_PER_SEQUENCE = 20;
 
 type AnyInput = Input | ToolInput;

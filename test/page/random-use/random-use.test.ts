@@ -18,7 +18,7 @@ import {
 
 /** Plays random sequences of inputs, and checks the page's five rules after each input that has changed anything. */
 
-const SEQUENCES = sampleSize(2, 300, 8);
+const SEQUENCES = sampleSize(2, 300, 4);
 /** The lengths are spread evenly, so a sequence has 30 inputs on average. */
 const MAX_INPUTS = 60;
 

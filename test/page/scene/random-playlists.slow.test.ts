@@ -16,7 +16,7 @@ import { Tab } from '../tab.ts';
 
 /** Presents random playlists of ranges, slides and repeated scenes from their links, with the two keys of a clicker. */
 
-const PLAYLISTS = sampleSize(5, 200, 20);
+const PLAYLISTS = sampleSize(5, 200);
 const MAX_PRESSES = 300;
 
 const OWN_SCENE: SceneRef = {

@@ -105,7 +105,7 @@ function follow(start: Cursor, question: Question) {
 }
 
 test.for(['lead', 'commit'] as const)('the first button leads to the goal: %s', async (kind, { annotate }) => {
-  const wanted = sampleSize(10, 300, 40);
+  const wanted = sampleSize(10, 300, 20);
   const clicks: number[] = [];
   let unreachable = 0;
 

@@ -16,7 +16,7 @@ const STOPPING_POINTS = [0.1, 0.5, 0.9];
 const ABSENCES: string[] = [en.whyAnswers.help.noPlan, en.whyAnswers.help.stillBlocked.replace('{obstacle}', '')];
 
 test('a stopped search is not complete, and draws no conclusion from what it has not yet found', () => {
-  for (let seed = firstSeed(); seed < firstSeed() + sampleSize(5, 200, 20); seed++) {
+  for (let seed = firstSeed(); seed < firstSeed() + sampleSize(5, 200); seed++) {
     const dice = new RandomStream(seed, 83);
     const timeline = runTimeline(generateScenario(seed, 'plain', dice), { atUs: dice.between(1500, 3000) * 1000 });
     const world = timeline.worldAt(timeline.steps);

@@ -32,7 +32,7 @@ function judgeSample(
 const MAX_CONTRADICTED_SHARE = 0.002;
 
 test('the engine agrees with every answer, under every setting', { timeout: 0 }, async ({ annotate }) => {
-  const { counts, failures } = judgeSample(sampleSize(4, 1000, 50), drawScript, judgeScript);
+  const { counts, failures } = judgeSample(sampleSize(4, 1000, 25), drawScript, judgeScript);
 
   await annotate(JSON.stringify(counts));
   expect(failures).toEqual([]);
@@ -46,7 +46,7 @@ test('the engine agrees with every answer, under every setting', { timeout: 0 },
 });
 
 test('the run shows every reason that a verdict gives', { timeout: 0 }, async ({ annotate }) => {
-  const { counts, failures } = judgeSample(sampleSize(6, 2000, 120), drawScriptWithReasons, judgeReasons);
+  const { counts, failures } = judgeSample(sampleSize(6, 2000, 60), drawScriptWithReasons, judgeReasons);
 
   await annotate(JSON.stringify(counts));
   expect(failures).toEqual([]);

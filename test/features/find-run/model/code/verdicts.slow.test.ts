@@ -19,6 +19,7 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { CORRECT_VARIATIONS, editCode, RAFT_CODE, withCode } from '../../../../languages/code/programs.ts';
+import { atLevel } from '../../../../level.ts';
 
 beforeAll(interpreterPort.load);
 
@@ -103,7 +104,8 @@ it.each([{}, { noOpOnElection: true, conflictHint: true, preVote: true, checkQuo
 
 it.each(
   Object.entries({
-    ...CORRECT_VARIATIONS,
+    // At every level, no-false-accusation.slow.test.ts plays these variations in random runs.
+    ...(atLevel('release') && CORRECT_VARIATIONS),
     'starts nextIndex after commitIndex': editCode({ 'lead.next': 'nextIndex[peer] = commitIndex + 1' }),
     'waits four times as long': editCode({ 'timer.start': 'electionTimer.start(4 * randomTimeout())' }),
   }),
