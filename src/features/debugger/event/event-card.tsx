@@ -1,3 +1,4 @@
+import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { useHeadlineContent } from '#page/headline/headline.tsx';
@@ -41,6 +42,11 @@ function PlayingCard() {
   );
 }
 
+/** Whether a message has had an effect on a server. At a client, the card's reason tells the effect. */
+function hasOutcome(received: ClusterEnvelope | undefined, event: TraceEvent | null): boolean {
+  return received !== undefined && !isClient(received.to) && event?.fact.type !== 'MessageReceived';
+}
+
 function PausedCard({ shownInCode }: Props) {
   const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
@@ -63,10 +69,8 @@ function PausedCard({ shownInCode }: Props) {
   const received = step === 0 ? undefined : findReceivedAt(timeline, step);
   const arrival = step === 0 ? null : describeArrival({ timeline, step }, hidden, { texts, name });
   const heading = step === 0 ? null : (arrival ?? told?.title);
-  // Below the code, no row of the story says what has come of the message. At a client, the reason does.
-  const isAtServer = received !== undefined && !isClient(received.to);
-  const hasOutcome = arrival !== null && isAtServer && event?.fact.type !== 'MessageReceived';
-  const outcome = shownInCode !== undefined && hasOutcome ? told?.title : undefined;
+  // Below the code, no row of the story says what has come of the message.
+  const outcome = shownInCode !== undefined && hasOutcome(received, event) ? told?.title : undefined;
 
   return (
     <Frame isViolation={violations.length > 0}>
