@@ -1,5 +1,5 @@
 import { firstConflict, followerCommitIndex, followLeaderCommit } from './basic/append-entries.ts';
-import { asCandidate } from './basic/candidate.ts';
+import { asCandidate, mayLead } from './basic/candidate.ts';
 import { acknowledgedIndex, appendNoOp, commitCandidate, newEntry, nextIndexAfter, storedBy } from './basic/leader.ts';
 import { quorumIndex } from './configuration.ts';
 import { logBehindSnapshot } from './extensions/install-snapshot.ts';
@@ -15,6 +15,7 @@ export const RAFT: Protocol = {
   asksEveryRule: false,
   configurationOf,
   asCandidate,
+  mayLead,
   majorityIndex: quorumIndex,
   firstConflict,
   followLeaderCommit,

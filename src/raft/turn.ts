@@ -6,7 +6,7 @@ import type { AppendEntriesRequest, AppendEntriesResponse, Message } from './mes
 import type { Note, RoleTransition } from './notes.ts';
 import type { FollowerCommitValues } from './rules/basic.ts';
 import { type Decision, decide, type RuleId, type RuleValues } from './rules.ts';
-import { cloneServer, type Draft, type Leader, type MutableCandidate, type Server } from './server.ts';
+import { type Candidate, cloneServer, type Draft, type Leader, type MutableCandidate, type Server } from './server.ts';
 import type { RaftConfig } from './switches.ts';
 
 /** The working state of one call of `step`. It never outlives the call. */
@@ -69,6 +69,8 @@ export interface Protocol {
   // Elections
   /** Returns the server as a candidate at the start of an election. */
   readonly asCandidate: (server: Server, edge: RoleTransition) => MutableCandidate;
+  /** Whether a candidate with a majority may become leader yet. */
+  readonly mayLead: (candidate: Candidate, config: RaftConfig) => boolean;
   /** The largest index that a majority holds, as the server `self` counts. `heldBy` says how much each server holds. */
   readonly majorityIndex: (configuration: Configuration, heldBy: (id: ServerId) => number, self: ServerId) => number;
 

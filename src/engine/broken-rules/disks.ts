@@ -32,6 +32,10 @@ export const BROKEN_DISK_RULES = {
     breaks: 'writeBeforeReply',
     falls: ['durableBeforeReply', 'committedIsDurable', 'majorityElects'],
     serves: { sendsWaitForDisk: false },
+    // Such a server does not expect early votes, unless it has asked early on purpose.
+    replaces: (raft) => ({
+      mayLead: (candidate, config) => !config.overlapVoteWrite || raft.mayLead(candidate, config),
+    }),
   },
 
   /** When a write completes, the server treats its entries as durable even if they were replaced during the write. */

@@ -112,14 +112,14 @@ export function becomeLeaderWithMajority(
   const configuration = turn.protocol.configurationOf(candidate);
   const decision = decideBy(turn, 'electionRule', countVotes(configuration, candidate.votesGranted));
   if (toNote !== undefined) note(turn, () => toNote(decision));
-  if (decision.outcome && mayLead(candidate)) becomeLeader(turn, candidate, decision);
+  if (decision.outcome && turn.protocol.mayLead(candidate, turn.config)) becomeLeader(turn, candidate, decision);
 }
 
 /**
  * A server must not lead a term that is not on its own disk yet. After a crash it could be elected in that term again,
  * with a different log. Votes can arrive that early with `overlapVoteWrite`, or in reply to requests from before a crash.
  */
-function mayLead({ id, votesGranted }: Candidate): boolean {
+export function mayLead({ id, votesGranted }: Candidate): boolean {
   return votesGranted.includes(id);
 }
 

@@ -81,6 +81,7 @@ const PINNED_SEEDS: { [Name in BrokenRuleName]?: number } = {
   longerLogWins: 38,
   refuseCoveredPrefix: 34,
   replayCoveredEntries: 63,
+  replyBeforeDurable: 11,
 };
 /** Without this switch, a leader has written an entry before any follower has it. */
 const NEEDED_SWITCHES: { [Name in BrokenRuleName]?: object } = { countUnwritten: { parallelLeaderWrite: true } };
