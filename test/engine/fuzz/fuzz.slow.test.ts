@@ -47,6 +47,10 @@ test.each([
   expect(describeFindings(fuzzWithoutMoves(seed, ['Retry']))).toEqual([]);
 });
 
+test('a pipeline that is switched off between two snapshots raises no false alarm', () => {
+  expect(describeFindings(fuzzRaftCluster(665))).toEqual([]);
+});
+
 describe('the pinned Raft runs', () => {
   let results: readonly FuzzResult[] = [];
   let actions: readonly ClusterAction[] = [];

@@ -1,4 +1,5 @@
 import type { ServerId } from '#raft/configuration.ts';
+import { flowOf } from '#raft/extensions/state.ts';
 import { followersOf, type Leader } from '#raft/server.ts';
 import type { Check } from '../check.ts';
 import { observeLeaders } from './leader-observer.ts';
@@ -39,5 +40,8 @@ function findBrokenClause(leader: Leader, follower: ServerId, maxInFlight: numbe
   if (nextIndex <= matchIndex || nextIndex > lastIndex + 1) return 'nextIndex';
   if (awaiting > lastIndex) return 'awaiting';
   if (inFlight.length > maxInFlight) return 'window';
-  return inFlight.every((last) => last > matchIndex && last <= lastIndex) ? null : 'inFlight';
+
+  // A pipeline that is switched off during a snapshot keeps its answered requests until the snapshots have ended.
+  const answeredIndex = flowOf(leader, follower) === 'snapshot' ? 0 : matchIndex;
+  return inFlight.every((last) => last > answeredIndex && last <= lastIndex) ? null : 'inFlight';
 }
