@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { LIBRARY } from 'virtual:library';
 import type { Page } from '@playwright/test';
 import { at } from '#base/assert.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
@@ -7,7 +8,7 @@ import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import html from '#texts/en/html.json' with { type: 'json' };
 import { generateScenario } from '../features/why-not/model/outages.ts';
-import { firstSeed, sampleSize } from '../level.ts';
+import { firstSeed, sampleCases, sampleSize } from '../level.ts';
 import { expect, test } from './fixture.ts';
 import { holdBack } from './hold-back.ts';
 import { waitUntilIdle } from './idle.ts';
@@ -96,12 +97,9 @@ for (let seed = firstSeed(); seed < firstSeed() + sampleSize(6, 200); seed++) {
   });
 }
 
-const coveredScenes = readdirSync('dist/covers')
-  .filter((file) => file.endsWith('.en.json') && readFileSync(`dist/covers/${file}`, 'utf8') !== 'null')
-  .map((file) => file.replace('.en.json', ''));
-
-for (const [index, id] of coveredScenes.slice(0, sampleSize(2, coveredScenes.length, 6)).entries()) {
+for (const [index, { id }] of sampleCases(LIBRARY, 12, 'release').entries()) {
   test(`the cover of ${id} has the scene’s servers in the page’s places`, async ({ page }) => {
+    test.skip(readFileSync(`dist/covers/${id}.en.json`, 'utf8') === 'null', 'The scene has no cover.');
     await page.setViewportSize(at(VIEWPORTS, index % VIEWPORTS.length));
     const { previewed, shown } = await watchTakeover(page, `#/scene/${id}`);
     expectSameServers(previewed, shown);
