@@ -59,7 +59,7 @@ import { pageState } from '#scheduler/page-lifetime.ts';
 import { describeSceneProblem } from '#texts/describe/query-problems.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
+import { beginDraft, closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { getLectureTexts } from './texts/index.ts';
 import { hasInvalidInput } from './unfinished-inputs.ts';
 import { findUnsavedEdit, getSavedScriptText, setUnsavedEdit } from './unsaved-edits.ts';
@@ -75,9 +75,8 @@ const lastSceneEdit = pageState<{ id: number | null }>(() => ({ id: null }));
 
 export function openSceneEditor(tool: 'sceneEditor' | 'stopEditor' = 'sceneEditor'): void {
   openTool(tool);
-  // From here on, the user's actions change the scene and are no what-ifs.
   const state = appStore.getState();
-  if (getCurrentRun(state).kind === 'scene' && !isSceneDraft(state)) changeOrigin(toEditedOrigin(state));
+  if (getCurrentRun(state).kind === 'scene' && !isSceneDraft(state)) beginDraft(toEditedOrigin(state));
   updateSceneEditor({ problems: [] });
 }
 

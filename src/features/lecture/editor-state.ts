@@ -1,8 +1,11 @@
 import { watchStore } from '#page/store/page-store.ts';
+import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { closeScriptEditor } from '#page/store/script/script.ts';
-import { appStore } from '#page/store/store.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 import type { StopJson } from '#scenario/types.ts';
+import { pageState } from '#scheduler/page-lifetime.ts';
 
 export type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
 
@@ -36,8 +39,25 @@ export function updateSceneEditor(change: Partial<SceneEditorState> = {}): void 
   setSceneEditor({ openStop: null, focusRequests: 0, problems: [], ...sceneEditor, ...change });
 }
 
+/** The latest draft as it was begun, and where its scene came from. */
+const begun = pageState<{ draft?: { readonly state: AppState; readonly sceneOrigin: ScenarioOrigin } }>(() => ({}));
+
+/** Makes a draft of the open scene. From here on, the user's actions change the scene and are no what-ifs. */
+export function beginDraft(draftOrigin: ScenarioOrigin): void {
+  const sceneOrigin = appStore.getState().source;
+  changeOrigin(draftOrigin);
+  begun().draft = { state: appStore.getState(), sceneOrigin };
+}
+
+function isSameDraft(a: AppState, b: AppState): boolean {
+  return a.source === b.source && a.scenario === b.scenario && currentTimeline(a).spec === currentTimeline(b).spec;
+}
+
+/** A draft without changes is its scene again. Otherwise a later what-if would be told with the scene's sentences. */
 export function closeSceneEditor(): void {
   setSceneEditor(undefined);
+  const { draft } = begun();
+  if (draft !== undefined && isSameDraft(draft.state, appStore.getState())) changeOrigin(draft.sceneOrigin);
 }
 
 // The two editors share one place.

@@ -12,7 +12,7 @@ import {
   openSceneEditor,
   saveToPlaylist,
 } from '#features/lecture/editing.ts';
-import { updateSceneEditor } from '#features/lecture/editor-state.ts';
+import { closeSceneEditor, updateSceneEditor } from '#features/lecture/editor-state.ts';
 import SceneEditorPane from '#features/lecture/scene-editor-pane.tsx';
 import { author } from '#features/lecture/texts/en/author.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
@@ -22,6 +22,7 @@ import { openPlaylist } from '#page/scene/playlist.ts';
 import { seekToStop, togglePresentationMode } from '#page/scene/presenting.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { editActions } from '#page/store/branches/action-edit.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
 import { savedScenes } from '#page/store/saved-work.ts';
 import { appStore, capturePlace, openPlace } from '#page/store/store.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
@@ -202,4 +203,18 @@ it('keeps a newer text in "Your work" when undo or Back leads to an older one', 
   changeScene({ title: 'Newest' });
   app().undo();
   expect(listTitles()).toEqual(expect.arrayContaining(['Mine: first', 'Newer: first', 'Newest: first']));
+});
+
+it.each([
+  ['without a change makes the next action a what-if', () => undefined, 'whatIf'],
+  ['after a change leaves the draft open to actions', () => changeScene({ title: 'Changed' }), 'scene'],
+])('closing the editor %s', async (_, edit, kind) => {
+  closeSceneEditor();
+  await openPlaylist([{ id: 'split-vote' }], 0);
+  openSceneEditor();
+  edit();
+  closeSceneEditor();
+
+  applyActions({ do: 'crash', server: 3 });
+  expect(getCurrentRun(app()).kind).toBe(kind);
 });
