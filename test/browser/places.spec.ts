@@ -66,9 +66,10 @@ test('the top bar shows Learn, Scenes, Teach, Tools, Share and Menu from the fir
   const released = new Promise<void>((resolve) => {
     release = resolve;
   });
-  // The files of the first render are those that index.html names.
+  // The first render needs the files that index.html names, and the two that its preload script starts.
   const html = await (await page.request.get('./')).text();
-  const isLazy = ({ pathname }: URL) => pathname.endsWith('.js') && !html.includes(pathname);
+  const isLazy = ({ pathname }: URL) =>
+    pathname.endsWith('.js') && !html.includes(pathname) && !/\/(index|core)-[\w-]{8}\.js$/.test(pathname);
   await page.route(isLazy, (route) => released.then(() => route.continue()));
   await page.goto('./', { waitUntil: 'commit' });
   const ways = page.getByRole('navigation', { name: topbar.region }).locator('> *');
