@@ -210,7 +210,7 @@ it.each([
   ['after a change leaves the draft open to actions', () => changeScene({ title: 'Changed' }), 'scene'],
 ])('closing the editor %s', async (_, edit, kind) => {
   closeSceneEditor();
-  await openPlaylist([{ id: 'split-vote' }], 0);
+  await openPlaylist([{ id: 'split-vote', variant: null }], 0);
   openSceneEditor();
   edit();
   closeSceneEditor();
