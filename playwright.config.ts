@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import { defineConfig, devices } from '@playwright/test';
+import * as sceneHooks from './scripts/lib/scenes-in-node.mjs';
 import { atLevel } from './test/level.ts';
 
 /** Written by scripts/lib/ensure-browsers.mjs. Without it, Playwright looks for a browser of its own. */
@@ -54,7 +55,7 @@ const firefoxTests = firefox && atLevel('release') ? ['main.spec.ts', 'picture-t
 const port = process.env['TEST_PORT'] ?? '4183';
 const baseURL = `http://127.0.0.1:${port}/`;
 
-register('./scripts/lib/scenes-in-node.mjs', import.meta.url);
+registerHooks(sceneHooks);
 
 export default defineConfig({
   testMatch: '**/*.spec.ts', // in test/ and plugins/; folders that git ignores are skipped

@@ -52,8 +52,8 @@ const V8_FLAGS = [
 /** Vite expands an import of a computed path to the files that exist, so a cached module would miss a new language. */
 const uncachedFolderImports: Plugin = {
   name: 'uncached-folder-imports',
-  configureVitest({ experimental_defineCacheKeyGenerator }) {
-    experimental_defineCacheKeyGenerator(({ sourceCode }) => (sourceCode.includes('import(`') ? false : undefined));
+  configureVitest({ defineCacheKeyGenerator }) {
+    defineCacheKeyGenerator(({ sourceCode }) => (sourceCode.includes('import(`') ? false : undefined));
   },
 };
 
@@ -70,7 +70,7 @@ export default defineConfig(({ mode }) => {
     // Tests run in virtual time, so a busy machine's speed must not decide their result.
     testTimeout: level === 'release' ? 1_200_000 : 300_000,
     hookTimeout: 300_000,
-    experimental: { fsModuleCache: true }, // keeps the transformed modules between runs
+    fsModuleCache: true, // keeps the transformed modules between runs
     isolate: false, // each worker loads the modules only once; test/setup.ts starts a new page for each test
     execArgv: V8_FLAGS,
   };

@@ -1,7 +1,8 @@
 // node scripts/run-ts.mjs ENTRY.ts [arguments]: runs a TypeScript program in plain Node.
 //
-// Node 20 does not read TypeScript, so Vite bundles the program into one file under .cache/run/ first (50 ms),
-// and only if a source is newer than that file. Nothing is printed here: the output belongs to the program.
+// Node strips types, but knows neither JSX nor Vite's virtual modules and `import.meta.glob`. So Vite first bundles the
+// program into one file under .cache/run/, if a source is newer than that file.
+// Nothing is printed here: the output belongs to the program.
 // It runs in a process of its own, so that a benchmark does not share a heap with the bundler.
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';

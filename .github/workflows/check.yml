@@ -20,23 +20,20 @@ jobs:
       matrix:
         include:
           - name: Unit tests and lint
-            node: 22
+            node: 26
             run: node scripts/check.mjs test lint lint:unused
           - name: Heavy tests
-            node: 22
+            node: 26
             run: node scripts/check.mjs test:heavy
           - name: Browser tests 1/2
-            node: 22
+            node: 26
             run: npm run test:build && npm run test:browser -- --shard 1/2
           - name: Browser tests 2/2
-            node: 22
+            node: 26
             run: npm run test:build && npm run test:browser -- --shard 2/2
           - name: Package
-            node: 22
+            node: 26
             run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package
-          - name: Oldest supported Node
-            node: 20
-            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test test:build test:package
           - name: Newest Node
             node: latest
             run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test test:build test:package

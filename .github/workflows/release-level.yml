@@ -3,7 +3,7 @@ name: Release level
 
 on:
   schedule:
-    - cron: '17 3 * * 1'
+    - cron: "17 3 * * 1"
   workflow_dispatch:
 
 permissions:
@@ -31,7 +31,7 @@ jobs:
     runs-on: ubuntu-latest
     # As root on Debian, the checks install the browsers and JavaScript engines themselves.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --ipc=host # Chromium needs more shared memory than a container gets
     timeout-minutes: 60
     steps:

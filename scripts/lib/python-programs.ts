@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { at } from '#base/assert.ts';
 
 /**
@@ -224,9 +224,10 @@ def main():
 `;
 
 /** Returns programs that define `main()`. */
-export function generatePrograms(seed: number, count: number): string[] {
+export async function generatePrograms(seed: number, count: number): Promise<string[]> {
   const choices = fc.array(fc.nat(), { minLength: CHOICES_PER_PROGRAM, maxLength: CHOICES_PER_PROGRAM });
-  return fc.sample(fc.noBias(choices), { seed, numRuns: count }).map((each) => expand(TEMPLATE, 0, each));
+  const samples = await fc.sample(fc.noBias(choices), { seed, numRuns: count });
+  return samples.map((each) => expand(TEMPLATE, 0, each));
 }
 
 function expand(template: string, depth: number, choices: number[]): string {

@@ -43,7 +43,7 @@ const WORKLOADS: readonly Workload[] = [
 async function timeFrames(seconds: number): Promise<number[]> {
   const start = await new Promise(requestAnimationFrame);
   const intervals: number[] = [];
-  for (let last = start; last - start < 1000 * seconds; ) {
+  for (let last = start; last - start < 1000 * seconds;) {
     const now = await new Promise(requestAnimationFrame);
     intervals.push(now - last);
     last = now;

@@ -47,7 +47,7 @@ if (!/^\d+$/.test(values.seed) || !/^[1-9]\d*$/.test(values.count)) {
   process.exit(2);
 }
 
-const programs = generatePrograms(Number(values.seed), Number(values.count));
+const programs = await generatePrograms(Number(values.seed), Number(values.count));
 const python = spawnSync('python3', ['-W', 'ignore', '-c', PYTHON_RUNNER], {
   input: JSON.stringify(programs),
   encoding: 'utf8',

@@ -61,7 +61,7 @@ function assemble({ html, script, styles, licenses }: Parts): string {
     `<meta http-equiv="${name}" content="${content}">`,
     `<link rel="icon" type="image/svg+xml" href="data:image/svg+xml;base64,${icon}">`,
     `<script>${BROWSER_CHECK}</script>`,
-    `<style>${withoutWoff(styles)}</style>`,
+    `<style>${styles}</style>`,
   ];
   const page = html
     .replace(/\s*<(script|link)\b(?=[^>]*\b(?:src|href)="\.\/)[^>]*>(<\/script>)?/g, '')
@@ -91,9 +91,4 @@ function buildLoader(code: string): string {
     'script.textContent=await new Response(stream).text();',
     'document.head.append(script);',
   ].join('\n');
-}
-
-/** Removes the WOFF version of each font. Every supported browser reads WOFF2. */
-function withoutWoff(styles: string): string {
-  return styles.replace(/,url\(data:font\/woff;base64,[^)]*\)\s*format\(["']?woff["']?\)/g, '');
 }

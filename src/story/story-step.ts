@@ -45,12 +45,7 @@ export interface StoryStep {
 }
 
 export type DifferingValue =
-  | number
-  | string
-  | boolean
-  | null
-  | { readonly server: Address | null }
-  | { readonly servers: readonly Address[] };
+  number | string | boolean | null | { readonly server: Address | null } | { readonly servers: readonly Address[] };
 
 /** How edited code ends a step differently than Raft would from the same state. Names are those of the listing. */
 export type DifferenceFromRaft = TaggedUnion<'kind', Differences>;

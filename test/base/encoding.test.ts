@@ -31,11 +31,11 @@ describe('hash64', () => {
     expect(hash64('foobar')).toBe('85944171f73967e8');
   });
 
-  test('hashes the UTF-8 encoding of characters of one to four bytes', () => {
+  test('hashes the UTF-8 encoding of characters of one to four bytes', async () => {
     for (const text of ['é', '←', '𝄞', 'x←3 é𝄞', '\u007f\u0080\u07ff\u0800\uffff\u{10000}\u{10ffff}']) {
       expect(hash64(text)).toBe(fnv1a(text));
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 80 }), (text) => {
         expect(hash64(text)).toBe(fnv1a(text));
       }),
@@ -71,8 +71,8 @@ describe('canonical', () => {
     ]);
   });
 
-  test('does not depend on key insertion order, and can be parsed back', () => {
-    fc.assert(
+  test('does not depend on key insertion order, and can be parsed back', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
         const plain = JSON.parse(JSON.stringify(value)) as Json;
         expect(canonicalJson(shuffled(plain))).toBe(canonicalJson(plain));

@@ -20,7 +20,7 @@ describe('List', () => {
     }
   });
 
-  test('finds the last matching item from any start index, and skips leaves that are ruled out', () => {
+  test('finds the last matching item from any start index, and skips leaves that are ruled out', async () => {
     const search = fc.record({
       items: fc.array(fc.nat(300), { size: 'xlarge' }),
       first: fc.nat(200),
@@ -33,7 +33,7 @@ describe('List', () => {
       expect(found).toBe(last >= first ? last : -1);
       expect(fits.mock.calls.length).toBeLessThanOrEqual(64);
     });
-    fc.assert(property, { seed: 7 });
+    await fc.assert(property, { seed: 7 });
   });
 
   test('has no items out of bounds', () => {
@@ -77,8 +77,8 @@ describe('List', () => {
     }
   });
 
-  test('behaves like an array, whichever old version is updated', () => {
-    fc.assert(
+  test('behaves like an array, whichever old version is updated', async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 60 }), (changes) => {
         const versions = [{ list: List.empty<number>(), array: [] as number[] }];
         let item = 0;

@@ -36,8 +36,8 @@ function play(sequence: readonly MapOperation[]): { pages: PagedMap<string>; map
 }
 
 describe('PagedMap', () => {
-  test('holds the entries that were added and not removed, in key order, and leaves old versions unchanged', () => {
-    assert(
+  test('holds the entries that were added and not removed, in key order, and leaves old versions unchanged', async () => {
+    await assert(
       property(mapOperations, (sequence) => {
         for (const { pages, map } of play(sequence)) {
           expect(pages.size).toBe(map.size);
@@ -50,9 +50,9 @@ describe('PagedMap', () => {
     );
   });
 
-  test('equals another map with the same entries, regardless of the order of operations', () => {
+  test('equals another map with the same entries, regardless of the order of operations', async () => {
     const same = (a: string, b: string): boolean => a === b;
-    assert(
+    await assert(
       property(mapOperations, mapOperations, (first, second) => {
         const a = play(first).at(-1);
         const b = play(second).at(-1);

@@ -40,7 +40,7 @@ describe('draws', () => {
     expect(new Set(keys.map((key) => randomBits(...key))).size).toBe(keys.length);
   });
 
-  test('cover a range uniformly, bounds included, and stay within it (P18)', () => {
+  test('cover a range uniformly, bounds included, and stay within it (P18)', async () => {
     for (const [low, high] of [
       [150, 300],
       [0, 1],
@@ -65,7 +65,7 @@ describe('draws', () => {
       expect(chiSquare).toBeLessThan(size - 1 + 5 * Math.sqrt(2 * size));
     }
     expect([bitsToRange(0, 150, 300), bitsToRange(0xffffffff, 150, 300)]).toEqual([150, 300]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(0xffffffff),
         fc.integer({ min: 0, max: 1e9 }),

@@ -10,7 +10,7 @@ describe('time', () => {
     expect([0, 10_000, 100_000, 38_250, 1].map(formatMs)).toEqual(['0', '10', '100', '38.25', '0.001']);
   });
 
-  test('is milliseconds with at most three decimals externally, and integer microseconds internally', () => {
+  test('is milliseconds with at most three decimals externally, and integer microseconds internally', async () => {
     expect([0, 1, 150, 0.001, 1318.25, 1e9].map(msToUs)).toEqual([0, 1000, 150_000, 1, 1_318_250, 1e12]);
     expect([0.0001, 1.00005, Number.NaN, Number.POSITIVE_INFINITY, 1e300].map(msToUs)).toEqual([
       null,
@@ -19,7 +19,7 @@ describe('time', () => {
       null,
       null,
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1e12), (us) => {
         expect(msToUs(usToMs(us))).toBe(us);
         expect(msToUs(Number(formatFixedMs(us)))).toBe(us);

@@ -145,7 +145,7 @@ async function findProblemsAt(
 
 /** Runs in the page. Waits until the cluster has been sized to its container. */
 async function waitUntilSized(): Promise<void> {
-  for (let calm = 0; calm < 2; ) {
+  for (let calm = 0; calm < 2;) {
     await new Promise(requestAnimationFrame);
     const svg = document.querySelector('.cluster-drawing');
     const lag = (side: 'clientWidth' | 'clientHeight') =>

@@ -49,6 +49,7 @@ test.describe('a browser that prefers Chinese', () => {
     await page.exposeFunction('sawEnglish', (text: string) => english.push(text));
     await page.addInitScript((word) => {
       new MutationObserver(() => {
+        // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
         const text = document.documentElement.innerText;
         if (text.includes(word)) (window as unknown as { sawEnglish: (seen: string) => void }).sawEnglish(text);
       }).observe(document, { subtree: true, childList: true, characterData: true });
@@ -84,6 +85,7 @@ function findEnglishSentences(page: Page): Promise<readonly string[]> {
     const labels = [...document.querySelectorAll('[aria-label]')].map(
       (thing) => thing.getAttribute('aria-label') ?? '',
     );
+    // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
     const texts = [...document.body.innerText.split('\n'), ...labels];
     return texts.filter((text) => /(?:\b[A-Za-z][a-z]+\b[ ,:;.]+){2}\b[a-z]+\b/.test(text));
   });

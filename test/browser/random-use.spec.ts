@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileScript } from '#languages/script/model/compile.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { en } from '#texts/en/index.ts';
@@ -140,10 +140,13 @@ function expectVerdictsOfShownRun({ lines, scenario }: Awaited<ReturnType<typeof
 }
 
 const playable = fc.oneof(...INPUTS).filter(({ kind }) => PLAYED_KINDS.includes(kind));
-const sequences = fc.sample(fc.array(playable, { minLength: INPUTS_PER_SEQUENCE, maxLength: INPUTS_PER_SEQUENCE }), {
-  seed: 1,
-  numRuns: SEQUENCES,
-});
+const sequences = await fc.sample(
+  fc.array(playable, { minLength: INPUTS_PER_SEQUENCE, maxLength: INPUTS_PER_SEQUENCE }),
+  {
+    seed: 1,
+    numRuns: SEQUENCES,
+  },
+);
 
 for (const [index, inputs] of sequences.entries()) {
   test(`random sequence ${index + 1} keeps its verdicts true, and survives reloads and Back`, {

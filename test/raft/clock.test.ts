@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { ELECTION_TIMER } from '#engine/cluster/types.ts';
@@ -118,11 +118,11 @@ describe('clocks', () => {
     expect(written.map(({ atUs, fact }) => fact.dueAtUs - atUs)).toEqual([7000]);
   });
 
-  test('localClocks: readings are monotonic safe integers, and a timer is due at the first that reaches it', () => {
+  test('localClocks: readings are monotonic safe integers, and a timer is due at the first that reaches it', async () => {
     const rate = fc.integer({ min: 100_000, max: 10_000_000 });
     const time = fc.integer({ min: 0, max: 2_000_000_000_000 });
     const changes = fc.array(fc.tuple(fc.integer({ min: 0, max: 1_000_000_000_000 }), rate), { maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(rate, changes, time, time, (first, later, a, b) => {
         let clock = clockAtRate(first);
         let nowUs = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { FieldKind } from '#base/variants.ts';
 import { FACT_FIELDS } from '#engine/cluster/fact-fields.ts';
 import { SWITCHES, type Switch } from '#raft/switches.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
 import { canonicalScenario, formatScenario } from '#scenario/format.ts';
@@ -55,8 +55,8 @@ describe('formatScenario', () => {
     expect(canonicalScenario(scenario).broken).toEqual(['voteTwice', 'forgetVoteOnRestart', 'longerLogWins']);
   });
 
-  it('parses its own output, and formats it identically again', () => {
-    fc.assert(
+  it('parses its own output, and formats it identically again', async () => {
+    await fc.assert(
       fc.property(anyScenario, (scenario) => {
         const text = formatScenario(scenario);
         const again = parsed(text);
@@ -67,8 +67,8 @@ describe('formatScenario', () => {
     );
   });
 
-  it('never changes the run', () => {
-    fc.assert(
+  it('never changes the run', async () => {
+    await fc.assert(
       fc.property(anyScenario, (scenario) => {
         expect(scenarioToSpec(canonicalScenario(scenario))).toEqual(scenarioToSpec(scenario));
       }),
@@ -78,8 +78,8 @@ describe('formatScenario', () => {
 });
 
 describe('actions', () => {
-  it('round-trip through the engine unchanged', () => {
-    fc.assert(
+  it('round-trip through the engine unchanged', async () => {
+    await fc.assert(
       fc.property(anyScheduledAction, (action) => {
         const engine = scheduledActionsFromJson(action);
         expect(engine.flatMap((placed) => scheduledActionsFromJson(scheduledActionToJson(placed)))).toEqual(engine);

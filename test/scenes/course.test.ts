@@ -12,9 +12,10 @@ import { loadScene } from './support.ts';
 
 const loadStops = async (id: string): Promise<readonly StopJson[]> => (await loadScene(id)).beats ?? [];
 
-describe('the course', async () => {
-  const scenes = await Promise.all(NAMED_PLAYLISTS.course.map(({ id }) => loadScene(id)));
-  const texts = scenes
+const courseScenes = await Promise.all(NAMED_PLAYLISTS.course.map(({ id }) => loadScene(id)));
+
+describe('the course', () => {
+  const texts = courseScenes
     .flatMap(({ beats = [] }) => beats)
     .map(({ text, question, choices = [], because }) =>
       [text, question, ...choices.map(getChoiceText), because].map((wording) => wording?.en ?? '').join(' '),
@@ -34,17 +35,17 @@ describe('the course', async () => {
   });
 
   it('leaves terms, timers, votes and heartbeats to the chapter on elections', () => {
-    const firstChapter = texts.slice(0, scenes[0]?.beats?.length);
+    const firstChapter = texts.slice(0, courseScenes[0]?.beats?.length);
     expect(firstChapter.join(' ')).not.toMatch(/\b(?:term|time(?:r|out)|vote|heartbeat)/);
   });
 
   it('shows commitIndex only from the chapter on the log', () => {
-    const isShown = scenes.map(({ view }) => view?.omits?.includes('commitIndex') !== true);
+    const isShown = courseScenes.map(({ view }) => view?.omits?.includes('commitIndex') !== true);
     expect(isShown).toEqual([false, false, false, true, true, true, true, true]);
   });
 
   it('has only commands such as x=7, no cut connections, and no times to calculate with', () => {
-    const json = JSON.stringify(scenes);
+    const json = JSON.stringify(courseScenes);
     expect(json.match(/"command":"(?!set [xy] \d")[^"]*"|"do":"cut"/g)).toBeNull();
     expect(texts.filter((text) => /\d ms/.test(text))).toEqual([]);
   });

@@ -147,7 +147,7 @@ export class SimulatedPhone {
 
   private async pollLoop(delayMs: number): Promise<void> {
     await sleep(delayMs);
-    for (let poll = ''; this.state !== 'gone'; ) {
+    for (let poll = ''; this.state !== 'gone';) {
       if (this.state !== 'asleep') await this.line.sync();
       const { screen } = this.line;
       if (screen !== null && screen.poll !== poll) this.onPoll(this.line);

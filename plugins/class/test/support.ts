@@ -36,7 +36,7 @@ type AnswerRound = (round: readonly ServerDecision[]) => Promise<readonly boolea
 export async function simulateClassRounds(scenario: Scenario, answer: AnswerRound) {
   let timeline = Timeline.of(scenarioToSpec(scenario));
   const rounds: (readonly ServerDecision[])[] = [];
-  for (let step = 0; ; ) {
+  for (let step = 0; ;) {
     const round = findNextDecisionRound(timeline, step);
     const last = round.at(-1);
     if (last === undefined || last.atUs > CLASS_SCENE_END_US) break;

@@ -107,7 +107,7 @@ function rendererMemoryMb(browserId) {
 }
 
 function isDescendant(id, ancestor) {
-  for (let at = id; at !== '0' && at !== undefined; ) {
+  for (let at = id; at !== '0' && at !== undefined;) {
     if (at === ancestor) return true;
     at = /PPid:\s+(\d+)/.exec(readFileSync(`/proc/${at}/status`, 'utf8'))?.[1];
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { IntervalIndex, isFaultActiveAt, type ServerFault } from '../src/model/conclusions/server-faults.ts';
 
@@ -17,8 +17,8 @@ const faults = fc.array(
   { maxLength: 60 },
 );
 
-it('finds the same faults by time as a linear search', () => {
-  fc.assert(
+it('finds the same faults by time as a linear search', async () => {
+  await fc.assert(
     fc.property(faults, time, time, (mixed, us, laterUs) => {
       const times = new IntervalIndex(mixed);
       const all = mixed.toSorted((a, b) => a.fromUs - b.fromUs);

@@ -42,8 +42,7 @@ interface CallContext extends Pick<ClientTurn, 'nowUs' | 'spec'> {
 export type CallEnding = Pick<FinishedOperation, 'outcome' | 'reason'> & Partial<FinishedOperation>;
 /** What happens next to a request: either another attempt (immediately or after a backoff), or its final outcome. */
 export type RetryOrEnding<C> =
-  | { readonly call: C; readonly ending?: never }
-  | { readonly call: null; readonly ending: CallEnding };
+  { readonly call: C; readonly ending?: never } | { readonly call: null; readonly ending: CallEnding };
 
 /** Records a trace event. `build` is only called when the step is explained, so fast runs do not pay for it. */
 export function emitClientNote({ explain, effects }: ClientTurn, build: () => ClusterNote): void {

@@ -181,7 +181,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     const dueUs = timer < 0 ? itemAtUs : at(this.timers.dueUs, timer);
     if (dueUs > limitUs || dueUs === Infinity) return false;
 
-    const atUs = dueUs < this.nowUs ? this.nowUs : dueUs;
+    const atUs = Math.max(dueUs, this.nowUs);
     if (timer >= 0) this.fireTimer(timer, atUs, false);
     else this.takeItem(this.queue.pop() as QueueItem<Disk, Message>, atUs);
     if (this.schedule.watches) this.checkActionTriggers();

@@ -44,7 +44,6 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.png': 'image/png',
   '.webp': 'image/webp',
   '.txt': 'text/plain; charset=utf-8',
-  '.woff': 'font/woff',
   '.woff2': 'font/woff2',
 };
 

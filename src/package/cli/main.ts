@@ -35,7 +35,7 @@ function readSmallFile(path: string, maxBytes = MAX_FILE_BYTES): Uint8Array {
   const buffer = Buffer.allocUnsafe(Math.min(maxBytes, MAX_FILE_BYTES) + 1);
   const file = openSync(path, 'r');
   try {
-    for (let length = 0; length < buffer.length; ) {
+    for (let length = 0; length < buffer.length;) {
       const count = readSync(file, buffer, length, buffer.length - length, null);
       if (count === 0) return buffer.subarray(0, length);
       length += count;

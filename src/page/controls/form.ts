@@ -3,9 +3,7 @@ import type { Texts } from '#texts/texts.ts';
 
 /** The type and constraints of a form field. The Raft switches (raft/switches.ts) have this shape too. */
 export type FormFieldSpec =
-  | { readonly kind: 'flag' }
-  | { readonly kind: 'choice'; readonly options: readonly string[] }
-  | NumberField;
+  { readonly kind: 'flag' } | { readonly kind: 'choice'; readonly options: readonly string[] } | NumberField;
 
 /** A number, or a range from which numbers are sampled. */
 interface NumberField {

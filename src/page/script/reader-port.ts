@@ -3,8 +3,7 @@ import type { Navigation } from '../store/navigation.ts';
 import type { ScenarioOrigin } from '../store/types.ts';
 
 export type OpenScriptResult =
-  | { readonly kind: 'fine' | 'superseded' }
-  | { readonly kind: 'problem'; readonly message: string };
+  { readonly kind: 'fine' | 'superseded' } | { readonly kind: 'problem'; readonly message: string };
 
 /** Opens the script of a link or a file, which need not wait for the runtime. */
 interface ScriptReader {

@@ -66,7 +66,7 @@ export function parseWords(text: string): Word[] {
   const tokens = tokenize(text);
   const words: Word[] = [];
 
-  for (let start = 0; start < tokens.length; ) {
+  for (let start = 0; start < tokens.length;) {
     const maxLength = EXPRESSION_STARTS.has(stem(at(tokens, start))) ? MAX_EXPRESSION_TOKENS : 1;
     const expression = tokens.slice(start, start + maxLength);
     while (expression.length > 1 && !MEANINGS.has(expression.map(stem).join(' '))) expression.pop();

@@ -93,18 +93,13 @@ export function decodeFileText(bytes: Uint8Array): DecodedFile {
   if (utf8 !== null) return { text: utf8, guessed: null };
 
   // Older editors do not mark their encoding. Chinese ones use GBK, and nearly all Western ones Windows-1252.
-  const western = decodeWindows1252(bytes);
+  const western = new TextDecoder('windows-1252').decode(bytes);
   const chinese = GBK_AS_WESTERN.test(western) ? decodeStrictly(bytes, 'gbk') : null;
   return chinese === null ? { text: western, guessed: 'Windows-1252' } : { text: chinese, guessed: 'GBK' };
 }
 
 /** Two common Chinese characters in a row, or a full-width sign. Western words have neither byte sequence. */
 const GBK_AS_WESTERN = /[\xa1-\xfe]{4}|[\xa1\xa3][\xa1-\xbf]/;
-
-/** Some versions of Node decode Windows-1252 as Latin-1, which has control characters for Š and ’, unless they stream. */
-function decodeWindows1252(bytes: Uint8Array): string {
-  return new TextDecoder('windows-1252').decode(bytes, { stream: true });
-}
 
 function decodeStrictly(bytes: Uint8Array, encoding: string): string | null {
   try {

@@ -131,9 +131,7 @@ export const PLAYLIST_VERSION = 1;
 
 type SceneJson = string | (OwnScene & { readonly id: string });
 export type ItemJson =
-  | SceneJson
-  | SlideItem
-  | (StopSelection & { readonly scene: SceneJson; readonly minutes?: number });
+  SceneJson | SlideItem | (StopSelection & { readonly scene: SceneJson; readonly minutes?: number });
 
 interface PlaylistJson {
   readonly raftlightPlaylist: typeof PLAYLIST_VERSION;

@@ -123,7 +123,7 @@ interface ReplayedRanks {
 function* replayForRanks(spec: ClusterSpec, wanted: ReadonlySet<ClusterPlacedAction>): Work<ReplayedRanks, number> {
   const ranks = new Map<ClusterPlacedAction, number>();
   const run = createEngine(spec).open(null, false);
-  for (let seen = 0; seen < wanted.size && run.step < MAX_REPLAYED_STEPS; ) {
+  for (let seen = 0; seen < wanted.size && run.step < MAX_REPLAYED_STEPS;) {
     const next = run.nextAction();
     if (next !== null && wanted.has(next)) {
       const { action } = next;
@@ -197,7 +197,7 @@ function* resolveChoices(
   unknown: ReadonlySet<UnresolvedChoice>,
 ): Work<Result<string, string>, number> {
   const run = createEngine(spec).open(null, false);
-  for (let seen = 0; seen < unknown.size; ) {
+  for (let seen = 0; seen < unknown.size;) {
     const next = run.nextAction() as UnresolvedChoice | null;
     if (next !== null && unknown.has(next)) {
       const possible = listStepChoices(run.world());

@@ -126,7 +126,7 @@ function readSentCommand(timeline: Timeline, sentStep: number): SentCommand | nu
 function* followCommand(timeline: Timeline, tracker: CommandTracker, lastStep: number): Work<StoryFact[]> {
   const facts: StoryFact[] = [];
 
-  for (let first = tracker.command.sentStep; first <= lastStep; ) {
+  for (let first = tracker.command.sentStep; first <= lastStep;) {
     const last = Math.min(lastStep, Math.ceil(first / BLOCK_STEPS) * BLOCK_STEPS);
     yield* observeSteps(timeline, tracker, first, last);
 

@@ -105,14 +105,7 @@ interface LogStatements {
 }
 
 export type DeliveryKind =
-  | 'punctual'
-  | 'late'
-  | 'repeated'
-  | 'queued'
-  | 'resent'
-  | 'afterWin'
-  | 'earlier'
-  | SenderChange;
+  'punctual' | 'late' | 'repeated' | 'queued' | 'resent' | 'afterWin' | 'earlier' | SenderChange;
 
 /** These are about a message's receiver. */
 interface MessageStatements {

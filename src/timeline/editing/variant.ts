@@ -136,7 +136,7 @@ function selectFittingActions(
   settings: Scenario,
   actions: readonly ClusterPlacedAction[],
 ): Result<readonly ClusterPlacedAction[], readonly ScenarioProblem[]> {
-  for (let fitting = actions; ; ) {
+  for (let fitting = actions; ;) {
     const parsed = checkCode(validateScenario({ ...settings, actions: fitting.map(scheduledActionToJson) }));
     if (parsed.ok) return ok(fitting);
     const refused = new Set(parsed.error.map(({ path }) => Number(/^actions\[(\d+)\]/.exec(path)?.[1])));

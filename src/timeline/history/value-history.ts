@@ -15,13 +15,7 @@ import { CHECKPOINT_INTERVAL_STEPS, type Timeline } from '../timeline.ts';
 /** Finds when a server's value or an entry became what it is. The search goes backwards, so the newest comes first. */
 
 export type HistoryField =
-  | 'role'
-  | 'currentTerm'
-  | 'votedFor'
-  | 'commitIndex'
-  | 'lastApplied'
-  | 'nextIndex'
-  | 'matchIndex';
+  'role' | 'currentTerm' | 'votedFor' | 'commitIndex' | 'lastApplied' | 'nextIndex' | 'matchIndex';
 
 export interface ServerField {
   readonly server: Address;
@@ -55,7 +49,7 @@ function* searchChanges(
   lastStep: number,
   marks?: number,
 ): HistorySearch<ValueChange> {
-  for (let to = lastStep; to > 0; ) {
+  for (let to = lastStep; to > 0;) {
     const from = to - ((to - 1) % BATCH_STEPS);
     if (marks === undefined || hasMarkedStep(timeline, from, to, marks | StepMark.action))
       yield* listChangesBetween(timeline, read, from, to).reverse();

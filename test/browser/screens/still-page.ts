@@ -5,7 +5,7 @@ import { type Measurements, measurePage } from './measure.ts';
 /** Runs in the page. Waits until the fonts have loaded, and nothing has changed for a few frames. */
 export async function waitUntilStill(): Promise<void> {
   let before = '';
-  for (let calmFrames = 0; calmFrames < 3; ) {
+  for (let calmFrames = 0; calmFrames < 3;) {
     await new Promise(requestAnimationFrame);
     const isLoading = document.fonts.status !== 'loaded';
     const isAnimating = document.getAnimations().some(({ playState }) => playState === 'running');

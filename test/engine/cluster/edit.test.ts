@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { type ServerEdit, validateEdit } from '#engine/cluster/edit.ts';
@@ -197,14 +197,14 @@ const anyEdit: fc.Arbitrary<ServerEdit> = fc.oneof(
   fc.record({ field: fc.constant('contents'), key: fc.constant('x'), value: fc.option(number) }),
 );
 
-test('after any edit at any time, the run continues, is monitored, and survives a JSON round trip', () => {
+test('after any edit at any time, the run continues, is monitored, and survives a JSON round trip', async () => {
   const grounds: readonly Scenario[] = [
     base,
     { ...base, raft: { pipelining: true, snapshotEntries: 3 }, disks: { writeMs: [1, 9] } },
     { ...base, raft: { preVote: true, checkQuorum: true, reads: 'lease', stickiness: true, sessions: 'sessions' } },
   ];
   let made = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...grounds),
       fc.array(fc.tuple(server, anyEdit, fc.nat(40)), { minLength: 20, maxLength: 40 }),

@@ -76,8 +76,8 @@ const operations: fc.Arbitrary<Operation> = fc.oneof(
 );
 
 describe('the text of a command', () => {
-  test('round-trips through the parser', () => {
-    fc.assert(
+  test('round-trips through the parser', async () => {
+    await fc.assert(
       fc.property(operations, (operation) => {
         expect(parseOperation(formatOperation(operation))).toEqual({ ok: true, value: operation });
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
@@ -57,10 +57,10 @@ function arbitrarySource(name: CustomRuleName): fc.Arbitrary<string> {
   return CUSTOM_RULES[name].result === 'number' ? number : flag;
 }
 
-it('whatever well-typed rules answer, the run ends with a result, and its steps can be explained', () => {
+it('whatever well-typed rules answer, the run ends with a result, and its steps can be explained', async () => {
   const sources = fc.record(Object.fromEntries(CUSTOM_RULE_NAMES.map((name) => [name, arbitrarySource(name)])));
   const chosen = fc.subarray(CUSTOM_RULE_NAMES, { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(sources, chosen, fc.integer({ min: 1, max: 500 }), (all, names, seed) => {
       const { rules = {} } = compileRules(Object.fromEntries(names.map((name) => [name, all[name]])));
       expect(Object.keys(rules)).toHaveLength(names.length);

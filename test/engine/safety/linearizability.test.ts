@@ -131,9 +131,9 @@ function byBruteForce(
   });
 }
 
-test('the checker agrees with the definition', () => {
+test('the checker agrees with the definition', async () => {
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(calls, (drawn) => {
       const expected = byBruteForce(drawn) ? 'linearizable' : 'violated';
       seen.add(expected);
@@ -144,8 +144,8 @@ test('the checker agrees with the definition', () => {
   expect([...seen].sort()).toEqual(['linearizable', 'violated']);
 });
 
-test('the checker’s model matches the state machine', () => {
-  fc.assert(
+test('the checker’s model matches the state machine', async () => {
+  await fc.assert(
     fc.property(fc.array(operations), (list) => {
       let machine = EMPTY_STATE_MACHINE;
       let value: Value | null = null;

@@ -78,8 +78,8 @@ function drained(queue: EventQueue<null, null>): Item[] {
 }
 
 describe('the queue', () => {
-  test('yields items by time, then by kind, host and ordinal, regardless of insertion order', () => {
-    fc.assert(
+  test('yields items by time, then by kind, host and ordinal, regardless of insertion order', async () => {
+    await fc.assert(
       fc.property(inTwoOrders, ([items, shuffled]) => {
         const queue = new EventQueue<null, null>([]);
         for (const item of items) queue.push(item);
@@ -96,8 +96,8 @@ describe('the queue', () => {
     );
   });
 
-  test('removes matching items and keeps the rest in order', () => {
-    fc.assert(
+  test('removes matching items and keeps the rest in order', async () => {
+    await fc.assert(
       fc.property(queueItems, (items) => {
         const queue = new EventQueue<null, null>([]);
         for (const item of items) queue.push(item);

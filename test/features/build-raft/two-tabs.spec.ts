@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
 import { messages } from '#features/build-raft/texts/en/index.ts';
@@ -95,7 +95,7 @@ test('a script keeps the focus while the code editor is open', async ({ page }) 
 const ACTIONS = ['type', 'undo', 'changeStep', 'reload', 'back', 'editRaft', 'receive', 'fullStorage'] as const;
 
 /** Each sequence has every action, in a random order and in random tabs. */
-const sequences = fc.sample(
+const sequences = await fc.sample(
   fc.record({
     actions: fc.shuffledSubarray([...ACTIONS], { minLength: ACTIONS.length }),
     tabs: fc.array(fc.boolean(), { minLength: ACTIONS.length, maxLength: ACTIONS.length }),

@@ -90,7 +90,7 @@ async function read(path: string, bytes: Uint8Array, isCanvas = false) {
 
 const getMarks = ({ id, form }: Student) => (form === 'nothing' ? [] : [id]);
 const check = (test: (students: Student[]) => Promise<void>) =>
-  fc.assert(fc.asyncProperty(anyClass, test), { seed: firstSeed(), numRuns: sampleSize(40, 2000) });
+  fc.assert(fc.property(anyClass, test), { seed: firstSeed(), numRuns: sampleSize(40, 2000) });
 
 it.each(EXPORTS)('an export of %s %s has each student once, with their own work', (platform, _, toFiles) =>
   check(async (students) => {

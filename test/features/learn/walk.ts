@@ -23,7 +23,7 @@ async function findScreen(page: Page): Promise<Screen> {
 /** Bets, and accepts each invitation of the first visit, of which the last leads to the course. */
 export async function finishFirstVisit(page: Page): Promise<void> {
   const offer = page.getByRole('group', { name: en.firstSteps.region }).locator('.button').first();
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     const label = (await offer.textContent({ timeout: 90_000 })) ?? '';
     isLast = label.startsWith('Continue');
     await offer.click();

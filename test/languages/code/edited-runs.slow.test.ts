@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
@@ -65,12 +65,12 @@ function mangleRow(row: string, kind: number, a: number, b: number) {
   return row.slice(0, word.index) + pick(OPERANDS, b) + row.slice(word.index + word[0].length);
 }
 
-it('gives a mangled program a run, or an error with its line', () => {
+it('gives a mangled program a run, or an error with its line', async () => {
   const mutations = fc.array(fc.tuple(fc.nat(ROWS.length - 1), fc.nat(7), fc.nat(), fc.nat()), {
     minLength: 1,
     maxLength: 3,
   });
-  const samples = fc.sample(mutations, { seed: firstSeed(), numRuns: sampleSize(100, 3000) });
+  const samples = await fc.sample(mutations, { seed: firstSeed(), numRuns: sampleSize(100, 3000) });
   let runs = 0;
 
   for (const [index, sample] of samples.entries()) {

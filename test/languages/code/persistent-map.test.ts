@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { PersistentMap } from '#languages/code/model/language/persistent-map.ts';
 
 const EMPTY = PersistentMap.empty<number>((key) => key);
 
-it('has the contents and the order of a Map, and leaves earlier versions unchanged', () => {
-  const changes = fc.sample(fc.tuple(fc.integer({ min: -400, max: 400 }), fc.nat(2)), { seed: 1, numRuns: 3000 });
+it('has the contents and the order of a Map, and leaves earlier versions unchanged', async () => {
+  const changes = await fc.sample(fc.tuple(fc.integer({ min: -400, max: 400 }), fc.nat(2)), { seed: 1, numRuns: 3000 });
   const expected = new Map<number, number>();
   const versions: [PersistentMap<number>, [number, number][]][] = [];
   let map = EMPTY;

@@ -21,7 +21,7 @@ it('counts the events that depart from Raft, and leads to the first', async () =
   expect(status).toHaveClass('broken');
 
   await userEvent.click(screen.getByRole('button', { name: /^The first is event/, hidden: true }));
-  expect(status).toHaveAccessibleName(expect.stringContaining(en.narration.departs(1, null)));
+  expect(status).toHaveAccessibleName(expect.stringContaining(en.narration.departs(1, null)) as string);
 });
 
 it('keeps the tick for an edit that changes nothing', async () => {

@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Seeded HTTP requests, valid and malformed, for servers that a test has started on 127.0.0.1. */
 
@@ -92,7 +92,8 @@ const CONNECTIONS = 32;
 
 /** Sends the requests to the ports in turn, and returns the status codes of the responses. */
 export async function sendRandomRequests({ seed, count, ports, paths, bodies }: RequestBatch): Promise<number[]> {
-  const queue = fc.sample(rawRequest(paths, bodies), { seed, numRuns: count }).entries();
+  const requests = await fc.sample(rawRequest(paths, bodies), { seed, numRuns: count });
+  const queue = requests.entries();
   const statuses: number[] = [];
   const work = async () => {
     for (const [index, request] of queue) statuses.push(await send(ports[index % ports.length] ?? 0, request));

@@ -1,6 +1,6 @@
 import { SCENES } from 'virtual:scenes';
 import { act, render } from '@testing-library/react';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { findRaftState } from '#engine/cluster/hosts.ts';
@@ -206,7 +206,7 @@ it('a commit has its accent on the two replies that it counted, and not on those
 
 const SEEDS = Array.from({ length: sampleSize(2, 25, 3) }, (_, index) => firstSeed() + index);
 
-it.each(SEEDS)('the accent is on the headline at twelve pauses of free play with seed %i', (seed) => {
+it.each(SEEDS)('the accent is on the headline at twelve pauses of free play with seed %i', async (seed) => {
   const groups = [
     ['S1', 'S2'],
     ['S3', 'S4', 'S5'],
@@ -220,17 +220,20 @@ it.each(SEEDS)('the accent is on the headline at twelve pauses of free play with
   const actions = [...faults, ...commands].sort((a, b) => a.at - b.at);
   openDefaultRun({ seed, actions, raft: { preVote: seed % 3 === 0 }, network: { lossPercent: 10 * (seed % 2) } });
 
-  for (const atMs of fc.sample(fc.noBias(fc.integer({ min: 150, max: 1700 })), { seed, numRuns: 12 })) {
+  for (const atMs of await fc.sample(fc.noBias(fc.integer({ min: 150, max: 1700 })), { seed, numRuns: 12 })) {
     seekToMs(atMs);
     expectAccentOnlyOn(listToldSteps(), `${atMs} ms`);
   }
 });
 
-it.each(SEEDS)('the accent is on the line in a script with seed %i', (seed) => {
-  const [[a, b, c, d, e] = []] = fc.sample(fc.shuffledSubarray(['S1', 'S2', 'S3', 'S4', 'S5'], { minLength: 5 }), {
-    seed,
-    numRuns: 1,
-  });
+it.each(SEEDS)('the accent is on the line in a script with seed %i', async (seed) => {
+  const [[a, b, c, d, e] = []] = await fc.sample(
+    fc.shuffledSubarray(['S1', 'S2', 'S3', 'S4', 'S5'], { minLength: 5 }),
+    {
+      seed,
+      numRuns: 1,
+    },
+  );
   const endings = [
     [`${a} crashes`, `${d} times out`, `${b} wins`, `${b} commits z=3`],
     [`${a} replicates to ${d}, reply lost`, `${e} times out`, `${c} wins`, `${c} commits z=3`],

@@ -78,10 +78,10 @@ it('says that a slow request is still loading, and reports no failure', async ()
 it('contains a render error without affecting other components, and renders again', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => undefined); // React logs every error that it catches.
   let isBroken = true;
-  const Picture = () => {
+  const Picture = vi.fn(() => {
     if (isBroken) throw new Error('planted');
     return <p>A picture</p>;
-  };
+  });
   render(
     <>
       <ErrorBoundary>

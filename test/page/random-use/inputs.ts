@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** What people do with the page, as plain data, so that jsdom and a real browser can play the same sequence. */
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { appStore } from '#page/store/store.ts';
@@ -48,7 +48,7 @@ it('reaches the same moments and links whether or not its steps have time to fin
 
   const input = fc.oneof(STEPS, fc.oneof(...INPUTS));
   const sequences = fc.array(fc.record({ input, frames: fc.nat(2) }), { minLength: 10, maxLength: 30 });
-  const property = fc.asyncProperty(FIRST_ADDRESS, sequences, async (address, sequence) => {
+  const property = fc.property(FIRST_ADDRESS, sequences, async (address, sequence) => {
     expect(await play(address, sequence, false)).toEqual(await play(address, sequence, true));
   });
   await fc.assert(property, { seed: firstSeed(), numRuns: SEQUENCES, plugins: [fc.unbiased()] });

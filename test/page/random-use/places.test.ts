@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { omit } from '#base/omit.ts';
 import { narrator } from '#page/scene/narration.ts';
@@ -221,7 +221,7 @@ it(`loses no work and restores whole places in ${SEQUENCES} random sequences`, {
 
   // Each sequence has a seed of its own, so `SEED=7 SAMPLES=1` repeats one.
   for (let seed = firstSeed(); seed < firstSeed() + SEQUENCES; seed++) {
-    for (const { address, inputs } of fc.sample(fc.noBias(SEQUENCE), { seed, numRuns: 1 })) {
+    for (const { address, inputs } of await fc.sample(fc.noBias(SEQUENCE), { seed, numRuns: 1 })) {
       const played: AnyInput[] = [];
       try {
         await session.start(address);

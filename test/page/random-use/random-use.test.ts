@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { narrator } from '#page/scene/narration.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
@@ -93,7 +93,7 @@ it(`keeps its five rules through ${SEQUENCES} random sequences of inputs`, { tim
     INPUTS.map((inputs) => inputs.map((input) => new InputCommand(input))),
     { maxCommands: MAX_INPUTS, size: 'max' },
   );
-  const property = fc.asyncProperty(FIRST_ADDRESS, commands, async (address, sequence) => {
+  const property = fc.property(FIRST_ADDRESS, commands, async (address, sequence) => {
     localStorage.clear();
     await tab.load(address);
     await fc.asyncModelRun(() => ({ model: { shown: observe(), presented: null }, real: tab }), sequence);

@@ -33,16 +33,17 @@ function renderOnce(element: React.ReactNode): string {
   return html;
 }
 
+function NoteCollector({ text, notes }: { text: string; notes: LineNote[] }) {
+  notes.push(...useNotes(text, () => undefined));
+  return null;
+}
+
 function readNotes(): readonly LineNote[] {
   const text = app().scriptDraft;
   if (text === null) return [];
 
   const notes: LineNote[] = [];
-  function Notes() {
-    notes.push(...useNotes(text ?? '', () => undefined));
-    return null;
-  }
-  renderOnce(<Notes />);
+  renderOnce(<NoteCollector text={text} notes={notes} />);
   return notes;
 }
 

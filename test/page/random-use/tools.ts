@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { openOwnWork } from '#features/build-raft/state/session.ts';
 import { tryOwnBug } from '#features/debugger/code/editing/edit-actions.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';

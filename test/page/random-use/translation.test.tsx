@@ -1,5 +1,5 @@
 import { act, cleanup, fireEvent, render } from '@testing-library/react';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { AppShell } from '#page/shell/shell.tsx';
 import { scriptRuntimePort } from '#page/store/ports.ts';
@@ -29,7 +29,7 @@ type ViewInput = Input | { readonly kind: 'pane' | 'tab' | 'select'; readonly pi
 
 const PANE_INPUTS = fc.record({ kind: fc.constantFrom('pane', 'tab', 'select'), pick: fc.nat(99) });
 const ANY_INPUT = fc.oneof(...INPUTS, { arbitrary: STEPS, weight: 4 }, { arbitrary: PANE_INPUTS, weight: 9 });
-const SEQUENCES = fc.sample(
+const SEQUENCES = await fc.sample(
   fc.record({
     address: FIRST_ADDRESS,
     inputs: fc.array<ViewInput>(ANY_INPUT, { minLength: INPUTS_PER_SEQUENCE, maxLength: INPUTS_PER_SEQUENCE }),

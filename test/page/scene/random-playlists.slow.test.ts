@@ -1,5 +1,5 @@
 import { SCENES } from 'virtual:scenes';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { loadSceneStops } from '#page/scene/item-stops.ts';
@@ -112,7 +112,7 @@ async function expectReturnsToStop(stop: string): Promise<void> {
   expect(readStop(), 'from the address of a what-if').toBe(stop);
 }
 
-it.each(fc.sample(PLAN, { seed: 6, numRuns: PLAYLISTS }))(
+it.each(await fc.sample(PLAN, { seed: 6, numRuns: PLAYLISTS }))(
   'shows exactly the chosen stops of playlist %#',
   async (plan) => {
     const { list, stops } = await buildPlaylist(plan.items);

@@ -37,7 +37,7 @@ async function open(arrival: FuzzInput): Promise<OpenLinkResult> {
     isOver = true;
   });
   const isOpening = (): boolean => !isOver;
-  for (let frames = 0; isOpening(); ) {
+  for (let frames = 0; isOpening();) {
     await new Promise((resolve) => setImmediate(resolve));
     if (appStore.getState().progress === null) continue;
     expect(frames).toBeLessThanOrEqual(MAX_FRAMES);

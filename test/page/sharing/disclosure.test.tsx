@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
 import { getRaftText } from '#features/debugger/model/text-edits.ts';
@@ -133,7 +133,7 @@ const PLACES: Record<string, (tokens: Tokens) => Promise<void>> = {
 };
 
 const TOKEN = fc.stringMatching(/^[a-z]{12}$/);
-const SAMPLES = fc.sample(fc.noBias(fc.record({ draft: TOKEN, speakerNote: TOKEN, comment: TOKEN })), {
+const SAMPLES = await fc.sample(fc.noBias(fc.record({ draft: TOKEN, speakerNote: TOKEN, comment: TOKEN })), {
   seed: firstSeed(),
   numRuns: sampleSize(1, 12),
 });

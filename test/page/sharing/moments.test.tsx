@@ -1,5 +1,5 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
@@ -207,7 +207,7 @@ function readRun() {
 }
 
 it('compares each of three replies with the run that it answers, and leads back to that', { timeout: 0 }, async () => {
-  const property = fc.asyncProperty(EXCHANGE, async ({ address, replies }) => {
+  const property = fc.property(EXCHANGE, async ({ address, replies }) => {
     await tab.load(address);
     await tab.load(await buildReply('Why?'));
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { layOutPins } from '#picture/layout/pins.ts';
 
@@ -13,9 +13,9 @@ it('merges pins that have no room', () => {
   expect(layOutPins(pinsAt(100, 101, 102, 400), 600, () => 30).map(({ pins }) => pins.length)).toEqual([3, 1]);
 });
 
-it('keeps every pin, in labels that touch their stems and neither overlap nor leave the row', () => {
+it('keeps every pin, in labels that touch their stems and neither overlap nor leave the row', async () => {
   const pin = fc.record({ x: fc.integer({ min: 0, max: 600 }), width: fc.integer({ min: 30, max: 110 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pin, { maxLength: 40 }), (pins) => {
       pins.sort((a, b) => a.x - b.x);
       const groups = layOutPins(pins, 600, () => 30);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import {
@@ -26,8 +26,8 @@ function change(atUs: number, term: number): LaneChange {
 }
 
 describe('the frame', () => {
-  it('maps the position of a time back to that time', () => {
-    fc.assert(
+  it('maps the position of a time back to that time', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 100_000, max: 600_000 }), (us) => {
         expect(Math.abs(xToTime(frame, timeToX(frame, us)) - us)).toBeLessThanOrEqual(26);
       }),
@@ -103,8 +103,8 @@ describe('the outline of the causal past', () => {
 });
 
 describe('following the cursor', () => {
-  it('moves only when the cursor leaves the time window, and then keeps it visible', () => {
-    fc.assert(
+  it('moves only when the cursor leaves the time window, and then keeps it visible', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 10_000_000 }),
         fc.integer({ min: 0, max: 10_000_000 }),

@@ -248,13 +248,13 @@ describe('AppendEntries', () => {
     expect(receive(sender, 2, answer).server).toBe(sender);
   });
 
-  test('unreliableNetwork: any order and number of copies of one leader’s requests gives the leader’s log', () => {
+  test('unreliableNetwork: any order and number of copies of one leader’s requests gives the leader’s log', async () => {
     const log = [1, 1, 2, 3, 3, 4];
     const pieces = log.map((_, prev) =>
       append({ term: 4, prev: [prev, log[prev - 1] ?? 0], terms: log.slice(prev, prev + 2), commit: prev }),
     );
     const some = fc.array(fc.nat(pieces.length - 1), { minLength: 10, maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...logs), some, (mine, order) => {
         let server = receive(candidate({ term: 4, log: mine }), 2, append({ term: 4 })).server;
         for (const place of [...order, ...log.keys()]) {

@@ -43,7 +43,7 @@ function repair(theirs: readonly number[], mine: readonly number[], term: number
   let lead: Leader = leader({ id: 1, term, log: mine });
   let other = follower({ id: 2, term, log: theirs });
   let message = appendTo(heartbeat(lead, config), 2);
-  for (let refusals = 0; refusals < 20; ) {
+  for (let refusals = 0; refusals < 20;) {
     const answered = receive(other, 1, message, config);
     other = answered.server as typeof other;
     const [answer] = answered.sent;

@@ -32,8 +32,8 @@ const anyServer: fc.Arbitrary<Server> = fc
 const anyMessage = fc.tuple(fc.integer({ min: 1, max: 5 }), fc.nat(6)).map(([term, kind]) => everyMessage(term)[kind]);
 
 describe('terms', () => {
-  test('termInEveryMessage: currentTerm never goes back and is in every message', () => {
-    fc.assert(
+  test('termInEveryMessage: currentTerm never goes back and is in every message', async () => {
+    await fc.assert(
       fc.property(anyServer, fc.array(anyMessage, { maxLength: 8 }), (first, messages) => {
         let server = first;
         for (const message of messages) {

@@ -5,8 +5,7 @@ import type { ClientCall, Incoming, Outgoing, PairedAppendResponse, PeerMessage 
 import * as reference from './reference.ts';
 
 export type ServerInput =
-  | Incoming
-  | { readonly type: 'electionTimeout' | 'heartbeatTimeout' | 'writeCompleted' | 'crash' | 'restart' };
+  Incoming | { readonly type: 'electionTimeout' | 'heartbeatTimeout' | 'writeCompleted' | 'crash' | 'restart' };
 
 export interface StepEffects {
   /** The messages that leave the server in this step. */

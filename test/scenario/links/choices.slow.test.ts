@@ -1,5 +1,5 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hash64 } from '#base/hash.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
@@ -78,7 +78,7 @@ describe('a run with manually chosen steps', () => {
   test('round-trips through JSON and through a link, using at most two characters per choice', async () => {
     let most = 0;
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...baseScenarios), anyPicks, async (base, picks) => {
+      fc.property(fc.constantFrom(...baseScenarios), anyPicks, async (base, picks) => {
         const run = scheduled(base, picks);
         const again = parseScenario(formatScenario(run.scenario));
         expect(again.ok && endOf(again.value, run.steps)).toBe(run.hash);
@@ -104,8 +104,8 @@ describe('a run with manually chosen steps', () => {
     expect(most).toBeLessThanOrEqual(2);
   });
 
-  test('may delay a step, but never runs one early', () => {
-    fc.assert(
+  test('may delay a step, but never runs one early', async () => {
+    await fc.assert(
       fc.property(anyPicks, (picks) => {
         const { scenario, steps } = scheduled({ raftlight: 1, servers: 3 }, picks);
         const run = openClusterRun(scenarioToSpec(scenario), null, true);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatActionsShorthand, parseActionShorthand } from '#scenario/links/action-shorthand.ts';
 import { type HandwrittenLink, parseHandwrittenLink } from '#scenario/links/handwritten-link.ts';
@@ -94,7 +94,7 @@ describe('a hand-written link', () => {
     for (const [, hash = ''] of examples) expect(read(hash).slips, hash).toEqual([]);
   });
 
-  it('yields a result for any input', () => {
+  it('yields a result for any input', async () => {
     const name = fc.constantFrom('servers', 'do', 'at', 'break', 'timeout', 'reads', 'stop', 'constructor', 'p', '');
     const word = fc.constantFrom(
       'crash',
@@ -118,7 +118,7 @@ describe('a hand-written link', () => {
       const link = parseHandwrittenLink(`#/${start}?${parts.join('&')}`);
       if (link?.ok === true) expect(describeLinkMistakes(link.value.slips, en)).not.toMatch(/undefined|NaN/);
     });
-    fc.assert(answers, { seed: 1, numRuns: 300 });
+    await fc.assert(answers, { seed: 1, numRuns: 300 });
   });
 });
 

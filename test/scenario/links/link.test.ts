@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hash64 } from '#base/hash.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
@@ -39,8 +39,8 @@ async function kindOf(hash: string): Promise<string> {
 }
 
 describe('base64url', () => {
-  it('round-trips every sequence of bytes', () => {
-    fc.assert(
+  it('round-trips every sequence of bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (bytes) => {
         const text = toBase64url(bytes);
         expect(text).toBe(Buffer.from(bytes).toString('base64url'));
@@ -58,7 +58,7 @@ describe('base64url', () => {
 describe('run links', () => {
   it('round-trip everything', async () => {
     await fc.assert(
-      fc.asyncProperty(anyScenario, fc.nat(1_000_000), async (scenario, step) => {
+      fc.property(anyScenario, fc.nat(1_000_000), async (scenario, step) => {
         const hash = await encodeRunLink({ ...moment, scenario, position: { step, offsetUs: 0 } }, deflateCompression);
         expect(hash).toMatch(/^#\/run\/v1\.[A-Za-z0-9_-]+\.[0-9a-f]{8}$/);
         const expected = { ...moment, kind: 'run', engine: 4, position: { step, offsetUs: 0 } };
@@ -90,7 +90,7 @@ describe('run links', () => {
 
   it('never throw on any input', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'binary' }), async (noise) => {
+      fc.property(fc.string({ unit: 'binary' }), async (noise) => {
         for (const hash of [
           noise,
           `#${noise}`,
@@ -105,7 +105,7 @@ describe('run links', () => {
       { seed: 5, numRuns: sampleSize(50, 200) },
     );
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array(), async (bytes) => {
+      fc.property(fc.uint8Array(), async (bytes) => {
         const packed = toBase64url(bytes);
         expect(await kindOf(`#/run/v1.${packed}.${hash64(packed).slice(0, 8)}`)).not.toBe('ok');
       }),

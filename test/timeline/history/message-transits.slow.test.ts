@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
@@ -84,8 +84,8 @@ describe('the message transits of an interval', () => {
 describe('the message transits of a moving interval', () => {
   const move = fc.record({ from: fc.integer({ min: -60, max: 90 }), to: fc.integer({ min: -30, max: 120 }) });
 
-  it.each(SPECS)('equal those of the same interval computed from scratch', (spec) => {
-    fc.assert(
+  it.each(SPECS)('equal those of the same interval computed from scratch', async (spec) => {
+    await fc.assert(
       fc.property(fc.array(move, { minLength: 1, maxLength: 12 }), (moves) => {
         const timeline = Timeline.of(spec);
         let from = 0;

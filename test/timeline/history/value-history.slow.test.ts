@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
@@ -36,10 +36,9 @@ const action: fc.Arbitrary<{ do: string }> = fc.oneof(
     .map(([id, change]) => ({ do: 'edit', server: id, ...change })),
 );
 
-function playRandomRun(seed: number): Timeline {
-  const actions = fc
-    .sample(fc.noBias(action), { seed, numRuns: 40 })
-    .map((each, index) => ({ at: 300 + 70 * index, ...each }));
+async function playRandomRun(seed: number): Promise<Timeline> {
+  const samples = await fc.sample(fc.noBias(action), { seed, numRuns: 40 });
+  const actions = samples.map((each, index) => ({ at: 300 + 70 * index, ...each }));
   const broken = seed % 2 === 0 ? [BROKEN_RULE_NAMES[(seed / 2) % BROKEN_RULE_NAMES.length]] : [];
   const settings = { raft: { preVote: seed % 3 === 0, pipelining: seed % 5 === 0 }, disks: { writeMs: seed % 4 } };
   return runTimeline(
@@ -85,8 +84,8 @@ const FIELDS = SERVERS.flatMap((id): ServerField[] => [
 
 const SEEDS = Array.from({ length: sampleSize(2, 200, 8) }, (_, index) => firstSeed() + index);
 
-it.each(SEEDS)('histories and breakpoints agree with the states of run %i', (seed) => {
-  const timeline = playRandomRun(seed);
+it.each(SEEDS)('histories and breakpoints agree with the states of run %i', async (seed) => {
+  const timeline = await playRandomRun(seed);
   const context = { timeline, name: formatAddress, texts: en };
   const worlds = Array.from({ length: timeline.steps + 1 }, (_, step) => timeline.worldAt(step));
   const states = worlds.map(listRaftStates);
@@ -104,8 +103,8 @@ it.each(SEEDS)('histories and breakpoints agree with the states of run %i', (see
   expect(listHits(timeline, 'commitIndex changes')).toEqual(listChanges(commitIndexes).map(({ step }) => step));
 });
 
-it.each(SEEDS)('the history of an entry agrees with the states of run %i', (seed) => {
-  const timeline = playRandomRun(seed);
+it.each(SEEDS)('the history of an entry agrees with the states of run %i', async (seed) => {
+  const timeline = await playRandomRun(seed);
   const context = { timeline, name: formatAddress, texts: en };
   const worlds = Array.from({ length: timeline.steps + 1 }, (_, step) => timeline.worldAt(step));
   const states = worlds.map(listRaftStates);

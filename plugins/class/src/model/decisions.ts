@@ -229,7 +229,7 @@ function reproducesViolation(spec: ClusterSpec, wrong: readonly ServerDecision[]
   const monitor = createInvariantMonitor(spec, run.world());
   const isSame = ({ invariant, servers, atUs }: Violation): boolean =>
     invariant === violation.invariant && servers[0] === violation.servers[0] && atUs === violation.atUs;
-  for (let remaining = wrong; run.nextAtUs() <= violation.atUs; ) {
+  for (let remaining = wrong; run.nextAtUs() <= violation.atUs;) {
     const item = run.nextAction() === null ? run.queue.peek() : undefined;
     const isDue = item?.kind === 'envelope' && item.dueAtUs === run.nextAtUs();
     const choice = isDue

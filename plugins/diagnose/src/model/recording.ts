@@ -158,10 +158,7 @@ export type ProcessExitReason = 'diskFull' | 'killed' | 'outOfMemory' | 'removed
 
 /** An error that a running server reports explicitly. */
 export type LoggedErrorKind =
-  | `certificate${'' | 'Address' | 'Expired'}`
-  | 'wrongCluster'
-  | 'unknownHost'
-  | StateComplaint;
+  `certificate${'' | 'Address' | 'Expired'}` | 'wrongCluster' | 'unknownHost' | StateComplaint;
 type StateComplaint = 'quota' | 'corrupt' | 'removedPeer' | 'pendingChange' | 'noVoters';
 
 /**

@@ -19,7 +19,7 @@ export function getPrincipalEvents(timeline: Timeline, steps: readonly number[])
   if (cache.size > MAX_CACHE_SIZE) cache.clear();
 
   const missing = steps.filter((step) => step <= timeline.steps && !cache.has(step));
-  for (let first = 0; first < missing.length; ) {
+  for (let first = 0; first < missing.length;) {
     let last = first;
     while ((missing[last + 1] ?? Infinity) - (missing[last] ?? 0) <= MAX_BATCH_GAP) last++;
     timeline.visitEvents(missing[first] ?? 0, missing[last] ?? 0, (step, events) => {

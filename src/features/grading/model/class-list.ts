@@ -104,7 +104,7 @@ function splitRecords(masked: string, separator: string): TableRow[] {
   let record = { line: 1, cells: [] as string[] };
   let line = 1;
 
-  for (let position = 0; position <= masked.length; ) {
+  for (let position = 0; position <= masked.length;) {
     quotedCell.lastIndex = position;
     bareCell.lastIndex = position;
     const quoted = quotedCell.exec(masked);

@@ -3,15 +3,7 @@ import { DEMONSTRATIONS, type Demonstration, type Symptom } from '#scenario/libr
 
 /** What an implementation must have before it can make a mistake. */
 type Feature =
-  | 'basic'
-  | 'snapshots'
-  | 'sessions'
-  | 'reads'
-  | 'membership'
-  | 'pipelining'
-  | 'preVote'
-  | 'transfer'
-  | 'asyncWrites';
+  'basic' | 'snapshots' | 'sessions' | 'reads' | 'membership' | 'pipelining' | 'preVote' | 'transfer' | 'asyncWrites';
 
 /** A broken rule as the cause of a failure. */
 export interface Cause {

@@ -34,7 +34,7 @@ export function* findLastChanges(
 
 /** Yields the newest world first. A timeline replays only forwards, so this takes one checkpoint's steps at a time. */
 function* listWorldsBefore(timeline: Timeline, step: number): Generator<World, void> {
-  for (let last = step - 1; last > 0; ) {
+  for (let last = step - 1; last > 0;) {
     const first = last - ((last - 1) % WAYPOINT_INTERVAL_STEPS);
     const worlds: World[] = [];
     timeline.visitRuns(first, last, (run): undefined => void worlds.push(run.world()));

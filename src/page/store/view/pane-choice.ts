@@ -9,15 +9,7 @@ export const LIST_PANES = [...STRIP_PANES, 'list-whatIfs'] as const;
  * These names appear in links.
  */
 export type PaneId =
-  | 'cluster'
-  | 'picture'
-  | 'figure'
-  | 'logs'
-  | 'spaceTime'
-  | 'story'
-  | 'code'
-  | 'details'
-  | (typeof LIST_PANES)[number];
+  'cluster' | 'picture' | 'figure' | 'logs' | 'spaceTime' | 'story' | 'code' | 'details' | (typeof LIST_PANES)[number];
 
 /** The panes that belong to the picture. All others belong to the debugger. */
 export const PICTURE_PANES: readonly PaneId[] = ['picture', 'logs'];

@@ -27,9 +27,7 @@ import { type ActionSampler, listServerIds, type Move, type MoveContext, pickAtM
 
 /** Every action of the simulator, with `tell` split into the kinds of orders that a Raft scenario can give. */
 export type ActionKind =
-  | Exclude<ClusterAction['do'], 'tell'>
-  | Exclude<ClusterOrder, ClientOrder | ProcessOrder>['type']
-  | 'Submit';
+  Exclude<ClusterAction['do'], 'tell'> | Exclude<ClusterOrder, ClientOrder | ProcessOrder>['type'] | 'Submit';
 
 const MAX_SERVERS = 7;
 const RULE_IDS = Object.keys(rules) as RuleId[];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { quizToCsv, quizToGift } from '#features/export/quiz/quiz-files.ts';
 import type { QuizItem } from '#features/export/quiz/quiz-item.ts';
@@ -85,7 +85,7 @@ function htmlToText(html: string): string {
   return page.replace(/&([^;]*);/g, (_, name: string) => signs[name] ?? '?');
 }
 
-it('any text reaches Moodle unchanged, and none breaks the import or is interpreted as HTML', () => {
+it('any text reaches Moodle unchanged, and none breaks the import or is interpreted as HTML', async () => {
   const pieces = fc.constantFrom(
     ...'\\:#={}~%[]/&<>"0\n n;'.split(''),
     '####',
@@ -97,7 +97,7 @@ it('any text reaches Moodle unchanged, and none breaks the import or is interpre
   );
   const texts = fc.array(pieces, { maxLength: 12 }).map((parts) => parts.join(''));
   const asShown = (text: string): string => text.trim().replace(/\s*\n\s*/g, '\n');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(texts, { minLength: 2, maxLength: 4 }), texts, texts, (choices, question, because) => {
       const read = imported({ premises: [], link: '', question, choices, because, key: { kind: 'choice', right: 0 } });
       expect(read.answers.map(({ html }) => htmlToText(html))).toEqual(choices.map(asShown));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ClusterAction, ClusterSpec, InitialServer } from '#engine/cluster/types.ts';
 import { traceEvent } from '#languages/code/model/paths/path.ts';
@@ -8,7 +8,7 @@ import { firstSeed, sampleSize } from '../../../level.ts';
 import { createRandomRun, getRandomSpec, listInputs } from './random-inputs.ts';
 
 /** Adds given logs, and edits and wiped disks at random steps. */
-function disturb({ servers, actions }: ClusterSpec, seed: number): Partial<ClusterSpec> {
+async function disturb({ servers, actions }: ClusterSpec, seed: number): Promise<Partial<ClusterSpec>> {
   const server = fc.integer({ min: 1, max: servers });
   const small = fc.integer({ min: 1, max: 5 });
   const entry = fc.record({ term: small, command: fc.constant(NO_OP) });
@@ -23,7 +23,8 @@ function disturb({ servers, actions }: ClusterSpec, seed: number): Partial<Clust
   );
   const draw = <Item>(items: fc.Arbitrary<Item>, numRuns: number) => fc.sample(items, { seed, numRuns });
 
-  const disturbances = draw(fc.tuple(server, edit), 40).flatMap(([address, edit], index) => {
+  const edits = await draw(fc.tuple(server, edit), 40);
+  const disturbances = edits.flatMap(([address, edit], index) => {
     const wipe: ClusterAction[] = [
       { do: 'wipe', server: address },
       { do: 'restart', server: address },
@@ -32,9 +33,8 @@ function disturb({ servers, actions }: ClusterSpec, seed: number): Partial<Clust
     return taken.map((action) => ({ place: { afterStep: 20 * (index + 1) }, action }));
   });
 
-  const initial = draw(fc.array(entry, { maxLength: 6 }), servers).map(
-    (log): InitialServer => ({ ...FOLLOWER, log: log.toSorted((a, b) => a.term - b.term) }),
-  );
+  const logs = await draw(fc.array(entry, { maxLength: 6 }), servers);
+  const initial = logs.map((log): InitialServer => ({ ...FOLLOWER, log: log.toSorted((a, b) => a.term - b.term) }));
   return { initial, actions: [...actions, ...disturbances] };
 }
 
@@ -68,11 +68,11 @@ const EXCEPTIONS: Record<string, (handled: HandledInput) => boolean> = {
     raft.nextIndex.some((index, id) => id > 0 && id !== raft.id && index > raft.log.lastIndex + 1),
 };
 
-it('agrees with the engine from edited variables, wiped disks and given logs', () => {
+it('agrees with the engine from edited variables, wiped disks and given logs', async () => {
   const unexplained: string[] = [];
 
   for (let seed = firstSeed(); seed < firstSeed() + sampleSize(16, 150, 16); seed++) {
-    for (const handled of listInputs(createRandomRun(seed, disturb(getRandomSpec(seed), seed)))) {
+    for (const handled of listInputs(createRandomRun(seed, await disturb(getRandomSpec(seed), seed)))) {
       const path = traceEvent([handled]);
       if (!('reason' in path) || path.reason === 'byHand') continue;
 

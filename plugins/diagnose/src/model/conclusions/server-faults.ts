@@ -46,15 +46,7 @@ export interface ServerFault {
  * - `neverSeen`: peers cannot reach it, and no line shows that it ever ran.
  */
 export type ServerFaultKind =
-  | 'stopped'
-  | 'failed'
-  | 'diskFull'
-  | 'vanished'
-  | 'ended'
-  | 'frozen'
-  | 'sealed'
-  | 'cutOff'
-  | 'neverSeen';
+  'stopped' | 'failed' | 'diskFull' | 'vanished' | 'ended' | 'frozen' | 'sealed' | 'cutOff' | 'neverSeen';
 
 /** Whether the fault means that the server's process had exited. */
 export function isProcessExit({ kind }: ServerFault): boolean {
@@ -91,7 +83,7 @@ export class IntervalIndex<T extends Pick<ServerFault, 'fromUs' | 'toUs'>> {
 
   constructor(all: readonly T[]) {
     const sorted = all.toSorted((a, b) => a.fromUs - b.fromUs);
-    for (const size = Math.ceil(Math.sqrt(all.length)); sorted.length > 0; ) {
+    for (const size = Math.ceil(Math.sqrt(all.length)); sorted.length > 0;) {
       const items = sorted.splice(0, size);
       this.blocks.push({ items, fromUs: items[0]?.fromUs ?? 0, toUs: Math.max(...items.map(getEndUs)) });
     }

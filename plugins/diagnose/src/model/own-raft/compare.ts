@@ -17,9 +17,7 @@ import {
  * must be missing.
  */
 export type StepCheckFinding =
-  | RaftDeviationKind
-  | readonly [RaftDeviationKind, DeviationValues]
-  | { readonly flaw: TraceDefect };
+  RaftDeviationKind | readonly [RaftDeviationKind, DeviationValues] | { readonly flaw: TraceDefect };
 
 const unexplained = (name: string): StepCheckFinding => ({ flaw: { kind: 'unexplained', name } });
 const NO_TIMER_LINE: StepCheckFinding = { flaw: { kind: 'missing', call: 'TimerFired' } };

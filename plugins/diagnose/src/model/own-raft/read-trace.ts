@@ -51,7 +51,7 @@ export class TraceFileReader {
 
   /** Reads the start of the file and returns whether it is a trace. */
   async *begin(): AsyncWork<boolean> {
-    for (let size = 0; size < SAMPLE_BYTES && !this.isOver; ) {
+    for (let size = 0; size < SAMPLE_BYTES && !this.isOver;) {
       const bytes = await this.readPart();
       if (bytes.length > 0) this.beginning.push(bytes);
       size += bytes.length;

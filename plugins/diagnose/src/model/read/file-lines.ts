@@ -97,7 +97,7 @@ class TarExtractor implements ByteSink {
   }
 
   push(bytes: Uint8Array): void {
-    for (let rest = bytes; rest.length > 0; ) rest = rest.subarray(this.consume(rest));
+    for (let rest = bytes; rest.length > 0;) rest = rest.subarray(this.consume(rest));
   }
 
   end(isCutShort = false): void {

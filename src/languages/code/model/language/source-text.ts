@@ -62,7 +62,7 @@ export function getSection(depth: number, previous: { readonly statement: Statem
 function groupRows(rows: readonly SourceRow[]): SourceRow[][] {
   const groups: SourceRow[][] = [];
 
-  for (let start = 0; start < rows.length; ) {
+  for (let start = 0; start < rows.length;) {
     const end = findLastRow(rows, start) + 1;
     if (!at(rows, start).isString) groups.push(rows.slice(start, end));
     start = end;

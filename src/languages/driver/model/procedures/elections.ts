@@ -280,7 +280,7 @@ function advanceToTerm(
   waits: boolean,
   preVoteOrder: ReplyOrder,
 ): void {
-  for (let lastTerm = -1; ; ) {
+  for (let lastTerm = -1; ;) {
     if (driver.state(server).role === 'pre-candidate') pollNamedOrAll(driver, server, others, preVoteOrder);
 
     const { role, currentTerm } = driver.state(server);

@@ -137,12 +137,7 @@ function describeLeader(driver: ScriptDriver, leader: Leader): Remark[] {
 }
 
 type LeaderlessReason =
-  | 'disrupts'
-  | 'withoutMajority'
-  | 'withoutRetry'
-  | 'withoutVotes'
-  | 'withoutReason'
-  | 'withoutVote';
+  'disrupts' | 'withoutMajority' | 'withoutRetry' | 'withoutVotes' | 'withoutReason' | 'withoutVote';
 
 /**
  * Explains why the remaining servers have no leader, grouped by reason. It also records in the driver whose elections

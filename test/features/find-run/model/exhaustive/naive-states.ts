@@ -121,6 +121,7 @@ function getCanonicalKey(state: State, orders: readonly (readonly number[])[]): 
     commands: state.commands,
   };
   const texts = orders.map((order) => canonicalJson(renameAndSort(data, order)));
+  // biome-ignore lint/complexity/useMathMinMax: these are strings
   return texts.reduce((least, text) => (text < least ? text : least));
 }
 

@@ -1,0 +1,4 @@
+import type { LoadHookSync, ResolveHookSync } from 'node:module';
+
+export const resolve: ResolveHookSync;
+export const load: LoadHookSync;
