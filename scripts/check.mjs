@@ -2,7 +2,7 @@
 // of each one that has failed, and with the time and result of all. Fails if any has failed.
 import { once } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
-import spawn from 'cross-spawn'; // on Windows, npm is a batch file, which Node cannot start directly
+import { spawn } from 'cross-spawn'; // on Windows, npm is a batch file, which Node cannot start directly
 
 /** Later stages print thousands of lines, which would push a failure out of a scrollback or a truncated log. */
 const REPEATED_LINES = 60;

@@ -14,7 +14,8 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { expect as quickly } from '@playwright/test';
-import spawn from 'cross-spawn'; // on Windows, npm and npx are batch files, which Node cannot start directly
+// On Windows, npm and npx are batch files, which Node cannot start directly.
+import { spawn, spawnSync } from 'cross-spawn';
 import sirv from 'sirv';
 import { readDocExample, SAMPLE_APPS } from '../lib/apps.mjs';
 import { startChromium } from '../lib/chromium.mjs';
@@ -64,7 +65,7 @@ async function check(name, work) {
 
 /** Runs a command, asserts that it succeeds, and returns its stdout and stderr. */
 function run(cwd, command, ...args) {
-  const { status, stdout, stderr } = spawn.sync(command, args, { cwd, env, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(command, args, { cwd, env, encoding: 'utf8' });
   assert.equal(status, 0, `${command} ${args.join(' ')}\n${stdout}${stderr}`);
   return stdout + stderr;
 }
@@ -139,7 +140,7 @@ const INSTALLERS = {
   },
   pnpm: (folder, source) => {
     const args = ['--yes', 'pnpm@10.34.10', 'add', source];
-    const { status, stdout, stderr } = spawn.sync('npx', args, { cwd: folder, env, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync('npx', args, { cwd: folder, env, encoding: 'utf8' });
     if (status === 0) return;
     const [, name] =
       /^\s+(?:- )?"?(raftlight[^"\s]*?)"?(?:: true)?$/m.exec(stdout + stderr) ?? assert.fail(stdout + stderr);
