@@ -22,8 +22,10 @@ export default {
   project: ['{src,plugins}/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.{mjs,ts,tsx}'],
   // The built package's type declarations import the frameworks of its users.
   ignore: ['lib/**'],
+  // Only the compiler imports `#jsx`.
+  ignoreIssues: { 'package.json': ['subpaths'] },
   // Optional programs. `npm run more -- exported-pictures` reports it if they are not installed.
-  ignoreBinaries: ['rsvg-convert', 'pdftotext', 'pdflatex', 'zbarimg'],
+  ignoreBinaries: ['rsvg-convert', 'pdflatex', 'zbarimg'],
   compilers: {
     // Treat a style sheet's `@import`s and package `url()`s as imports.
     css: (text) =>

@@ -32,6 +32,12 @@ afterEach(async () => {
   await vi.dynamicImportSettled();
 });
 
+// jsdom's frames share one timer. If that is a fake one when a test ends, no later test of the worker gets a frame.
+const FRAME_MS = 16;
+const { setTimeout: setRealTimeout, clearTimeout: clearRealTimeout } = globalThis;
+window.requestAnimationFrame = (callback) => Number(setRealTimeout(() => callback(performance.now()), FRAME_MS));
+window.cancelAnimationFrame = (frame) => clearRealTimeout(frame);
+
 // jsdom lacks these methods of dialogs, popovers, scrolling, ranges and SVG elements.
 HTMLDialogElement.prototype.showModal = function showModal() {
   this.open = true;
