@@ -177,6 +177,19 @@ describe('in a tab', () => {
     expect(readPlace()).toEqual(own);
   });
 
+  it('returns to a test with one undo, although its edited code has come along', async () => {
+    await tab.load(RUN);
+    await play({ kind: 'removeLine', pick: 0 }, { kind: 'showTest' }, { kind: 'removeLine', pick: 5 });
+    const example = readPlace();
+    const { code } = app().scenario;
+
+    await play({ kind: 'press', key: 'R' });
+    expect([app().wayBack, app().scenario.code]).toEqual([null, code]);
+
+    await play(UNDO);
+    expect(readPlace()).toEqual(example);
+  });
+
   it('leaves the panes alone when an edit is undone', async () => {
     await tab.load('#/scene/split-vote?stop=2');
     await play({ kind: 'setServers', count: 3 }, { kind: 'showCode' }, TOOLS.showTimestamps, UNDO);

@@ -226,5 +226,5 @@ export function leaveExample(): void {
 
   const running = getProgramText(getSpec());
   if (draft !== null) setOpenProgram({ ...draft, running });
-  if (text !== running) void runCode(text);
+  if (text !== running) void runCode(text, { isCatchingUp: true });
 }
