@@ -2,8 +2,11 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import StoryPane from '#features/debugger/story/story-pane.tsx';
+import { switchWorkspace } from '#page/commands/workspace.ts';
 import { showStoryAbout, toggleDebugger } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { openUrlHash } from '#page/sharing/share.ts';
+import { hasStops } from '#page/store/current-run.ts';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -308,4 +311,15 @@ it('tells of the current row only what has happened, and fades the rest', () => 
   while (getRaftState(2).log.lastIndex + getRaftState(3).log.lastIndex > 1) seekStep(app().cursor.step - 1);
   expect(getDrawnText()).not.toContain('commits');
   expect(countPale()).toBeGreaterThan(0);
+});
+
+it('goes on with the cursor after the last line of a script', async () => {
+  await act(() => openUrlHash(`#/run?script=${encodeURIComponent('S1 wins\nS1 crashes')}`));
+  act(() => switchWorkspace('debug'));
+  await expect.poll(() => hasStops(app())).toBe(true);
+  render(<StoryPane />);
+  const scripted = rows();
+
+  seekToMs(3000);
+  expect(rows().slice(scripted.length)).toContainEqual(expect.stringContaining('wins term 2'));
 });

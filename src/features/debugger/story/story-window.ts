@@ -49,11 +49,12 @@ function findLastToldStep(run: Timeline, firstStep: number): number {
 export function useStoryWindow({ timeline, step }: TimelineStep): StoryWindow {
   const showsFuture = useAppState(canTellFuture);
   const [page, setPage] = useState<{ readonly cursorStep: number; readonly step: number } | null>(null);
-  // The story of a script ends with its last line.
-  const isScript = useAppState((state) => getScriptLine(state) !== null);
-  const run = showsFuture && !isScript ? getRunAhead(timeline) : timeline;
+  // The story of a script ends with its last line, until the cursor goes beyond it.
+  const showsLines = useAppState((state) => getScriptLine(state) !== null);
+  const isInScript = showsLines && step <= findLastScriptedStep(timeline.spec);
+  const run = showsFuture && !isInScript ? getRunAhead(timeline) : timeline;
   const lastAhead = run === timeline ? 0 : findLastToldStep(run, timeline.steps + 1);
-  const lastKnown = Math.min(timeline.steps, isScript ? findLastScriptedStep(timeline.spec) : Infinity);
+  const lastKnown = Math.min(timeline.steps, isInScript ? findLastScriptedStep(timeline.spec) : Infinity);
   const end = showsFuture ? Math.max(lastKnown, lastAhead) : step;
   const { firstStep, lastStep } = getRangeAround(page?.cursorStep === step ? Math.min(end, page.step) : step, end);
   const turn = (from: number, direction: 1 | -1, limit: number) => (): void =>
