@@ -23,16 +23,17 @@ export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const isIn = findSceneIndex(own, scene) >= 0;
   const isFull = own.length >= MAX_PLAYLIST_LENGTH;
+  const label = isIn ? messages.isIn : messages.add;
   return (
     <>
       <Button
         variant="quiet"
-        aria-label={isIn ? messages.isIn + common.signs.colon + title : messages.addThis(title)}
+        aria-label={label + common.signs.colon + title}
         title={isFull ? messages.full(MAX_PLAYLIST_LENGTH) : undefined}
         disabled={isIn || isFull}
         onClick={() => updateUserPlaylist((list) => (findSceneIndex(list, scene) < 0 ? [...list, scene] : list))}
       >
-        {isIn ? messages.isIn : messages.add}
+        {label}
       </Button>
       {isIn && <RunningTotal list={own} />}
     </>

@@ -37,7 +37,7 @@ function getListedScenes(): (string | null)[] {
 it('is assembled in the library, reordered and persisted', async () => {
   await renderRoute('teach', 'other-protocols');
   for (const title of ['Vector clocks', 'Clocks drift', 'The bully algorithm']) {
-    await userEvent.click(screen.getByRole('button', { name: en.playlistCards.addThis(title) }));
+    await userEvent.click(screen.getByRole('button', { name: `${en.playlistCards.add}: ${title}` }));
   }
   expect(screen.getByRole('button', { name: `${en.playlistCards.isIn}: Vector clocks` })).toBeDisabled();
   const minutes = buildPlaylistSchedule(persistedUserPlaylist.get()).reduce((sum, { from, to }) => sum + to - from, 0);

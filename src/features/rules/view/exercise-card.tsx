@@ -23,7 +23,7 @@ export default function ExerciseCard() {
               <Button
                 variant={solved[name] === undefined ? 'secondary' : 'tinted'}
                 title={rules.questions[name]}
-                aria-label={solved[name] === undefined ? rules.questions[name] : rules.solved(rules.questions[name])}
+                aria-label={`${index + 1}. ${solved[name] === undefined ? rules.questions[name] : rules.solved(rules.questions[name])}`}
                 onClick={() => openExercise(name)}
               >
                 {index + 1}

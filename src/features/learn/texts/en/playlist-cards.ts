@@ -47,7 +47,6 @@ export const playlistCards = {
   move: (title: string) => `Move ${title}`,
   howToMove: 'Drag, or press ↑ and ↓',
   add: 'Add to your playlist',
-  addThis: (title: string) => `Add ${title} to your playlist`,
   full: (most: number) => `A playlist can hold up to ${most} scenes.`,
   isIn: 'In your playlist',
   total: (length: string) => `So far: ${length}`,

@@ -42,7 +42,6 @@ export const playlistCards: typeof english = {
   move: (title) => `移动“${title}”`,
   howToMove: '拖动，或按 ↑ 和 ↓',
   add: '加入播放列表',
-  addThis: (title) => `将“${title}”加入您的播放列表`,
   full: (most) => `一个播放列表最多包含 ${most} 个场景。`,
   isIn: '已在您的播放列表中',
   total: (length) => `目前共 ${length}`,
