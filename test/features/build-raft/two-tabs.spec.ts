@@ -1,3 +1,4 @@
+import { inflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import * as fc from 'fast-check';
 import { getSolution } from '#features/build-raft/model/solution.ts';
@@ -55,6 +56,12 @@ function fillStorage(tab: Page): Promise<void> {
 
 const freeStorage = (tab: Page) => tab.evaluate(() => localStorage.removeItem('filler'));
 const readStored = (tab: Page) => tab.evaluate(() => localStorage.getItem('raftlight.programs') ?? '');
+
+/** Returns the scenario in the address as text, or nothing while the address holds no run. */
+function unpackAddress(tab: Page): string {
+  const [, packed] = /#\/run\/v\d+\.([\w-]+)/.exec(tab.url()) ?? [];
+  return packed === undefined ? '' : inflateRawSync(Buffer.from(packed, 'base64url')).toString();
+}
 
 test('a tab follows what another types in the lab, also after Back', async ({ page, context }) => {
   const other = await context.newPage();
@@ -118,7 +125,7 @@ for (const [index, { actions, tabs }] of sequences.entries()) {
     await getEditor(page).press('Control+a');
     await page.keyboard.insertText(`# handed in\n${getSolution(1)}`);
     await expect(page.getByRole('button', { name: build.next, exact: true })).toBeVisible();
-    await expect.poll(() => page.evaluate(() => String(history.state))).toContain('# handed in');
+    await expect.poll(() => unpackAddress(page)).toContain('# handed in');
     const link = page.url();
 
     const labNotes: string[] = [];

@@ -97,7 +97,7 @@ test('the second lecture can be given with the clicker alone, through its scenes
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/scene/too-far-behind?list=short-lecture-2&m=stage');
   const headline = page.getByRole('region', { name: en.narration.region });
-  const landmarks = [/Can S3 win an election/, /joint configuration committed/, /Can S1 win an election/, /lease/];
+  const landmarks = [/Could S3 win/, /joint configuration committed/, /Can S1 win an election/, /lease/];
 
   for (const landmark of landmarks) {
     await pressUntil(page, 'ArrowRight', async () => landmark.test(await headline.innerText()));
