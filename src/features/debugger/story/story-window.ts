@@ -49,7 +49,7 @@ function findLastToldStep(run: Timeline, firstStep: number): number {
 export function useStoryWindow({ timeline, step }: TimelineStep): StoryWindow {
   const showsFuture = useAppState(canTellFuture);
   const [page, setPage] = useState<{ readonly cursorStep: number; readonly step: number } | null>(null);
-  // The story of a script ends with its last line, until the cursor goes beyond it.
+  // While the cursor is within a script, the story ends at the script's last line.
   const showsLines = useAppState((state) => getScriptLine(state) !== null);
   const isInScript = showsLines && step <= findLastScriptedStep(timeline.spec);
   const run = showsFuture && !isInScript ? getRunAhead(timeline) : timeline;
