@@ -131,7 +131,7 @@ const served = {
         1,
         'page/diagrams/space-time-view.tsx',
         'page/shell/debugger-column.tsx',
-        'features/debugger/event/docked-card.tsx',
+        'features/debugger/event/event-card.tsx',
         'features/debugger/inspector/inspector.tsx',
         'page/dialogs/palette-dialog.tsx',
       ),

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { runToCompletion } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
+import { measurePageText } from '#picture/layout/page-font.ts';
 import { encodeRunLink } from '#scenario/links/link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -122,6 +123,14 @@ for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE, s
 test.describe('on a phone', () => {
   test.use({ ...PHONE, viewport: { width: 390, height: 780 } });
 
+  test('the banner and the card of a violation are not cut', async ({ page }) => {
+    await openViolation(page, en.shell.story);
+    for (const selector of ['.live-head', '.event-card']) {
+      const overflow = await page.locator(selector).evaluate((part) => part.scrollHeight - part.clientHeight);
+      expect.soft(overflow, selector).toBeLessThanOrEqual(1);
+    }
+  });
+
   test('the table’s rows can be read at a violation', async ({ page }) => {
     await openViolation(page, en.shell.cluster);
     const cell = await page.locator('.log-cell').first().boundingBox();
@@ -137,6 +146,24 @@ test.describe('on a laptop', () => {
     await openViolation(page, en.shell.code);
     await page.locator('.cluster-drawing text', { hasText: 'heartbeat' }).click({ force: true });
     await expect(page.locator('.event-card').filter({ hasText: /leaderCommit\s*1/ })).toHaveCount(2);
+  });
+
+  test('the story’s lines are as wide as the painter has measured them', async ({ page }) => {
+    await openDebugger(page, FREE_PLAY, en.shell.story);
+    const lines = await page.locator('.story-canvas text').evaluateAll((texts) =>
+      (texts as SVGTextElement[]).map((text) => {
+        const { fontSize, fontWeight } = getComputedStyle(text);
+        return {
+          text: text.textContent,
+          size: Number.parseFloat(fontSize),
+          fontWeight,
+          width: text.getComputedTextLength(),
+        };
+      }),
+    );
+    const sentences = lines.filter(({ text, fontWeight }) => text.length > 10 && fontWeight === '400');
+    expect(sentences.length).toBeGreaterThan(2);
+    for (const { text, size, width } of sentences) expect(measurePageText(text, size) / width, text).toBeCloseTo(1, 1);
   });
 
   test('“Send” says what it sends where the command has no field', async ({ page }) => {

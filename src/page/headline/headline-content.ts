@@ -147,7 +147,9 @@ function withViolation(
   const main = narrator.peek()?.describeViolationDetails(broken, context.name, context.texts) ?? title;
   // A what-if goes on naming the change that has led to this.
   const cause = content.kind === 'whatIf' ? describeUserChanges(state, context) : null;
-  if (isNow && content.kind !== 'stop') return { ...cause, kind: 'broken', main, below: rule };
+  // The debugger's card tells what a script's line does, and a phone's banner has no room for both.
+  const isToldByCard = (line !== undefined || getRunningLineStop(state) !== null) && getLayout(state).hasEventCard;
+  if (isNow && (content.kind !== 'stop' || isToldByCard)) return { ...cause, kind: 'broken', main, below: rule };
   // The stop's text or the current event goes below the violation, to keep the chronological order.
   return { ...cause, kind: 'broken', main, below: rule + betweenSentences + content.main };
 }

@@ -1,6 +1,5 @@
 import './event-card-area.css';
 import { memo } from 'react';
-import { useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary } from '../loading/error-boundary.tsx';
 import { FeaturePane } from '../loading/feature-slot.tsx';
 import { StoreContext } from '../store/hooks.ts';
@@ -9,9 +8,8 @@ import { NoticeArea } from './notice-area.tsx';
 
 /** The place of the event card. Like the panes above it, the card shows a step two frames after the picture. */
 export default memo(function EventCardArea() {
-  const { tabs, main } = useLayout();
   return (
-    <div className="event-card-area" data-below={(tabs ?? main).active}>
+    <div className="event-card-area">
       <StoreContext value={paneStore}>
         <ErrorBoundary>
           <FeaturePane id="eventCard" />

@@ -43,10 +43,10 @@ export function estimateMaxTextWidth(text: string, size: number): number {
 }
 
 /** Breaks a text into lines of at most `width`, at spaces and between Chinese characters. A longer word is split. */
-export function wrapText(text: string, size: number, width: number): string[] {
-  const fits = (line: string): boolean => estimateTextWidth(line.trimEnd(), size) <= width;
-  // Closing punctuation stays with the character before it.
-  const words = text.match(/(?:[\u2e80-\uffe0]|[^\s\u2e80-\uffe0]+)[，。：；、）”]*\s*/g) ?? [];
+export function wrapText(text: string, size: number, width: number, measure = estimateTextWidth): string[] {
+  const fits = (line: string): boolean => measure(line.trimEnd(), size) <= width;
+  // Closing punctuation stays with the character before it, and a comparison such as "(1 < 2)" stays whole.
+  const words = text.match(/(?:\(\d+ < \d+\)\S*|[\u2e80-\uffe0]|[^\s\u2e80-\uffe0]+)[，。：；、）”]*\s*/g) ?? [];
   const lines: string[] = [];
   for (const piece of words.flatMap((word) => (fits(word) ? word : Array.from(word)))) {
     const last = lines.at(-1);

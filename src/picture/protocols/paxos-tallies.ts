@@ -10,7 +10,7 @@ import { FontSize } from '../layout/font-size.ts';
 import { ORIGIN, type Size } from '../layout/point.ts';
 import { truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { type Figure, type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
-import { drawParagraph } from '../story/painter.ts';
+import { drawParagraph } from '../story/words.ts';
 import { buildReasonTag } from './accents.ts';
 import { describeMessagesInFlight } from './in-flight.ts';
 import { findPaxosMajorities, type PaxosMajorities, type PaxosTally, type SharedServer } from './paxos-attempts.ts';

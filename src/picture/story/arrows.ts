@@ -110,39 +110,54 @@ export function drawArrow(arrow: Arrow, y: number, layout: StoryLayout): FigureM
   return withMeaning({ kind: isLost ? 'lost' : 'arrow', from: arrow.from, to: arrow.to }, marks);
 }
 
-/** An arc ends this far from its row's line, at the edge of a mark. */
-const ARC_END = 10;
+/** Where a graph's arrows run, and where they meet a mark, measured from their row's line. */
+export const RAIL_HEIGHT = 15;
+const MARK_EDGE = 9;
+/** How far an arrow runs sideways while it joins the rail or leaves it. */
+const RAIL_RAMP = 13;
+const STUB_DROP = 12;
+const MAX_STUB_LANE_WIDTH = 36;
+const GRAPH_LINE = { kind: 'path', stroke: 'text-2', thickness: 1 } as const;
+const GRAPH_HEAD_SCALE = 0.7;
 
-function getArcRise({ from, to }: Arrow, { servers }: StoryLayout): number {
-  return 18 + 2.5 * Math.min(4, Math.abs(servers.indexOf(from) - servers.indexOf(to)));
-}
-
-/** Returns how far an arc reaches from its row's line. */
-export function getArcHeight(arrow: Arrow, layout: StoryLayout): number {
-  return 0.75 * getArcRise(arrow, layout) + 2;
+/** Draws an arrow along a row's line, from `start` to `endX`. A lost message ends in a cross. */
+export function drawStraightArrow(arrow: Arrow, start: Point, endX: number): FigureMark[] {
+  const end = { x: endX, y: start.y };
+  return drawGraphArrow(arrow, `M${formatPoints(start)}L${formatPoints(end)}`, end, endX > start.x ? 0 : 180);
 }
 
 /**
- * Draws an arrow for narrow lanes. It passes over the marks in between, so that a broadcast does not look like a relay.
- * A lost message ends in a cross, which stands on its lane unless that `hasMark`.
+ * Draws an arrow that passes over the marks in between, so that a broadcast does not look like a relay. A sender's arrows
+ * share one rail, and each leaves it at its receiver. A lost message ends in a cross on its receiver's lane.
  */
-export function drawArc(arrow: Arrow, y: number, hasMark: boolean, layout: StoryLayout): FigureMark[] {
+export function drawRailArrow(arrow: Arrow, y: number, layout: StoryLayout): FigureMark[] {
   const from = getLaneX(layout, arrow.from);
   const to = getLaneX(layout, arrow.to);
   const sign = Math.sign(to - from);
   const side = arrow.isReturn === true ? 1 : -1;
-  const isLost = arrow.outcome === 'lost';
-  const top = y + side * getArcRise(arrow, layout);
+  const railY = y + side * RAIL_HEIGHT;
+  const ramp = sign * Math.min(RAIL_RAMP, layout.laneWidth / 2);
 
-  let end = { x: to - sign * 3, y: y + side * ARC_END };
-  if (isLost) end = hasMark ? { x: to - sign * 8, y: y + side * (ARC_END + 4) } : { x: to, y };
-  const approach = { x: end.x - sign * Math.min(16, Math.abs(to - from) / 2.5), y: top };
-  const d = `M${formatPoints({ x: from, y: y + side * 6 })}C${formatPoints({ x: from + sign * 4, y: top }, approach, end)}`;
-  if (isLost) return withMeaning({ kind: 'lost', from: arrow.from, to: arrow.to }, drawLostMessagePath(d, end));
+  const start = { x: from, y };
+  const onRail = `M${formatPoints(start)}Q${formatPoints({ x: from + ramp / 3, y: railY }, { x: from + ramp, y: railY })}`;
+  const end = arrow.outcome === 'lost' ? { x: to, y } : { x: to - sign * 2, y: y + side * MARK_EDGE };
+  const offRail = `L${formatPoints({ x: to - ramp, y: railY })}Q${formatPoints({ x: to - ramp / 2, y: railY }, end)}`;
+  return drawGraphArrow(arrow, onRail + offRail, end, side * (sign > 0 ? -45 : -135));
+}
 
-  const turn = side * (sign > 0 ? -40 : -140);
-  const head = { ...drawHead(end, turn, 'text-2'), scale: 0.8 };
-  return withMeaning({ kind: 'arrow', from: arrow.from, to: arrow.to }, [{ ...ARROW_LINE, d, thickness: 1 }, head]);
+/** Draws a lost message whose receiver's lane is taken, as a stub with a cross below its sender's mark. */
+export function drawLostStub({ from, to }: Arrow, y: number, layout: StoryLayout): FigureMark[] {
+  const x = getLaneX(layout, from);
+  const end = { x: x + (Math.sign(to - from) * Math.min(layout.laneWidth, MAX_STUB_LANE_WIDTH)) / 2, y: y + STUB_DROP };
+  const marks = drawLostMessagePath(`M${formatPoints({ x, y })}L${formatPoints(end)}`, end, GRAPH_HEAD_SCALE);
+  return withMeaning({ kind: 'lost', from, to }, marks);
+}
+
+function drawGraphArrow({ outcome, from, to }: Arrow, d: string, end: Point, turn: number): FigureMark[] {
+  if (outcome === 'lost') return withMeaning({ kind: 'lost', from, to }, drawLostMessagePath(d, end));
+
+  const head = { ...drawHead(end, turn, 'text-2'), scale: GRAPH_HEAD_SCALE };
+  return withMeaning({ kind: 'arrow', from, to }, [{ ...GRAPH_LINE, d }, head]);
 }
 
 const ARROW_LINE = { kind: 'path', stroke: 'text-2', thickness: 1.2 } as const;
@@ -152,10 +167,10 @@ export function drawRequestPath(d: string, end: Point, turn: number): FigureMark
   return [{ ...ARROW_LINE, d }, drawHead(end, turn, 'text-2')];
 }
 
-export function drawLostMessagePath(d: string, end: Point): FigureMark[] {
+export function drawLostMessagePath(d: string, end: Point, scale?: number): FigureMark[] {
   return [
     { ...ARROW_LINE, d, dash: [3, 3] },
-    groupAt(end, [strokedPathMark('M-4 -4L4 4M4 -4L-4 4', { thickness: 2 })]),
+    groupAt(end, [strokedPathMark('M-4 -4L4 4M4 -4L-4 4', { thickness: 2 })], scale === undefined ? {} : { scale }),
   ];
 }
 

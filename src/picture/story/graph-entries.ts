@@ -3,24 +3,25 @@ import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { changesLog, compareLogs, type EntrySpan, type StoryStep } from '#story/story-step.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { FontSize } from '../layout/font-size.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
-import { drawEntryCell } from '../logs/entry-cell.ts';
 import { MONO_LETTER_WIDTH } from '../logs/log-grid.ts';
-import { type FigureMark, groupAt } from '../marks/mark.ts';
+import { type FigureMark, groupAt, labelAt } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import { getLaneX, type StepMarks, type StoryLayout } from './layout.ts';
-import { CELL_HEIGHT, drawStrike, listShownLogs } from './logs.ts';
+import { CELL_HEIGHT, listShownLogs } from './logs.ts';
 
 /** The entries that a row of a graph shows in its lanes: only those that the row adds or removes. */
 
-export const ENTRY_LINE_HEIGHT = CELL_HEIGHT + 2;
+export const ENTRY_LINE_HEIGHT = CELL_HEIGHT + 3;
 /** Of a longer span, an ellipsis stands for all but the last entry. */
 const MAX_ENTRIES_PER_SPAN = 2;
-const LABEL_PADDING = 10;
+const LABEL_PADDING = 9;
 /** A cell that lacks the room for its padding may give up this much of it. */
-const SPARE_PADDING = 3;
+const SPARE_PADDING = 5;
 const BLANK_WIDTH = 15;
 const GAP = 2;
+const CELL_RADIUS = 4;
 
 interface ChangedEntry {
   readonly index: number;
@@ -35,7 +36,7 @@ export interface LaneEntries {
   /** The step that has changed the log last. */
   readonly step: number;
   readonly isWrong: boolean;
-  /** From the top: the removed entries, and then the added ones. */
+  /** From the top: the added entries, at which the arrow points, and then the removed ones. */
   readonly entries: readonly ChangedEntry[];
 }
 
@@ -51,8 +52,8 @@ export function findLaneEntries(timeline: Timeline, own: readonly StoryStep[]): 
   // An entry looks as it did when it was stored, although a later heartbeat of the row may commit it.
   const commitIndex = getRaftState(change.after)?.commitIndex ?? 0;
   const entries = [
-    ...listEntries(removed, (index) => (index <= lostUpTo ? 'lost' : 'removed')),
     ...listEntries(added, (index) => (index <= commitIndex ? 'committed' : 'uncommitted')),
+    ...listEntries(removed, (index) => (index <= lostUpTo ? 'lost' : 'removed')),
   ];
   const isWrong = own.some(({ differsFromEngine }) => differsFromEngine);
   return entries.length === 0 ? null : { server: server.id, step: change.step, isWrong, entries };
@@ -89,13 +90,19 @@ function groupNeighbours(lanes: readonly LaneEntries[], { servers, laneWidth }: 
   return groups;
 }
 
+/** A stack of cells, on one lane or across several. */
+interface DrawnEntries extends StepMarks {
+  readonly servers: readonly Address[];
+  readonly halfWidth: number;
+}
+
 /** `y` is the middle of the first entry. `takenHalfWidths` has the reach of each lane's mark, or 0 if it has none. */
 export function drawLaneEntries(
   lanes: readonly LaneEntries[],
   takenHalfWidths: readonly number[],
   y: number,
   layout: StoryLayout,
-): StepMarks[] {
+): DrawnEntries[] {
   return groupNeighbours(lanes, layout).flatMap((group) => {
     const [first, last] = [group[0], group.at(-1)];
     if (first === undefined || last === undefined) return [];
@@ -118,7 +125,8 @@ export function drawLaneEntries(
       });
     });
     // A shared cell claims that all of its servers have the entry, which is true only after the last of their steps.
-    return { step: Math.max(...group.map(({ step }) => step)), marks };
+    const step = Math.max(...group.map((lane) => lane.step));
+    return { step, marks, servers: group.map(({ server }) => server), halfWidth: width / 2 };
   });
 }
 
@@ -130,16 +138,31 @@ function getReach(server: Address, side: 1 | -1, takenHalfWidths: readonly numbe
   return laneWidth - Math.max(neighbour, GAP) - GAP / 2;
 }
 
+/** A cell this small has no room for the table's tab, so its edge has the colour of its term. */
 function drawChangedEntry({ term, label, fate }: ChangedEntry, width: number, isWrong: boolean): FigureMark[] {
-  const look = fate === 'committed' || fate === 'lost' ? 'committed' : 'uncommitted';
-  const box = { kind: 'rect', x: 0, y: 0, width, height: CELL_HEIGHT, radius: 3 } as const;
+  const isErased = fate === 'removed' || fate === 'lost';
+  const isCommitted = fate === 'committed' || fate === 'lost';
+  const box = { kind: 'rect', x: 0, y: 0, width, height: CELL_HEIGHT, radius: CELL_RADIUS } as const;
+  const edge =
+    isWrong && !isErased
+      ? ({ stroke: 'violation', thickness: 2 } as const)
+      : ({ stroke: `edge-${term}`, thickness: 1.3 } as const);
+  const middle = { x: width / 2, y: CELL_HEIGHT / 2 };
+
   const marks: FigureMark[] = [
     { ...box, fill: 'paper' },
-    ...drawEntryCell({ width, height: CELL_HEIGHT, term, command: label, look, isCommandOnly: true }),
+    { ...box, ...edge, ...(isCommitted ? { fill: `wash-${term}` } : { dash: [4, 1.5] }) },
   ];
-
-  if (fate === 'removed' || fate === 'lost') marks.push(drawStrike(width / 2, 0, fate === 'lost', width));
-  else if (isWrong) marks.push({ ...box, stroke: 'violation', thickness: 2 });
+  if (label !== '') {
+    const ink = isErased ? 'text-2' : 'text';
+    marks.push(
+      labelAt(middle, label, FontSize.caption, { ink, isCode: true, isStrong: !isErased, className: 'entry-command' }),
+    );
+  }
+  if (isErased) {
+    const points = [0, width].map((x) => ({ x, y: middle.y }));
+    marks.push({ kind: 'line', points, stroke: fate === 'lost' ? 'violation' : 'text', thickness: 1.2 });
+  }
   return marks;
 }
 

@@ -4,7 +4,15 @@ import { getLeaderCommit, getReceived, type StoryStep, startsElection, startsPre
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { drawLock } from '../logs/log-counts.ts';
 import { circleMark, type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
-import { type Arrow, chooseSign, drawArc, getArcHeight, listArrows } from './arrows.ts';
+import {
+  type Arrow,
+  chooseSign,
+  drawLostStub,
+  drawRailArrow,
+  drawStraightArrow,
+  listArrows,
+  RAIL_HEIGHT,
+} from './arrows.ts';
 import { drawLaneEntries, ENTRY_LINE_HEIGHT, findLaneEntries, type LaneEntries } from './graph-entries.ts';
 import { getLaneX, type StepMarks, type StoryHandle, type StoryLayout } from './layout.ts';
 import { drawTags, listTags, TAG_HEIGHT, type Tag } from './tags.ts';
@@ -14,9 +22,14 @@ import { drawTags, listTags, TAG_HEIGHT, type Tag } from './tags.ts';
 const MARK_RADIUS = 9;
 const SENDER_RADIUS = 5;
 const HANDLE_SIZE = 26;
-/** The space above and below a row's marks. */
-const PADDING = 5;
-/** In narrower lanes the signs shrink, so that they do not touch. */
+/** How far a row reaches above and below the line of its marks. That includes the rail, so that rows are even. */
+const ROW_EXTENT = { above: RAIL_HEIGHT + 2, below: 15 } as const;
+const TAG_GAP = 3;
+/** The space between a straight arrow's tip and its receiver's mark, and the least length of such an arrow. */
+const TIP_GAP = 1;
+const MIN_STRAIGHT_LENGTH = 9;
+/** A graph's signs are smaller than those of wide lanes. They shrink further where they would touch. */
+const MAX_SIGN_SCALE = 0.9;
 const FULL_SIZE_LANE_WIDTH = 26;
 
 interface LaneSign {
@@ -43,7 +56,7 @@ export interface GraphRow {
 
 /** Chooses the marks of a row, and measures them. */
 export function planGraphRow(row: StoryRow, layout: StoryLayout, context: StoryTextContext): GraphRow {
-  const arrows = listArrows(row);
+  const arrows = listArrows(row).map(withoutIdleCurve);
   const signs: LaneSign[] = [];
   const entries: LaneEntries[] = [];
 
@@ -60,17 +73,19 @@ export function planGraphRow(row: StoryRow, layout: StoryLayout, context: StoryT
 
   const marked = [...signs, ...entries];
   const tags = listTags(row, context).filter((tag) => !isToldByMark(tag, row, marked));
-  const arcs = arrows.filter(({ lateSince }) => lateSince === null);
-  const getArcsHeight = (isReturn: boolean): number =>
-    Math.max(0, ...arcs.filter((arc) => (arc.isReturn === true) === isReturn).map((arc) => getArcHeight(arc, layout)));
+  const hasLine = marked.length > 0 || arrows.some(({ lateSince }) => lateSince === null);
+  const tagRise = tags.length > 0 && hasLine ? ROW_EXTENT.above + TAG_GAP + TAG_HEIGHT / 2 : 0;
+  const above = tagRise === 0 ? ROW_EXTENT.above : tagRise + TAG_HEIGHT / 2 + TAG_GAP;
 
-  const marksTop = Math.max(MARK_RADIUS, getArcsHeight(false));
   const lines = Math.max(1, ...entries.map((lane) => lane.entries.length));
-  const marksBottom = Math.max(MARK_RADIUS + (lines - 1) * ENTRY_LINE_HEIGHT, getArcsHeight(true));
-  const hasTagLine = tags.length > 0 && marked.length + arcs.length > 0;
-  const tagRise = hasTagLine ? marksTop + PADDING + TAG_HEIGHT / 2 : 0;
-  const above = Math.max(marksTop, tagRise + TAG_HEIGHT / 2) + PADDING;
-  return { signs, entries, arrows, tags, tagRise, above, below: marksBottom + PADDING + 1 };
+  const hasReturn = arrows.some(({ isReturn }) => isReturn === true);
+  const below = (hasReturn ? ROW_EXTENT.above : ROW_EXTENT.below) + (lines - 1) * ENTRY_LINE_HEIGHT;
+  return { signs, entries, arrows, tags, tagRise, above, below };
+}
+
+/** A late message that is rightly refused changes nothing, so it is not worth a curve across the rows above. */
+function withoutIdleCurve(arrow: Arrow): Arrow {
+  return arrow.outcome === 'refused' && !arrow.isWrong ? { ...arrow, lateSince: null } : arrow;
 }
 
 /** A tag is left out if its step has a mark, or if it is a client's request that its lane shows as an entry. */
@@ -113,15 +128,15 @@ export function drawGraphRow(
   layout: StoryLayout,
 ): { readonly parts: readonly StepMarks[]; readonly handles: readonly StoryHandle[] } {
   const { servers, laneWidth } = layout;
-  const scale = Math.min(1, (laneWidth + 2) / (FULL_SIZE_LANE_WIDTH + 2));
+  const scale = Math.min(MAX_SIGN_SCALE, (laneWidth + 2) / (FULL_SIZE_LANE_WIDTH + 2));
   const getHalfWidth = (lane: Address): number => {
     if (entries.some(({ server }) => server === lane)) return laneWidth / 2;
     return (signs.find(({ server }) => server === lane)?.radius ?? 0) * scale;
   };
 
-  const arcs = arrows
-    .filter(({ lateSince }) => lateSince === null)
-    .map((arrow) => ({ step: arrow.step, marks: drawArc(arrow, y, getHalfWidth(arrow.to) > 0, layout) }));
+  const drawnEntries = drawLaneEntries(entries, servers.map(getHalfWidth), y, layout);
+  const getReach = (lane: Address): number =>
+    drawnEntries.find((cell) => cell.servers.includes(lane))?.halfWidth ?? getHalfWidth(lane);
   const drawnSigns = signs.map(({ server, marks, since }) => ({
     step: since,
     marks: [groupAt({ x: getLaneX(layout, server), y }, marks, { scale })],
@@ -142,8 +157,8 @@ export function drawGraphRow(
   const losses = arrows.filter(({ outcome, to }) => outcome === 'lost' && getHalfWidth(to) === 0);
   return {
     parts: [
-      ...arcs,
-      ...drawLaneEntries(entries, servers.map(getHalfWidth), y, layout),
+      ...drawArrows(arrows, y, getReach, layout),
+      ...drawnEntries,
       ...drawnSigns,
       { step: Math.min(...tags.map(({ step }) => step)), marks: drawnTags.marks },
     ],
@@ -153,4 +168,35 @@ export function drawGraphRow(
       ...[...signs, ...entries].flatMap(({ server, step }) => (step === undefined ? [] : toHandle(server, step))),
     ],
   };
+}
+
+/** `getReach` returns half the width of a lane's mark, or 0 if it has none. */
+function drawArrows(
+  arrows: readonly Arrow[],
+  y: number,
+  getReach: (lane: Address) => number,
+  layout: StoryLayout,
+): StepMarks[] {
+  const inRow = arrows.filter(({ lateSince }) => lateSince === null);
+  const isStub = ({ outcome, to }: Arrow): boolean => outcome === 'lost' && getReach(to) > 0;
+  const whole = inRow.filter((arrow) => !isStub(arrow));
+
+  const isUnobstructed = ({ from, to }: Arrow): boolean => {
+    const isBetween = (lane: Address): boolean => (lane - from) * (lane - to) < 0;
+    const passesMark = layout.servers.some((lane) => isBetween(lane) && getReach(lane) > 0);
+    const sharesLine = whole.some((other) => other.from !== from || isBetween(other.to));
+    const length = Math.abs(getLaneX(layout, to) - getLaneX(layout, from)) - getReach(from) - getReach(to);
+    return !passesMark && !sharesLine && length >= MIN_STRAIGHT_LENGTH;
+  };
+  const areStraight = whole.every(isUnobstructed);
+
+  const draw = (arrow: Arrow): FigureMark[] => {
+    if (isStub(arrow)) return drawLostStub(arrow, y, layout);
+    if (!areStraight) return drawRailArrow(arrow, y, layout);
+
+    const { from, to } = arrow;
+    const endX = getLaneX(layout, to) - Math.sign(to - from) * (getReach(to) + TIP_GAP);
+    return drawStraightArrow(arrow, { x: getLaneX(layout, from), y }, endX);
+  };
+  return inRow.map((arrow) => ({ step: arrow.step, marks: draw(arrow) }));
 }

@@ -209,7 +209,7 @@ function drawCell(
 }
 
 /** A removed entry is struck out, in red if it had been committed. */
-export function drawStrike(middle: number, top: number, isLost: boolean, cellWidth: number): FigureMark {
+function drawStrike(middle: number, top: number, isLost: boolean, cellWidth: number): FigureMark {
   const reach = cellWidth / 2 - 1;
   const points = [
     { x: middle - reach, y: top + CELL_HEIGHT - 2 },

@@ -17,8 +17,8 @@ import { isWithinScript } from '#timeline/source-map.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Point } from '../layout/point.ts';
-import { estimateTextWidth, truncateDistinctly, wrapText } from '../layout/text-metrics.ts';
-import { type FigureMark, groupAt, labelAt, type TextMark, withMeaning } from '../marks/mark.ts';
+import { estimateTextWidth, truncateDistinctly } from '../layout/text-metrics.ts';
+import { type FigureMark, groupAt, labelAt, withMeaning } from '../marks/mark.ts';
 import { type Arrow, drawArrow, drawLateArrow, drawSigns, getHeadroom, listArrows } from './arrows.ts';
 import { drawGraphRow, planGraphRow } from './graph-row.ts';
 import { LanePainter } from './lanes.ts';
@@ -26,6 +26,7 @@ import { getLaneX, type Handled, MARGIN, type StepMarks, type StoryHandle, type 
 import { type Block, drawLaneLogs, listShownLogs, type ShownLog, showsLog } from './logs.ts';
 import { drawProcessStates } from './process-states.ts';
 import { drawTags, listTags, TAG_HEIGHT } from './tags.ts';
+import { drawItemText, drawParagraph } from './words.ts';
 
 const TERMS_HEIGHT = 16;
 export const PILL_PADDING = 10;
@@ -78,17 +79,16 @@ interface DrawnRow extends Block, Handled {
   readonly wins: readonly (Box & { readonly step: number })[];
 }
 
-const FONT_SIZE = FontSize.body;
-const SMALL_FONT_SIZE = 12.5;
 const ROW_GAP = 8;
 /** Leaves a quiet stretch 24 px high, the least for something to click. */
 const COMPACT_QUIET_GAP = 3;
 export const PILL_HEIGHT = 17;
-/** The space above and below the words of a row in a graph. */
+/** The space below the words of a row in a graph. */
 const GRAPH_TEXT_PADDING = 5.5;
-const REMARK_GAP = 6;
-/** In a narrower column, a graph's sentences are set smaller. */
-const MIN_FULL_SIZE_TEXT_WIDTH = 260;
+/** From the top of a row's words to the middle of their first line. */
+const HALF_LINE = 9.5;
+/** A fold or a quiet stretch has no marks, so it needs less room above its line. */
+const QUIET_ABOVE = 15;
 
 export function paintStory(story: Story, layout: StoryLayout, options: StoryPaintOptions): StoryDrawing {
   return new StoryPainter(story, layout, options).paint();
@@ -102,10 +102,13 @@ export function listHeadings(story: Story, options: StoryPaintOptions): StoryHea
 
 const NAMES_HEIGHT = 21;
 const NAME_LETTER_WIDTH = 9.5;
+/** The names of narrower lanes are set smaller, so that they stay apart. */
+const MIN_LABEL_LANE_WIDTH = 24;
 
 function drawNames(layout: StoryLayout, name: StoryTextContext['name'], top: number): FigureMark[] {
   const labels = truncateDistinctly(layout.servers.map(name), layout.laneWidth / NAME_LETTER_WIDTH);
-  const size = layout.isGraph === true ? FontSize.label : FontSize.name;
+  const graphSize = layout.laneWidth < MIN_LABEL_LANE_WIDTH ? FontSize.caption : FontSize.label;
+  const size = layout.isGraph === true ? graphSize : FontSize.name;
 
   return layout.servers.map((server, lane) => {
     const label = labels?.[lane] ?? formatAddress(server);
@@ -205,7 +208,8 @@ export class StoryPainter {
 
   private recordEnd(item: StoryItem): void {
     const steps = listRowsOf(item).flatMap((row) => row.steps);
-    if (steps.length > 0) this.ends.push({ steps, y: this.y - ROW_GAP / 2 });
+    const gap = this.layout.isGraph === true ? 0 : ROW_GAP;
+    if (steps.length > 0) this.ends.push({ steps, y: this.y - gap / 2 });
   }
 
   private applyWrongMarks(steps: readonly StoryStep[]): readonly StoryStep[] {
@@ -217,7 +221,7 @@ export class StoryPainter {
 
   private paintHeadings(): void {
     for (const { text, isWarning } of listHeadings(this.story, this.options)) {
-      const style = { size: FONT_SIZE, ink: isWarning === true ? 'violation' : 'text', isStrong: true } as const;
+      const style = { size: FontSize.body, ink: isWarning === true ? 'violation' : 'text', isStrong: true } as const;
       const { marks, height } = drawParagraph(text, MARGIN, this.y, this.layout.width - 2 * MARGIN, style);
       this.header.push(...marks);
       this.y += height + 4;
@@ -301,10 +305,10 @@ export class StoryPainter {
     const top = this.y;
     const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
     const plan = isRow ? planGraphRow({ ...item, steps: this.applyWrongMarks(item.steps) }, layout, context) : null;
-    const lineY = top + (plan?.above ?? 0);
+    const lineY = top + (plan?.above ?? QUIET_ABOVE);
 
     const words = this.drawWords(item, describeItemBriefly(item, context), 0);
-    const wordsTop = Math.max(top + GRAPH_TEXT_PADDING, lineY - words.height / 2);
+    const wordsTop = lineY - HALF_LINE;
     const networkX = this.continueNetwork(listRowsOf(item), lineY);
     this.addLateArrows(plan?.arrows ?? [], lineY);
     const { parts = [], handles = [] } = plan === null ? {} : drawGraphRow(plan, lineY, networkX, layout);
@@ -335,23 +339,11 @@ export class StoryPainter {
     return this.drawWords(begun, describe(begun, this.context), top);
   }
 
-  private drawWords(item: StoryItem, { sentence, notes, emphasis }: StoryItemText, top: number): Block {
-    const { textLeft, textWidth, timeRight, isStacked, width } = this.layout;
+  private drawWords(item: StoryItem, text: StoryItemText, top: number): Block {
+    const { timeRight, isStacked, width } = this.layout;
     const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
-    const style = isRow
-      ? ({ size: getSentenceSize(this.layout), ink: 'text' } as const)
-      : ({ size: SMALL_FONT_SIZE, ink: 'text-2' } as const);
-    const main =
-      emphasis === undefined
-        ? drawParagraph(sentence, textLeft, top, textWidth, style)
-        : drawEmphasized(emphasis, top, this.layout);
-    const red = drawParagraph(notes.join('\n'), textLeft, top + main.height, textWidth, {
-      size: SMALL_FONT_SIZE,
-      ink: 'violation',
-      isStrong: this.layout.isGraph !== true,
-    });
+    const { marks: words, height } = drawItemText(text, isRow, top, this.layout);
 
-    const height = main.height + red.height;
     const marks: FigureMark[] = isStacked
       ? [{ kind: 'rect', x: 0, y: top, width, height: height + 1, fill: 'paper' }]
       : [];
@@ -363,7 +355,7 @@ export class StoryPainter {
       );
     if (item.kind === 'fold')
       marks.push(groupAt({ x: timeRight - 3, y: top + 9 }, [{ kind: 'path', d: 'M-3 -4L3 0L-3 4Z', fill: 'text-2' }]));
-    return { marks: [...withMeaning('decoration', marks), ...main.marks, ...red.marks], height };
+    return { marks: [...withMeaning('decoration', marks), ...words], height };
   }
 
   /** Returns a row's time in ms, or its line in a script. A column of line numbers is empty after the last line. */
@@ -495,10 +487,6 @@ function fadeIfAhead({ step, marks }: StepMarks, cursorStep: number): readonly F
   return isAhead ? [groupAt({ x: 0, y: 0 }, marks, { className: 'story-future' })] : marks;
 }
 
-function getSentenceSize({ isGraph, textWidth }: StoryLayout): number {
-  return isGraph === true && textWidth < MIN_FULL_SIZE_TEXT_WIDTH ? FontSize.label : FONT_SIZE;
-}
-
 function drawMask({ x, y, width, height }: Box): FigureMark {
   return { kind: 'rect', x, y, width, height, fill: 'paper', className: 'story-ahead', meaning: 'decoration' };
 }
@@ -517,46 +505,4 @@ function drawLeaderPill(label: string, term: number, at: Point, layout: StoryLay
     { kind: 'rect', ...box, radius: PILL_HEIGHT / 2, fill: `term-${term}` },
     labelAt({ x, y: at.y + PILL_HEIGHT / 2 }, label, FontSize.caption, { ink: `on-term-${term}` }),
   ];
-}
-
-/** The main fact has lines of its own, between the paler facts before and after it. */
-function drawEmphasized(
-  { before, main, after, isTurningPoint }: NonNullable<StoryItemText['emphasis']>,
-  top: number,
-  layout: StoryLayout,
-): Block {
-  const { textLeft, textWidth } = layout;
-  const pale = { size: SMALL_FONT_SIZE, ink: 'text-2' } as const;
-  const first = drawParagraph(before, textLeft, top, textWidth, pale);
-  const style = { size: getSentenceSize(layout), ink: 'text', isStrong: isTurningPoint } as const;
-  const middle = drawParagraph(main, textLeft, top + first.height, textWidth, style);
-
-  // In a graph, a short remark shares the main fact's line, which keeps the rows even.
-  const mainWidth = estimateTextWidth(main, style.size) + REMARK_GAP;
-  const sharesLine = layout.isGraph === true && mainWidth + estimateTextWidth(after, pale.size) <= textWidth;
-  if (after !== '' && sharesLine) {
-    const remark = captionAt(textLeft + mainWidth, top + first.height + middle.height / 2, after, pale);
-    const marks = [...first.marks, ...middle.marks, ...withMeaning('decoration', [remark])];
-    return { marks, height: first.height + middle.height };
-  }
-
-  const last = drawParagraph(after, textLeft, top + first.height + middle.height, textWidth, pale);
-  return {
-    marks: [...first.marks, ...middle.marks, ...last.marks],
-    height: first.height + middle.height + last.height,
-  };
-}
-
-export function drawParagraph(
-  text: string,
-  x: number,
-  top: number,
-  width: number,
-  style: Pick<TextMark, 'size' | 'ink' | 'isStrong'>,
-): Block {
-  const lineHeight = style.size + 5;
-  const size = style.size * (style.isStrong === true ? 1.04 : 1);
-  const lines = text.split('\n').flatMap((paragraph) => wrapText(paragraph, size, width));
-  const marks = lines.map((line, index) => captionAt(x, top + (index + 0.5) * lineHeight, line, style));
-  return { marks: withMeaning('decoration', marks), height: lines.length * lineHeight };
 }

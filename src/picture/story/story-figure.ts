@@ -2,7 +2,8 @@ import type { Story } from '#story/story.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { type Figure, groupAt } from '../marks/mark.ts';
 import { computeStoryLayout, MARGIN } from './layout.ts';
-import { drawParagraph, listHeadings, paintStory, type StoryPaintOptions } from './painter.ts';
+import { listHeadings, paintStory, type StoryPaintOptions } from './painter.ts';
+import { drawParagraph } from './words.ts';
 
 export interface StoryFigureOptions extends Omit<StoryPaintOptions, 'getGap'> {
   readonly title: string;

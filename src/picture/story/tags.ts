@@ -132,15 +132,21 @@ export function drawTags(tags: readonly Tag[], y: number, networkX: number, layo
     height: TAG_HEIGHT,
   });
   return {
-    marks: merged.flatMap((tag) => withMeaning({ kind: 'action', value: tag.label }, drawTag(tag.label, toBox(tag)))),
+    marks: merged.flatMap((tag) =>
+      withMeaning({ kind: 'action', value: tag.label }, drawTag(tag.label, toBox(tag), isGraph)),
+    ),
     handles: merged.map((tag) => ({ kind: 'tag', step: tag.step, ...toBox(tag) })),
   };
 }
 
-export function drawTag(label: string, box: Box): FigureMark[] {
+/** A graph's tags are grey, because there the accent marks the current row. */
+export function drawTag(label: string, box: Box, isGrey = false): FigureMark[] {
   const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const edge = isGrey
+    ? ({ stroke: 'line-strong', thickness: 1 } as const)
+    : ({ stroke: 'accent', thickness: 1.3 } as const);
   return [
-    { kind: 'rect', ...box, radius: TAG_RADIUS, fill: 'paper', stroke: 'accent', thickness: 1.3 },
-    labelAt(middle, label, FontSize.caption, { ink: 'accent-text', isStrong: false }),
+    { kind: 'rect', ...box, radius: TAG_RADIUS, fill: 'paper', ...edge },
+    labelAt(middle, label, FontSize.caption, { ink: isGrey ? 'text' : 'accent-text', isStrong: false }),
   ];
 }

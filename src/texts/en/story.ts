@@ -202,6 +202,8 @@ export const story = {
     local: '{server} serves {size:a local read|local reads}, without asking the others.',
     answers: '{server} replies to {client}.',
     done: '{client} is told that {command} {size:is|are} done.',
+    /** Follows the sentence of a commit. */
+    told: '{client} is told.',
     result: '{client} gets {result} for {command}.',
     resultFails: '{client} is told that {command} had no effect: {result}.',
     reads: '{client} reads {key}={result}.',

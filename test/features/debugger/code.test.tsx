@@ -3,11 +3,11 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
-import CodeEventCard from '#features/debugger/code/code-event-card.tsx';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';
 import MistakeDiff from '#features/debugger/code/mistake-diff.tsx';
 import { openMistake } from '#features/debugger/code/open-mistake.ts';
+import EventCard from '#features/debugger/event/event-card.tsx';
 import { openExercise } from '#features/rules/state/editor.ts';
 import { BUG_PATCHES } from '#languages/code/model/source/bugs.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
@@ -292,7 +292,7 @@ it.each(DEMONSTRATIONS)('the demonstration of $rule leads to an event that shows
   act(() => openMistake(scenario));
   render(<MistakeDiff rule={rule} scenario={scenario} />);
   render(<CodePane />);
-  render(<CodeEventCard />);
+  render(<EventCard />);
 
   const hasDiff = rule in BUG_PATCHES;
   expect(find('.code-diff [data-change]') !== null).toBe(hasDiff);

@@ -1,9 +1,8 @@
 import { act, render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
-import CodeEventCard from '#features/debugger/code/code-event-card.tsx';
 import ArrivalCard from '#features/debugger/event/arrival-card.tsx';
-import { EventCard } from '#features/debugger/event/event-card.tsx';
+import EventCard from '#features/debugger/event/event-card.tsx';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -45,10 +44,11 @@ it('gives the reason, the message, the changes with the entries first, and what 
   render(<EventCard />);
 
   expect(screen.getByRole('heading')).toHaveTextContent(en.workbench.receives('A', 'AppendEntries', 'B'));
+  expect(find('.event-reason > b')).toHaveTextContent('A removes index 1.');
   expect(find('.event-reason > strong')).toHaveTextContent(/^The leader has an entry from term 2 .* term 1\.$/);
   expect(find('.event-message')).toHaveTextContent('term 2prevLogIndex 0prevLogTerm 0entries 2 q=2leaderCommit 0');
   expect(listChanges()[0]).toBe('− log[1] 1 p=1+ log[1] 2 q=2');
-  expect(find('.event-consequences')).toHaveTextContent(/success to B.*resets election timer · writes to disk/);
+  expect(find('.event-consequences')).toHaveTextContent(/success to B.*resets election timerwrites to disk/);
 });
 
 it('merges the followers that change alike, and claims no write where there is none', () => {
@@ -66,20 +66,42 @@ it('merges the followers that change alike, and claims no write where there is n
   expect(find('.event-consequences')).not.toHaveTextContent(en.card.sideEffects.written);
 });
 
-it('does not repeat below the code what stands beside its lines', () => {
-  openScript(REPAIR);
-  seekToFirstEvent('VoteDecided');
-  render(<CodeEventCard />);
-  expect(listChanges()).toEqual([en.card.inCode('currentTerm, votedFor')]);
+it('explains a follower’s new entries by the log matching check, unless its commit is selected', () => {
+  openScript(['servers: A B C', 'A wins', 'A commits p=1 with B', 'A replicates to C']);
+  const isCatchUp = (step: number) => {
+    const types = timeline()
+      .eventsOf(step)
+      .map(({ fact }) => fact.type);
+    return types.includes('EntriesAppended') && types.includes('CommitDecided');
+  };
+  let step = 1;
+  while (step < timeline().steps && !isCatchUp(step)) step++;
+  seekStep(step);
+  render(<EventCard />);
+  expect(find('.event-reason')).toHaveTextContent(/^C appends index 1\. No entry comes before index 1/);
+  expect(listChanges()).toContain('sets p=1');
+
+  const i = timeline()
+    .eventsOf(step)
+    .findIndex(({ fact }) => fact.type === 'CommitDecided');
+  act(() => app().select({ kind: 'event', step, i }));
+  expect(find('.event-reason')).toHaveTextContent(/^C learns that index 1 is committed\. The leader has committed/);
 });
 
-it('names an arrival once in the heading below the code', () => {
-  openScript(REPAIR);
-  render(<CodeEventCard />);
+it('says once what a server has done, also where the reason is borrowed from standard Raft', () => {
+  openScript(['3 servers', 'break: voteTwice', 'S1 wins', 'S1 commits x=1']);
+  render(<EventCard />);
   for (let step = 1; step <= 40; step++) {
     seekStep(step);
-    expect(find('h2')?.textContent).not.toMatch(/receives.*receives/);
+    const sentences =
+      find('.event-reason')
+        ?.textContent.trim()
+        .split(/(?<=\.)\s+/) ?? [];
+    expect(sentences).toEqual([...new Set(sentences)]);
   }
+  seekStep(0);
+  seekToFirstEvent('VoteDecided');
+  expect(find('.event-reason > strong')).toHaveTextContent(/^What standard Raft checks here/);
 });
 
 it('puts Raft’s value beside one that departs from it, and names the violation', () => {

@@ -67,7 +67,7 @@ it('marks the fields of a reply that Figure 2 does not have', () => {
   openDefaultRun({ actions: [{ at: 300, do: 'submit', client: 'C1', command: 'set x 1' }] });
   seekToFirstEvent('MatchAdvanced');
   render(<Inspector />);
-  expect(screen.getAllByTitle(workbench.notInFigure(2)).map((field) => field.textContent)).toEqual([
+  expect(screen.getAllByTitle(workbench.notInFigure(2)).map((field) => field.textContent.trim())).toEqual([
     'matchIndex',
     'prevLogIndex',
   ]);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatAddress } from '#engine/cluster/names.ts';
+import { measurePageText } from '#picture/layout/page-font.ts';
 import { computeGraphLayout } from '#picture/story/layout.ts';
 import { paintStory } from '#picture/story/painter.ts';
 import { listStoryRows } from '#story/rows.ts';
@@ -26,9 +27,8 @@ it.each(sampleSeeds([4, 7, 65], 48))(
       for (const width of WIDTHS) {
         const layout = computeGraphLayout([story], width);
         const { items, bottom } = paintStory(story, layout, context);
-        // The estimate of a text's width allows for wider fonts than the page's.
-        const figure = { title: '', width: layout.textLeft + layout.textWidth * 1.05, height: bottom };
-        expect(findOverlaps({ ...figure, marks: items.flatMap(({ marks }) => marks) })).toEqual([]);
+        const figure = { title: '', width: layout.width, height: bottom, marks: items.flatMap(({ marks }) => marks) };
+        expect(findOverlaps(figure, measurePageText)).toEqual([]);
       }
 
       for (const row of listStoryRows(timeline, 1, timeline.steps)) {

@@ -21,7 +21,7 @@ interface Box {
 }
 
 /** Returns the boxes of all texts, cells, tags and signs. Lines and the background lie beneath them by design. */
-function listBoxes(marks: readonly FigureMark[], x = 0, y = 0): Box[] {
+function listBoxes(marks: readonly FigureMark[], measure: typeof estimateTextWidth, x = 0, y = 0): Box[] {
   const box = (name: string, left: number, top: number, width: number, height: number): Box => {
     return {
       name,
@@ -34,12 +34,12 @@ function listBoxes(marks: readonly FigureMark[], x = 0, y = 0): Box[] {
   };
   return marks.flatMap((mark): Box[] => {
     if (mark.kind === 'group') {
-      const inner = listBoxes(mark.marks, x + mark.x, y + mark.y);
+      const inner = listBoxes(mark.marks, measure, x + mark.x, y + mark.y);
       // A cell consists of several layers, and a lock of several shapes.
       return mark.attributes?.['data-look'] !== undefined ? inner.slice(0, 1) : mark.className === 'lock' ? [] : inner;
     }
     if (mark.kind === 'text') {
-      const width = mark.isCode ? mark.text.length * MONO_LETTER_WIDTH : estimateTextWidth(mark.text, mark.size);
+      const width = mark.isCode ? mark.text.length * MONO_LETTER_WIDTH : measure(mark.text, mark.size);
       const left = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor ?? 'start'];
       return [box(`"${mark.text}"`, left, mark.y - 0.75 * mark.size, width, 0.9 * mark.size)];
     }
@@ -51,8 +51,8 @@ function listBoxes(marks: readonly FigureMark[], x = 0, y = 0): Box[] {
 }
 
 /** Returns what overlaps or leaves the figure. A label inside its own box does not count. */
-export function findOverlaps({ marks, width, height }: Figure): string[] {
-  const boxes = listBoxes(marks).sort((a, b) => a.top - b.top);
+export function findOverlaps({ marks, width, height }: Figure, measure = estimateTextWidth): string[] {
+  const boxes = listBoxes(marks, measure).sort((a, b) => a.top - b.top);
   const isLabelOf = (label: Box, box: Box): boolean =>
     label.isText &&
     !box.isText &&

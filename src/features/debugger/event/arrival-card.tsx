@@ -4,7 +4,7 @@ import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { findArrivalStep } from '../model/message-jumps.ts';
 import { ShownStepContext } from './current-event.ts';
-import { EventCard } from './event-card.tsx';
+import EventCard from './event-card.tsx';
 
 /** The card of the event in which a message has arrived. Shows its children if there is none. */
 export default function ArrivalCard({ from, to, ordinal, children }: FeatureSlotProps['arrival']): ReactNode {

@@ -21,16 +21,11 @@ import { describeArrival, useCurrentEvent } from './current-event.ts';
 import { ChangesRow, ConsequencesRow, MessageRow } from './event-rows.tsx';
 import { describeReason, type EventReason } from './explain-event.ts';
 
-interface Props {
-  /** The variables whose change stands beside the code above the card. */
-  readonly shownInCode?: ReadonlySet<string> | undefined;
-}
-
 /** Says why the current event went as it did, and with which values: its message, its changes and what it sent. */
-export function EventCard({ shownInCode }: Props) {
+export default function EventCard() {
   const isPlaying = useAppState((state) => state.playing);
   // Each event would stand for too short a time to be read.
-  return isPlaying ? <PlayingCard /> : <PausedCard shownInCode={shownInCode} />;
+  return isPlaying ? <PlayingCard /> : <PausedCard />;
 }
 
 function PlayingCard() {
@@ -47,21 +42,21 @@ function hasOutcome(received: ClusterEnvelope | undefined, event: TraceEvent | n
   return received !== undefined && !isClient(received.to) && event?.fact.type !== 'MessageReceived';
 }
 
-function PausedCard({ shownInCode }: Props) {
+function PausedCard() {
   const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const hidden = useAppState(getHiddenValues);
   const isConcealed = useAppState(isAwaitingAnswer) || hidden.outcomes;
   // Where finding or writing the rule is the user's task, Raft's values would give it away.
   const isExercise = useAppState(({ source }) => source.asksForRule === true);
-  const { timeline, step, event } = useCurrentEvent();
+  const { timeline, step, event, isSelected } = useCurrentEvent();
 
   const told = useMemo(() => {
     if (event === null || isConcealed) return null;
     const comparesWithRaft = !isExercise && timeline.spec.secret !== true && timeline.spec.code?.isOwn !== true;
     const effects = listEventEffects(timeline, step, comparesWithRaft);
-    return { ...describeReason(timeline, event, name, texts), effects };
-  }, [timeline, step, event, isConcealed, isExercise, name, texts]);
+    return { ...describeReason(timeline, event, isSelected, { name, texts }), effects };
+  }, [timeline, step, event, isSelected, isConcealed, isExercise, name, texts]);
 
   const violations = isConcealed ? [] : timeline.violations.filter((violation) => violation.step === step);
   const untold = useUntoldViolations(violations);
@@ -69,39 +64,34 @@ function PausedCard({ shownInCode }: Props) {
   const received = step === 0 ? undefined : findReceivedAt(timeline, step);
   const arrival = step === 0 ? null : describeArrival({ timeline, step }, hidden, { texts, name });
   const heading = step === 0 ? null : (arrival ?? told?.title);
-  // Below the code, no row of the story says what has come of the message.
-  const outcome = shownInCode !== undefined && hasOutcome(received, event) ? told?.title : undefined;
+  const outcome = hasOutcome(received, event) ? (told?.outcome ?? null) : null;
 
   return (
     <Frame isViolation={violations.length > 0}>
       <header>
-        <h2>{outcome === undefined ? heading : `${heading}${texts.common.signs.colon}${outcome}`}</h2>
+        <h2 data-quiet={outcome !== null || undefined}>{heading}</h2>
         <span className="event-number">{formatEventNumber(step, { texts, name })}</span>
         {event !== null && <MenuButton step={step} i={event.i} />}
       </header>
-      {untold.length > 0 && (
-        <p className="event-violation">
-          <ViolationIcon size={14} /> {nameViolations(untold, texts)}
-        </p>
-      )}
       {told === null && (
         <p className="event-hint">{isConcealed ? texts.workbench.checksHidden : texts.inspector.startHint}</p>
       )}
       {told !== null && !repeatsHeading(told, heading) && (
         <p className="event-reason" data-against-raft={told.isAgainstRaft || undefined}>
-          <strong>{told.reason}</strong> <span>{told.background}</span>
+          {outcome !== null && <b>{outcome}</b>} <strong>{told.reason}</strong> <span>{told.background}</span>
+        </p>
+      )}
+      {untold.length > 0 && (
+        <p className="event-violation" data-brief={told?.isAgainstRaft === true || untold.length > 1 || undefined}>
+          <ViolationIcon size={14} /> <span className="event-violation-names">{nameViolations(untold, texts)}</span>
+          <span className="event-findings">{findings.join(texts.betweenSentences)}</span>
         </p>
       )}
       <dl className="event-rows">
         {received !== undefined && <MessageRow envelope={received} />}
-        {told?.effects.changes && <ChangesRow changes={told.effects.changes} shownInCode={shownInCode} />}
+        {told?.effects.changes && <ChangesRow changes={told.effects.changes} />}
         {told !== null && <ConsequencesRow effects={told.effects} />}
       </dl>
-      {findings.map((finding) => (
-        <p key={finding} className="event-finding">
-          {finding}
-        </p>
-      ))}
     </Frame>
   );
 }

@@ -14,7 +14,7 @@ import { findReceivedAt } from '#timeline/editing/move.ts';
 import { ConsistencyViolationNote } from '../inspector/client-panel.tsx';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { useCurrentEvent } from './current-event.ts';
-import { EventCard } from './event-card.tsx';
+import EventCard from './event-card.tsx';
 import { EventChecks } from './event-checks.tsx';
 
 /** The current event where there is no path through the code to show: its card, unless that is docked, and its checks. */

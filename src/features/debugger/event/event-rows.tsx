@@ -51,11 +51,9 @@ export function MessageRow({ envelope: { message, from } }: { readonly envelope:
     <Row label={texts.card.message} className="event-message">
       {fields.map(([field, value]) => (
         <span key={field} translate="no">
-          {added?.fields.includes(field) === true ? (
-            <span title={texts.workbench.notInFigure(added.figure)}>{field}</span>
-          ) : (
-            field.replace('[]', '')
-          )}{' '}
+          <span title={added?.fields.includes(field) === true ? texts.workbench.notInFigure(added.figure) : undefined}>
+            {`${field.replace('[]', '')} `}
+          </span>
           {field === 'entries[]' && entries !== null ? <EntryCells span={entries} /> : <b title={value}>{value}</b>}
         </span>
       ))}
@@ -63,41 +61,23 @@ export function MessageRow({ envelope: { message, from } }: { readonly envelope:
   );
 }
 
-export function ChangesRow(props: {
-  readonly changes: ServerChanges;
-  readonly shownInCode: ReadonlySet<string> | undefined;
-}) {
+export function ChangesRow({ changes: { log, logUnderRaft, fields, followers } }: { readonly changes: ServerChanges }) {
   const { card } = useFeatureTexts(getDebuggerTexts);
-  const { changes, shownInCode = new Set() } = props;
-  const { log, logUnderRaft, fields, followers } = changes;
-
-  const changesLog = log.added !== null || log.removed !== null;
-  const listsLog = logUnderRaft !== null || (changesLog && !shownInCode.has('log'));
-  const isInCode = ({ name, underRaft }: FieldChange): boolean => underRaft === null && shownInCode.has(name);
-  const namesInCode = new Set(fields.filter(isInCode).map(({ name }) => name));
-  if (changesLog && !listsLog) namesInCode.add('log');
-
-  const own = fields.filter((change) => !isInCode(change));
-  const keys = own.filter(({ key }) => key !== undefined);
+  const listsLog = logUnderRaft !== null || log.added !== null || log.removed !== null;
+  const keys = fields.filter(({ key }) => key !== undefined);
   // What departs from Raft comes first.
-  const listed = own
+  const variables = fields
     .filter(({ key }) => key === undefined)
     .sort((a, b) => Number(a.underRaft === null) - Number(b.underRaft === null));
 
   return (
     <Row label={card.changes} className="event-changes">
       {listsLog && <LogChanges change={log} underRaft={logUnderRaft} />}
-      {listed.map((change) => (
-        <Change
-          key={`${change.name} ${change.peers.join()}`}
-          change={change}
-          followers={followers}
-          showsBefore={!shownInCode.has(change.name)}
-        />
+      {variables.map((change) => (
+        <Change key={`${change.name} ${change.peers.join()}`} change={change} followers={followers} />
       ))}
       {keys.length > 0 && <MachineChanges changes={keys} />}
-      {namesInCode.size > 0 && <p>{card.inCode([...namesInCode].join(', '))}</p>}
-      {!listsLog && fields.length + namesInCode.size === 0 && <p>{card.noChanges}</p>}
+      {!listsLog && fields.length === 0 && <p>{card.noChanges}</p>}
     </Row>
   );
 }
@@ -138,53 +118,38 @@ function LogSpans({ change: { removed, added } }: { readonly change: LogChange }
   );
 }
 
-/** A longer change takes a line of its own, so that it does not widen a column. */
-const MAX_COLUMN_LETTERS = 27;
-
-function Change(
-  props: Pick<ServerChanges, 'followers'> & { readonly change: FieldChange; readonly showsBefore: boolean },
-) {
+function Change({ change, followers }: Pick<ServerChanges, 'followers'> & { readonly change: FieldChange }) {
   const context = { texts: useFeatureTexts(getDebuggerTexts), name: useHostNamer() };
-  const { change, followers, showsBefore } = props;
   const { underRaft } = change;
 
-  const label = formatFieldName(change, followers, context);
   const before = formatFieldValue(change.before, context);
   const after = formatFieldValue(change.after, context);
-  const raftValue = underRaft === null ? '' : formatFieldValue(underRaft.value, context);
-  const hasArrow = showsBefore && change.before !== undefined && before !== after;
-  const isWide = (label + before + after + raftValue).length > MAX_COLUMN_LETTERS;
+  const hasArrow = change.before !== undefined && before !== after;
 
   return (
-    <div
-      className="event-change"
-      data-field={change.name}
-      data-wide={isWide || undefined}
-      data-against-raft={underRaft !== null || undefined}
-    >
-      <span translate="no">{label}</span>{' '}
-      <span>
-        {hasArrow && `${before} → `}
-        <b>{after}</b>
-        {underRaft !== null && <RaftValue>{raftValue}</RaftValue>}
-      </span>
+    <div className="event-change" data-field={change.name} data-against-raft={underRaft !== null || undefined}>
+      <span translate="no">{formatFieldName(change, followers, context)}</span> {hasArrow && `${before} → `}
+      <b>{after}</b>
+      {underRaft !== null && <RaftValue>{formatFieldValue(underRaft.value, context)}</RaftValue>}
     </div>
   );
 }
 
 function RaftValue({ children }: { readonly children: string }) {
   return (
-    <span className="event-raft">
-      {` ${useFeatureTexts(getDebuggerTexts).card.underRaft} `}
-      <b>{children}</b>
-    </span>
+    <>
+      {' '}
+      <span className="event-raft">
+        {useFeatureTexts(getDebuggerTexts).card.underRaft} <b>{children}</b>
+      </span>
+    </>
   );
 }
 
 /** A follower that catches up can apply thousands of commands in one event. */
 const MAX_LISTED_KEYS = 4;
 
-/** The keys of the state machine share one place, with their new values as the table writes them. */
+/** The keys that the state machine has set share one place, with their new values as the table writes them. */
 function MachineChanges({ changes }: { readonly changes: readonly FieldChange[] }) {
   const context = { texts: useFeatureTexts(getDebuggerTexts), name: useHostNamer() };
   const { card } = context.texts;
@@ -196,24 +161,15 @@ function MachineChanges({ changes }: { readonly changes: readonly FieldChange[] 
       .slice(0, MAX_LISTED_KEYS)
       .map((each) => `${each.key}=${formatFieldValue(getValue(each), context)}`);
     if (written.length > MAX_LISTED_KEYS) values.push(card.moreKeys(written.length - MAX_LISTED_KEYS));
-    return values.join(' ') || card.unchanged;
+    return values.join(' ') || card.noKeys;
   };
-  const own = formatValues(({ after }) => after);
 
   return (
-    <div
-      className="event-change"
-      data-field={MACHINE}
-      data-wide={departs || own.length > MAX_COLUMN_LETTERS / 2 || undefined}
-      data-against-raft={departs || undefined}
-    >
-      <span>{card.state}</span>{' '}
-      <span>
-        <b translate="no">{own}</b>
-        {departs && (
-          <RaftValue>{formatValues(({ after, underRaft }) => (underRaft ?? { value: after }).value)}</RaftValue>
-        )}
-      </span>
+    <div className="event-change" data-field={MACHINE} data-against-raft={departs || undefined}>
+      {card.sets} <b translate="no">{formatValues(({ after }) => after)}</b>
+      {departs && (
+        <RaftValue>{formatValues(({ after, underRaft }) => (underRaft ?? { value: after }).value)}</RaftValue>
+      )}
     </div>
   );
 }
@@ -235,7 +191,9 @@ export function ConsequencesRow({ effects: { sent, sideEffects } }: { readonly e
           </span>
         );
       })}
-      {sideEffects.length > 0 && <small>{sideEffects.map((effect) => card.sideEffects[effect]).join(' · ')}</small>}
+      {sideEffects.map((effect) => (
+        <small key={effect}>{card.sideEffects[effect]}</small>
+      ))}
     </Row>
   );
 }

@@ -36,6 +36,8 @@ function describeUnusualArrival(timeline: Timeline, step: number, name: HostName
 
 export interface EventReason {
   readonly title: string;
+  /** What the server has done, as a sentence. Null if the reason says so itself. */
+  readonly outcome: string | null;
   /** What has decided this event, or how it goes against Raft. */
   readonly reason: string;
   /** What explains the reason. It is mostly the general rule, and may be empty. */
@@ -45,16 +47,49 @@ export interface EventReason {
 
 const SENTENCE_END = /(?<=\.) |(?<=。)/;
 
-export function describeReason(timeline: Timeline, event: TraceEvent, name: HostNamer, texts: Texts): EventReason {
-  const { title, sentence, ruling } = explainEventInRun(timeline, event, name, texts);
+/** An event that `isSelected` is explained by itself. Otherwise it stands for its whole step. */
+export function describeReason(
+  timeline: Timeline,
+  event: TraceEvent,
+  isSelected: boolean,
+  { name, texts }: { readonly name: HostNamer; readonly texts: Texts },
+): EventReason {
+  const explain = (each: TraceEvent): ExplainedEvent => explainEventInRun(timeline, each, name, texts);
+
   const departures = listDepartures(timeline, event.step, texts, name);
   if (departures.length > 0) {
+    const { title, sentence, ruling } = explain(event);
+    const reason = departures.join(texts.betweenSentences);
     // The sentence of a decision that goes against Raft would say the same again.
-    const background = ruling === null ? sentence : '';
-    return { title, reason: departures.join(texts.betweenSentences), background, isAgainstRaft: true };
+    if (ruling === null) return { title, outcome: null, reason, background: sentence, isAgainstRaft: true };
+    return { title, outcome: title + texts.fullStop, reason, background: '', isAgainstRaft: true };
   }
 
-  const explanation = ruling?.why ?? describeUnusualArrival(timeline, event.step, name, texts) ?? sentence;
+  const accepted = isSelected ? null : findAcceptedEntries(timeline, event);
+  const { effect, decision } = accepted ?? { effect: event, decision: event };
+  const { title, sentence } = explain(effect);
+  const decided = explain(decision);
+  // A reason that is borrowed from standard Raft begins with the event's sentence, which the outcome replaces.
+  const why = decided.ruling?.why.replace(decided.sentence, '').trim();
+  const explanation = why ?? describeUnusualArrival(timeline, event.step, name, texts) ?? sentence;
+
   const [reason = ''] = explanation.split(SENTENCE_END, 1);
-  return { title, reason, background: explanation.slice(reason.length).trim(), isAgainstRaft: false };
+  const outcome = why === undefined ? null : title + texts.fullStop;
+  return { title, outcome, reason, background: explanation.slice(reason.length).trim(), isAgainstRaft: false };
+}
+
+/**
+ * A follower that stores entries often learns of a commit in the same step. The entries matter more, and their reason is
+ * the log matching check. Returns those two events, or null if the step stores no entries or `event` is about neither.
+ */
+function findAcceptedEntries(
+  timeline: Timeline,
+  event: TraceEvent,
+): { readonly effect: TraceEvent; readonly decision: TraceEvent } | null {
+  if (event.fact.type !== 'EntriesAppended' && event.fact.type !== 'CommitDecided') return null;
+
+  const events = timeline.eventsOf(event.step);
+  const effect = events.find(({ fact }) => fact.type === 'EntriesAppended');
+  const decision = events.find(({ fact }) => fact.type === 'ConsistencyChecked');
+  return effect === undefined || decision === undefined ? null : { effect, decision };
 }

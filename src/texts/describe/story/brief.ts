@@ -9,7 +9,13 @@ import { getReceived, isWrongStep } from '#story/story-step.ts';
 import { fillTemplate } from '../../template.ts';
 import { type StoryTextContext, withLogsOf } from './context.ts';
 import { describeNotes, nameViolations } from './notes.ts';
-import { describeFacts, describeStoryItem, joinAroundMainFact, type StoryItemText } from './story.ts';
+import {
+  describeCopyAndResult,
+  describeFacts,
+  describeStoryItem,
+  joinAroundMainFact,
+  type StoryItemText,
+} from './story.ts';
 
 const cacheBriefText = createWeakCache<StoryRow, StoryItemText>();
 
@@ -25,8 +31,16 @@ function describeRowBriefly(row: StoryRow, context: StoryTextContext): StoryItem
   const { timeline, rules } = context;
   const all = listRowFacts(row, timeline);
   const main = findMainFact(row, timeline);
-  const facts = all.filter((fact) => main === undefined || fact === main || deservesWords(fact, all));
+  const isKept = (fact: StoryFact, position: number): boolean =>
+    fact === main || deservesWords(fact, all) || (all[position + 1] === main && isToldWithResult(fact, main, context));
+  const facts = main === undefined ? all : all.filter(isKept);
   const sentences = describeFacts(facts, context);
+
+  for (const [position, fact] of facts.entries())
+    if (isReplyToCommit(fact, main))
+      sentences[position] = fillTemplate(context.texts.story.clients.told, {
+        client: context.name(fact.hosts[0] ?? 0),
+      });
 
   const decidingVote = describeDecidingVote(main, facts, context);
   if (main !== undefined && decidingVote !== null) sentences.splice(facts.indexOf(main) + 1, 0, decidingVote);
@@ -40,8 +54,21 @@ function describeRowBriefly(row: StoryRow, context: StoryTextContext): StoryItem
   return { sentence, notes, emphasis: { ...emphasis, isTurningPoint } };
 }
 
+/** Whether one sentence tells both a copy and what the leader makes of it. */
+function isToldWithResult(copy: StoryFact, result: StoryFact | undefined, context: StoryTextContext): boolean {
+  return describeCopyAndResult(copy, result, context) !== null;
+}
+
+/** Whether a fact is only the "ok" that a commit sends to one client. It need not name the command again. */
+function isReplyToCommit(fact: StoryFact, main: StoryFact | undefined): boolean {
+  if (main?.kind !== 'commits' || fact.kind !== 'finishes' || fact.hosts.length !== 1) return false;
+
+  const isPlainOk = fact.outcome === 'ok' && !fact.isRead && fact.result === null;
+  return isPlainOk && fact.steps.every((step) => getReceived(step)?.sentStep === main.steps[0].step);
+}
+
 /** A refusal's reason, the deciding vote, the reply to a client, and an unusual arrival. No mark can say these. */
-const KEPT_KINDS: readonly StoryFact['kind'][] = ['rejects', 'decidingVote', 'finishes', 'receives'];
+const KEPT_KINDS: readonly StoryFact['kind'][] = ['rejects', 'refuses', 'decidingVote', 'finishes', 'receives'];
 
 /** Whether a fact other than the main one is told. The marks in the lanes and the event's card have the rest. */
 function deservesWords(fact: StoryFact, facts: readonly StoryFact[]): boolean {
@@ -50,7 +77,7 @@ function deservesWords(fact: StoryFact, facts: readonly StoryFact[]): boolean {
   return KEPT_KINDS.includes(fact.kind) || getImportance(fact) >= Importance.outcome;
 }
 
-/** Null unless the row's main fact is a win by another server's vote, which no other fact names as the deciding one. */
+/** Null unless the row's main fact is a win by another server's vote, which no other fact singles out. */
 function describeDecidingVote(
   main: StoryFact | undefined,
   facts: readonly StoryFact[],
@@ -60,6 +87,13 @@ function describeDecidingVote(
 
   const received = getReceived(main.steps[0]);
   if (received?.message.type !== 'RequestVoteResponse' || !received.message.voteGranted) return null;
+
+  const isVoteTold = facts.some(
+    ({ kind, hosts, steps }) =>
+      (kind === 'votes' && hosts.length === 1 && hosts[0] === received.from) ||
+      (kind === 'receives' && steps[0] === main.steps[0]),
+  );
+  if (isVoteTold) return null;
   return fillTemplate(texts.story.elections.decidedBy, { voter: name(received.from) });
 }
 

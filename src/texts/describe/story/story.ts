@@ -121,7 +121,7 @@ export function describeFacts(facts: readonly StoryFact[], context: StoryTextCon
 }
 
 /** Returns null unless the facts are a copy, and its leader's commit or count of the same entries. */
-function describeCopyAndResult(
+export function describeCopyAndResult(
   copy: StoryFact,
   result: StoryFact | undefined,
   context: StoryTextContext,

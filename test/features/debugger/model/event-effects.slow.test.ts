@@ -2,12 +2,8 @@ import { expect, it } from 'vitest';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
 import type { ServerMember } from '#engine/cluster/types.ts';
-import { getAssignedName, listShownVisits } from '#features/debugger/model/code-path.ts';
 import { listEventEffects } from '#features/debugger/model/event-effects.ts';
 import type { FieldValue, ServerChanges } from '#features/debugger/model/server-changes.ts';
-import { listVariablesShownInCode } from '#features/debugger/model/shown-changes.ts';
-import { hasType, type Value } from '#languages/code/model/language/values.ts';
-import { findPathAt } from '#languages/code/model/paths/path.ts';
 import { followersOf } from '#raft/server.ts';
 import { nameViolations } from '#texts/describe/story/notes.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -77,39 +73,6 @@ function findLogFault(
   return null;
 }
 
-function formatCodeValue(value: Value): string {
-  if (value === 'preCandidate') return 'pre-candidate';
-  return hasType(value, 'host') ? String(value.address) : JSON.stringify(value).replaceAll('"', '');
-}
-
-/** Below the code, the card leaves out exactly those changes that a line in sight shows whole. */
-function findCodeFault(timeline: Timeline, step: number, expected: readonly string[]): string | null {
-  const path = findPathAt(timeline, step);
-  const paths = 'handlers' in path ? path.handlers : [];
-  const omitted = listVariablesShownInCode(paths);
-
-  const besideCode = paths
-    .filter(({ handled }) => handled.input.type !== 'Started')
-    .flatMap(({ visit }) => listShownVisits(visit, [], new Set()))
-    .flatMap(({ visit }) =>
-      visit.details.flatMap((detail) => {
-        if (detail.kind !== 'change') return [];
-        const name = getAssignedName(visit).replace('currentLeader', 'leaderId');
-        return `${name}: ${formatCodeValue(detail.before)} → ${formatCodeValue(detail.after)}`;
-      }),
-    );
-
-  for (const change of expected) {
-    const [, name = '', element] = /^(\w+)( \S+)?:/.exec(change) ?? [];
-    // A line of the code names no follower, and a new leader's arrays have old values only there.
-    const pattern = change.replace(element ?? '', '').replace(': undefined', ': \\d+');
-    const isBesideCode = besideCode.some((each) => new RegExp(`^${pattern}$`).test(each));
-    if (omitted.has(name) && !isBesideCode) return `${change} is nowhere`;
-    if (!omitted.has(name) && isBesideCode && element === undefined) return `${change} is there twice`;
-  }
-  return null;
-}
-
 function findFault(timeline: Timeline, step: number): string | null {
   const before = listServerHosts(timeline.worldAt(step - 1));
   const { changes } = listEventEffects(timeline, step, true);
@@ -130,8 +93,7 @@ function findFault(timeline: Timeline, step: number): string | null {
     if (!isDeepEqual(onCard, expected)) return `the card has [${onCard.join()}], not [${expected.join()}]`;
     const unchanged = changes.fields.find((each) => each.underRaft === null && isDeepEqual(each.before, each.after));
     if (unchanged !== undefined) return `${unchanged.name} has not changed`;
-    const fault =
-      findLogFault(changes, was, is) ?? (expected.length > 0 ? findCodeFault(timeline, step, expected) : null);
+    const fault = findLogFault(changes, was, is);
     if (fault !== null) return fault;
   }
 

@@ -183,10 +183,10 @@ const card = {
   noChanges: 'none',
   unchanged: 'unchanged',
   underRaft: 'Raft:',
-  state: 'state',
+  sets: 'sets',
+  noKeys: 'nothing',
   allFollowers: 'all',
   moreKeys: (count: number) => fillTemplate('and {count} more {count:key|keys}', { count }),
-  inCode: (fields: string) => `in the code: ${fields}`,
   sideEffects: {
     electionTimer: 'resets election timer',
     heartbeatTimer: 'resets heartbeat timer',

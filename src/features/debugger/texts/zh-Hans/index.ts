@@ -176,10 +176,10 @@ const card: (typeof english)['card'] = {
   noChanges: '无',
   unchanged: '不变',
   underRaft: '按 Raft：',
-  state: '状态',
+  sets: '写入状态机',
+  noKeys: '无',
   allFollowers: '全部',
   moreKeys: (count) => `以及另外 ${count} 个键`,
-  inCode: (fields) => `见上方代码：${fields}`,
   sideEffects: {
     electionTimer: '重置选举定时器',
     heartbeatTimer: '重置心跳定时器',

@@ -313,7 +313,6 @@ export const listing = {
   search: 'Find in the code',
   nothingFound: 'No line matches. Try “vote”, “timer” or “commitIndex”.',
   skippedLines: (count: number) => `… ${count} lines not run`,
-  hint: 'Click a line to learn more, or its dot for a breakpoint.',
 
   ran: 'ran',
   removed: 'Raft has:',

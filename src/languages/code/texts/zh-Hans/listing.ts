@@ -279,7 +279,6 @@ const listing: typeof english = {
   search: '在代码中查找',
   nothingFound: '没有匹配的行。试试“投票”“定时器”或“commitIndex”。',
   skippedLines: (count) => `… ${count} 行未执行`,
-  hint: '点击一行查看说明，点击圆点设置断点。',
 
   ran: '已执行',
   removed: 'Raft 的写法：',
