@@ -1,5 +1,5 @@
 import { findCommitTally, listDiskHolders } from '#analysis/tallies/commit-tally.ts';
-import { isMajority, type Tally, tallyCopies } from '#analysis/tallies/tally.ts';
+import { isMajority, listCounted, type Tally, tallyCopies } from '#analysis/tallies/tally.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { entriesEqual } from '#engine/safety/facts/entries.ts';
 import type { Log } from '#raft/log.ts';
@@ -61,8 +61,8 @@ export function countStoredEntries(
     const holders = listDiskHolders(world, index, term, isLocked).filter((holder) => !rivals.includes(holder));
 
     const tally = tallyCopies(view, source, index, holders);
-    const listOmitted = ({ halves }: Tally): number[] =>
-      holders.filter((holder) => halves.every(({ voters }) => !voters.includes(holder)));
+    // A broken rule can count a server that is no voter.
+    const listOmitted = (each: Tally): number[] => holders.filter((holder) => !listCounted(each).includes(holder));
     const [omitted, ...others] = listOmitted(tally).map((holder) => texts.table.besides(name(holder)));
     const scope = others.length > 0 ? texts.table.votersOnly : (omitted ?? null);
     const count = {
