@@ -203,7 +203,7 @@ export const story = {
     answers: '{server} replies to {client}.',
     done: '{client} is told that {command} {size:is|are} done.',
     /** Follows the sentence of a commit. */
-    told: '{client} is told.',
+    tells: '{server} tells {client}.',
     result: '{client} gets {result} for {command}.',
     resultFails: '{client} is told that {command} had no effect: {result}.',
     reads: '{client} reads {key}={result}.',

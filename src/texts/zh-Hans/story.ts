@@ -183,7 +183,7 @@ export const story = {
     local: '{server} 按本地读应答，没有询问其他服务器。',
     answers: '{server} 应答 {client}。',
     done: '{client} 得知 {command} 已完成。',
-    told: '{client} 收到答复。',
+    tells: '{server} 告知 {client}。',
     result: '{client} 的 {command} 得到结果 {result}。',
     resultFails: '{client} 得知 {command} 没有生效：{result}。',
     reads: '{client} 读到 {key}={result}。',

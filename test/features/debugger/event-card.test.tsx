@@ -48,7 +48,7 @@ it('gives the reason, the message, the changes with the entries first, and what 
   expect(find('.event-reason > strong')).toHaveTextContent(/^The leader has an entry from term 2 .* term 1\.$/);
   expect(find('.event-message')).toHaveTextContent('term 2prevLogIndex 0prevLogTerm 0entries 2 q=2leaderCommit 0');
   expect(listChanges()[0]).toBe('− log[1] 1 p=1+ log[1] 2 q=2');
-  expect(find('.event-consequences')).toHaveTextContent(/success to B.*resets election timerwrites to disk/);
+  expect(find('.event-consequences')).toHaveTextContent(/success to B.*also resets election timer, writes to disk/);
 });
 
 it('merges the followers that change alike, and claims no write where there is none', () => {
@@ -88,6 +88,15 @@ it('explains a follower’s new entries by the log matching check, unless its co
   expect(find('.event-reason')).toHaveTextContent(/^C learns that index 1 is committed\. The leader has committed/);
 });
 
+it('says why a candidate’s timer has run out, and gives it no heartbeat timer', () => {
+  openDefaultRun();
+  seekToFirstEvent('RoleChanged');
+  render(<EventCard />);
+  expect(find('.event-reason')).toHaveTextContent(/has not heard from a leader in time/);
+  expect(find('.event-consequences')).toHaveTextContent(en.card.sideEffects.resendTimer);
+  expect(find('.event-consequences')).not.toHaveTextContent(en.card.sideEffects.heartbeatTimer);
+});
+
 it('says once what a server has done, also where the reason is borrowed from standard Raft', () => {
   openScript(['3 servers', 'break: voteTwice', 'S1 wins', 'S1 commits x=1']);
   render(<EventCard />);
@@ -109,7 +118,7 @@ it('puts Raft’s value beside one that departs from it, and names the violation
   seekToViolation();
   render(<EventCard />);
 
-  expect(find('.event-change[data-against-raft]')).toHaveTextContent('commitIndex 2 → 1 Raft: 2');
+  expect(find('.event-change[data-against-raft]')).toHaveTextContent('commitIndex 2 → 1 (Raft: 2)');
   expect(document.body).toHaveTextContent(/Under Raft, the commitIndex on S2 would be 2, not 1/);
   expect(find('.event-card')).toHaveAttribute('data-violation');
 });

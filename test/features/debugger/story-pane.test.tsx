@@ -87,7 +87,7 @@ it('leaves to the marks what they show, and keeps the deciding vote and the repl
   const drawn = document.querySelector('.story-canvas > svg')?.textContent;
 
   expect(drawn).toContain(fillTemplate(en.story.elections.decidedBy, { voter: 'S2' }));
-  expect(drawn).toContain(fillTemplate(en.story.clients.told, { client: 'C1' }));
+  expect(drawn).toContain(fillTemplate(en.story.clients.tells, { server: 'S1', client: 'C1' }));
   expect(drawn).not.toContain('C1 sends');
   expect(screen.getAllByText('k=4', { selector: '.entry-command' })).toHaveLength(3);
 });

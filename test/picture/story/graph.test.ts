@@ -36,7 +36,7 @@ it('gives rows of one line the same height, whatever their arrows', () => {
   expect(rows.map(({ words }) => words.join(' '))).toEqual([
     'S1 wins term 1. S3’s vote decides it.',
     'S1 appends x=1.',
-    'S1 copies x=1 to S2 and S3 and commits it. C1 is told.',
+    'S1 copies x=1 to S2 and S3 and commits it. S1 tells C1.',
     'S1 crashes.',
   ]);
   expect(new Set(rows.map(({ height }) => height)).size).toBe(1);
@@ -52,6 +52,11 @@ it('leads an arrow over the marks in its way, and otherwise straight', () => {
 it('says why votes were refused', () => {
   const rows = paintRows(['3 servers', 'S1 times out', 'S3 times out', 'S2 votes for S1', 'S2 refuses S3']);
   expect(rows.flatMap(({ words }) => words)).toContain('S2 refuses S3: it has already voted for S1.');
+});
+
+it('says that a reply was lost', () => {
+  const rows = paintRows(['3 servers', 'S1 wins', 'S1 appends x=1', 'S1 replicates to S2, reply lost']);
+  expect(rows.flatMap(({ words }) => words)).toContain('The reply from S2 to S1 is lost.');
 });
 
 it('keeps a comparison on one line', () => {

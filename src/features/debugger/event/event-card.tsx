@@ -59,8 +59,6 @@ function PausedCard() {
   }, [timeline, step, event, isSelected, isConcealed, isExercise, name, texts]);
 
   const violations = isConcealed ? [] : timeline.violations.filter((violation) => violation.step === step);
-  const untold = useUntoldViolations(violations);
-  const findings = describeViolations(untold, { timeline, name, texts });
   const received = step === 0 ? undefined : findReceivedAt(timeline, step);
   const arrival = step === 0 ? null : describeArrival({ timeline, step }, hidden, { texts, name });
   const heading = step === 0 ? null : (arrival ?? told?.title);
@@ -81,12 +79,7 @@ function PausedCard() {
           {outcome !== null && <b>{outcome}</b>} <strong>{told.reason}</strong> <span>{told.background}</span>
         </p>
       )}
-      {untold.length > 0 && (
-        <p className="event-violation" data-brief={told?.isAgainstRaft === true || untold.length > 1 || undefined}>
-          <ViolationIcon size={14} /> <span className="event-violation-names">{nameViolations(untold, texts)}</span>
-          <span className="event-findings">{findings.join(texts.betweenSentences)}</span>
-        </p>
-      )}
+      <Violations violations={violations} followsDeparture={told?.isAgainstRaft === true} />
       <dl className="event-rows">
         {received !== undefined && <MessageRow envelope={received} />}
         {told?.effects.changes && <ChangesRow changes={told.effects.changes} />}
@@ -99,6 +92,22 @@ function PausedCard() {
 /** The sentence of an action such as "The network heals" is its title with a full stop. */
 function repeatsHeading({ reason, background }: EventReason, heading: string | null | undefined): boolean {
   return background === '' && reason.slice(0, -1) === heading;
+}
+
+function Violations(props: { readonly violations: readonly Violation[]; readonly followsDeparture: boolean }) {
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
+  const { timeline } = useCurrentEvent();
+  const untold = useUntoldViolations(props.violations);
+  if (untold.length === 0) return null;
+
+  const findings = describeViolations(untold, { timeline, name, texts });
+  return (
+    <p className="event-violation" data-brief={props.followsDeparture || untold.length > 1 || undefined}>
+      <ViolationIcon size={14} /> <span className="event-violation-names">{nameViolations(untold, texts)}</span>
+      <span className="event-findings">{findings.join(texts.betweenSentences)}</span>
+    </p>
+  );
 }
 
 /** Leaves out the violation that a headline above the card already reports. */

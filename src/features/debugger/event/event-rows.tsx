@@ -83,14 +83,13 @@ export function ChangesRow({ changes: { log, logUnderRaft, fields, followers } }
 }
 
 function LogChanges({ change, underRaft }: { readonly change: LogChange; readonly underRaft: LogChange | null }) {
-  const { card } = useFeatureTexts(getDebuggerTexts);
   return (
     <div className="event-log" data-field="log" data-against-raft={underRaft !== null || undefined}>
       <LogSpans change={change} />
       {underRaft !== null && (
-        <span className="event-raft">
-          {card.underRaft} <LogSpans change={underRaft} />
-        </span>
+        <RaftValue>
+          <LogSpans change={underRaft} />
+        </RaftValue>
       )}
     </div>
   );
@@ -128,21 +127,25 @@ function Change({ change, followers }: Pick<ServerChanges, 'followers'> & { read
 
   return (
     <div className="event-change" data-field={change.name} data-against-raft={underRaft !== null || undefined}>
-      <span translate="no">{formatFieldName(change, followers, context)}</span> {hasArrow && `${before} → `}
+      <span translate="no">{formatFieldName(change, followers, context)}</span>
+      {hasArrow ? ` ${before} → ` : ' '}
       <b>{after}</b>
-      {underRaft !== null && <RaftValue>{formatFieldValue(underRaft.value, context)}</RaftValue>}
+      {underRaft !== null && (
+        <RaftValue>
+          <b>{formatFieldValue(underRaft.value, context)}</b>
+        </RaftValue>
+      )}
     </div>
   );
 }
 
-function RaftValue({ children }: { readonly children: string }) {
+function RaftValue({ children }: { readonly children: ReactNode }) {
+  const { card } = useFeatureTexts(getDebuggerTexts);
   return (
-    <>
-      {' '}
-      <span className="event-raft">
-        {useFeatureTexts(getDebuggerTexts).card.underRaft} <b>{children}</b>
-      </span>
-    </>
+    <span className="event-raft">
+      {` (${card.underRaft} `}
+      {children})
+    </span>
   );
 }
 
@@ -168,7 +171,9 @@ function MachineChanges({ changes }: { readonly changes: readonly FieldChange[] 
     <div className="event-change" data-field={MACHINE} data-against-raft={departs || undefined}>
       {card.sets} <b translate="no">{formatValues(({ after }) => after)}</b>
       {departs && (
-        <RaftValue>{formatValues(({ after, underRaft }) => (underRaft ?? { value: after }).value)}</RaftValue>
+        <RaftValue>
+          <b>{formatValues(({ after, underRaft }) => (underRaft ?? { value: after }).value)}</b>
+        </RaftValue>
       )}
     </div>
   );
@@ -181,6 +186,7 @@ export function ConsequencesRow({ effects: { sent, sideEffects } }: { readonly e
   const { card } = texts;
   if (sent.length + sideEffects.length === 0) return null;
 
+  const effects = sideEffects.map((effect) => card.sideEffects[effect]).join(card.betweenEffects);
   return (
     <Row label={sent.length > 0 ? card.sends : card.also} className="event-consequences">
       {groupBy(sent, ({ message }) => getMessageName(message, texts)).map((alike) => {
@@ -191,9 +197,7 @@ export function ConsequencesRow({ effects: { sent, sideEffects } }: { readonly e
           </span>
         );
       })}
-      {sideEffects.map((effect) => (
-        <small key={effect}>{card.sideEffects[effect]}</small>
-      ))}
+      {sideEffects.length > 0 && <small>{sent.length > 0 ? card.besides(effects) : effects}</small>}
     </Row>
   );
 }

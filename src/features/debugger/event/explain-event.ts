@@ -69,8 +69,10 @@ export function describeReason(
   const { effect, decision } = accepted ?? { effect: event, decision: event };
   const { title, sentence } = explain(effect);
   const decided = explain(decision);
+  // The sentence of a timeout says why the timer has run out, which the rule does not.
+  const ruling = decided.ruling?.rule === 'electionTimeoutRule' ? null : decided.ruling;
   // A reason that is borrowed from standard Raft begins with the event's sentence, which the outcome replaces.
-  const why = decided.ruling?.why.replace(decided.sentence, '').trim();
+  const why = ruling?.why.replace(decided.sentence, '').trim();
   const explanation = why ?? describeUnusualArrival(timeline, event.step, name, texts) ?? sentence;
 
   const [reason = ''] = explanation.split(SENTENCE_END, 1);

@@ -51,7 +51,7 @@ export function getAssignedName({ block }: Visit): string {
   return block.code.split(/\W/)[0] ?? '';
 }
 
-export function listInnerVisits({ calls, passes }: Visit): Visit[] {
+function listInnerVisits({ calls, passes }: Visit): Visit[] {
   return [...calls, ...passes.flatMap((pass) => pass.visits)];
 }
 

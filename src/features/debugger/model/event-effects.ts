@@ -6,7 +6,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { compareServers, type ServerChanges } from './server-changes.ts';
 
 /** What a server does in a step besides changing its variables and sending. */
-type SideEffect = 'electionTimer' | 'heartbeatTimer' | 'written' | 'writing' | 'holdsMessages';
+type SideEffect = 'electionTimer' | 'heartbeatTimer' | 'resendTimer' | 'written' | 'writing' | 'holdsMessages';
 
 export interface EventEffects {
   /** Null unless a server has taken the step. */
@@ -35,7 +35,9 @@ export function listEventEffects(timeline: Timeline, step: number, comparesWithR
   const setsTimer = (timer: number): boolean => facts.some((fact) => fact.type === 'TimerSet' && fact.timer === timer);
   const sideEffects: SideEffect[] = [];
   if (setsTimer(ELECTION_TIMER)) sideEffects.push('electionTimer');
-  if (setsTimer(HEARTBEAT_TIMER)) sideEffects.push('heartbeatTimer');
+  // A candidate uses the same timer to resend its requests.
+  if (setsTimer(HEARTBEAT_TIMER))
+    sideEffects.push(after.state.raft.role === 'leader' ? 'heartbeatTimer' : 'resendTimer');
   if (before.up && after.up && !haveSameDisk(before, after)) sideEffects.push('written');
   if (after.writes.length > 0 && (has('WriteStarted') || has('WriteJoined'))) sideEffects.push('writing');
   if (has('MessagesHeldBack')) sideEffects.push('holdsMessages');

@@ -36,11 +36,8 @@ function describeRowBriefly(row: StoryRow, context: StoryTextContext): StoryItem
   const facts = main === undefined ? all : all.filter(isKept);
   const sentences = describeFacts(facts, context);
 
-  for (const [position, fact] of facts.entries())
-    if (isReplyToCommit(fact, main))
-      sentences[position] = fillTemplate(context.texts.story.clients.told, {
-        client: context.name(fact.hosts[0] ?? 0),
-      });
+  const reply = describeReplyToCommit(main, facts, context);
+  if (main !== undefined && reply !== null) sentences[facts.indexOf(main) + 1] = reply;
 
   const decidingVote = describeDecidingVote(main, facts, context);
   if (main !== undefined && decidingVote !== null) sentences.splice(facts.indexOf(main) + 1, 0, decidingVote);
@@ -59,16 +56,32 @@ function isToldWithResult(copy: StoryFact, result: StoryFact | undefined, contex
   return describeCopyAndResult(copy, result, context) !== null;
 }
 
-/** Whether a fact is only the "ok" that a commit sends to one client. It need not name the command again. */
-function isReplyToCommit(fact: StoryFact, main: StoryFact | undefined): boolean {
-  if (main?.kind !== 'commits' || fact.kind !== 'finishes' || fact.hosts.length !== 1) return false;
+/** Null unless the main fact is a commit, and the next one only its "ok" to a client, which need not name the command again. */
+function describeReplyToCommit(
+  main: StoryFact | undefined,
+  facts: readonly StoryFact[],
+  { name, texts }: StoryTextContext,
+): string | null {
+  if (main?.kind !== 'commits') return null;
 
-  const isPlainOk = fact.outcome === 'ok' && !fact.isRead && fact.result === null;
-  return isPlainOk && fact.steps.every((step) => getReceived(step)?.sentStep === main.steps[0].step);
+  const next = facts[facts.indexOf(main) + 1];
+  if (next?.kind !== 'finishes' || next.outcome !== 'ok' || next.isRead || next.result !== null) return null;
+
+  const reply = getReceived(next.steps[0]);
+  if (next.steps.length > 1 || reply?.sentStep !== main.steps[0].step) return null;
+  return fillTemplate(texts.story.clients.tells, { server: name(reply.from), client: name(reply.to) });
 }
 
-/** A refusal's reason, the deciding vote, the reply to a client, and an unusual arrival. No mark can say these. */
-const KEPT_KINDS: readonly StoryFact['kind'][] = ['rejects', 'refuses', 'decidingVote', 'finishes', 'receives'];
+/** A refusal's reason, the deciding vote, the reply to a client, an unusual arrival, and a loss that matters. No mark can say these. */
+const KEPT_KINDS: readonly StoryFact['kind'][] = [
+  'rejects',
+  'refuses',
+  'decidingVote',
+  'finishes',
+  'receives',
+  'lost',
+  'replyLost',
+];
 
 /** Whether a fact other than the main one is told. The marks in the lanes and the event's card have the rest. */
 function deservesWords(fact: StoryFact, facts: readonly StoryFact[]): boolean {

@@ -179,6 +179,8 @@ const card = {
   changes: 'Changes',
   sends: 'Sends',
   also: 'Also',
+  besides: (effects: string) => `also ${effects}`,
+  betweenEffects: ', ',
   sentTo: (receivers: string) => `to ${receivers}`,
   noChanges: 'none',
   unchanged: 'unchanged',
@@ -190,9 +192,10 @@ const card = {
   sideEffects: {
     electionTimer: 'resets election timer',
     heartbeatTimer: 'resets heartbeat timer',
+    resendTimer: 'sets resend timer',
     written: 'writes to disk',
     writing: 'starts a disk write',
-    holdsMessages: 'messages wait for the disk',
+    holdsMessages: 'holds messages for the disk',
   },
 };
 

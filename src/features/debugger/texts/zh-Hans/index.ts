@@ -172,6 +172,8 @@ const card: (typeof english)['card'] = {
   changes: '变化',
   sends: '发送',
   also: '此外',
+  besides: (effects) => `此外：${effects}`,
+  betweenEffects: '，',
   sentTo: (receivers) => `给 ${receivers}`,
   noChanges: '无',
   unchanged: '不变',
@@ -183,6 +185,7 @@ const card: (typeof english)['card'] = {
   sideEffects: {
     electionTimer: '重置选举定时器',
     heartbeatTimer: '重置心跳定时器',
+    resendTimer: '设置重发定时器',
     written: '写入磁盘',
     writing: '开始写磁盘',
     holdsMessages: '消息等待磁盘写完',
