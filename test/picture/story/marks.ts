@@ -21,20 +21,23 @@ interface Box {
 }
 
 /** Returns the boxes of all texts, cells, tags and signs. Lines and the background lie beneath them by design. */
-function listBoxes(marks: readonly FigureMark[], measure: typeof estimateTextWidth, x = 0, y = 0): Box[] {
+function listBoxes(marks: readonly FigureMark[], measure: typeof estimateTextWidth): Box[] {
   const box = (name: string, left: number, top: number, width: number, height: number): Box => {
     return {
       name,
-      left: x + left,
-      top: y + top,
-      right: x + left + width,
-      bottom: y + top + height,
+      left,
+      top,
+      right: left + width,
+      bottom: top + height,
       isText: name.startsWith('"'),
     };
   };
   return marks.flatMap((mark): Box[] => {
     if (mark.kind === 'group') {
-      const inner = listBoxes(mark.marks, measure, x + mark.x, y + mark.y);
+      const { scale = 1 } = mark;
+      const inner = listBoxes(mark.marks, measure).map(({ name, left, top, right, bottom }) =>
+        box(name, mark.x + scale * left, mark.y + scale * top, scale * (right - left), scale * (bottom - top)),
+      );
       // A cell consists of several layers, and a lock of several shapes.
       return mark.attributes?.['data-look'] !== undefined ? inner.slice(0, 1) : mark.className === 'lock' ? [] : inner;
     }
