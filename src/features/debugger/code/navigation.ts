@@ -73,11 +73,17 @@ export function scrollToRow(view: HTMLElement, name: string): void {
   if (!isInSight) view.scrollTop = Math.min(top - HANDLER_NAME_PX, (top + bottom - view.clientHeight) / 2);
 }
 
-/** Returns the ID of the line in the middle of the view, or of the first one below. */
+/** Returns the ID of the event's key line if that is in sight, or else of the line in the middle of the view. */
 export function findLineInSight(view: HTMLElement): string {
-  const middle = view.scrollTop + view.clientHeight / 2;
+  const { scrollTop, clientHeight } = view;
   const rows = [...view.querySelectorAll<HTMLElement>('.code-line[data-row]:not([hidden])')];
-  const row = rows.find((each) => getOffset(view, each) >= middle) ?? rows.at(-1);
+  const isInSight = (row: HTMLElement): boolean => {
+    const top = getOffset(view, row);
+    return top >= scrollTop && top < scrollTop + clientHeight;
+  };
+
+  const keyRow = rows.find((each) => each.hasAttribute('data-key') && isInSight(each));
+  const row = keyRow ?? rows.find((each) => getOffset(view, each) >= scrollTop + clientHeight / 2) ?? rows.at(-1);
   return /[\w.]*$/.exec(row?.dataset['row'] ?? '')?.[0] ?? '';
 }
 
