@@ -76,7 +76,8 @@ function PausedCard() {
       )}
       {told !== null && !repeatsHeading(told, heading) && (
         <p className="event-reason" data-against-raft={told.isAgainstRaft || undefined}>
-          {outcome !== null && <b>{outcome}</b>} <strong>{told.reason}</strong> <span>{told.background}</span>
+          {outcome !== null && <b>{outcome}</b>} <strong>{told.reason}</strong>{' '}
+          <span className="event-background">{told.background}</span>
         </p>
       )}
       <Violations violations={violations} followsDeparture={told?.isAgainstRaft === true} />
