@@ -83,11 +83,12 @@ function PlaylistNavigation() {
   const here = getPlaylistPosition({ view, source });
   if (here === null) return null;
   const { list, index } = here;
+  const place = messages.place(index + 1, list.length);
   return (
     <nav aria-label={playlists.region}>
       {list.length > 1 && <AdjacentSceneButton list={list} to={index - 1} isNext={false} />}
-      <RouteLink route="teach" aria-label={playlists.placeSaid(index + 1, list.length)}>
-        {messages.place(index + 1, list.length)}
+      <RouteLink route="teach" aria-label={`${place} (${playlists.placeSaid(index + 1, list.length)})`}>
+        {place}
       </RouteLink>
       {list.length > 1 && <AdjacentSceneButton list={list} to={index + 1} isNext />}
     </nav>

@@ -69,7 +69,9 @@ it('navigates from scene to scene in the top bar', async () => {
   await openTeachPage();
   await userEvent.click(screen.getByRole('button', { name: en.playlistCards.openList(en.playlistCards.lecture) }));
   render(<PlaylistWay />);
-  expect(await screen.findByRole('link', { name: en.playlists.placeSaid(1, 23) })).toHaveTextContent('1 / 23');
+  expect(await screen.findByRole('link', { name: `1 / 23 (${en.playlists.placeSaid(1, 23)})` })).toHaveTextContent(
+    '1 / 23',
+  );
   expect(screen.getByRole('button', { name: en.playlists.noPrevious })).toBeDisabled();
   await userEvent.click(screen.getByRole('button', { name: en.playlists.next('How many servers can crash?') }));
   expect(await screen.findByRole('button', { name: en.playlistCards.previous('Same log, same state') })).toBeEnabled();
