@@ -27,10 +27,11 @@ function createAxe(page: Page): AxeBuilder {
 
 /**
  * A row's header and a message show bare values, which their accessible names explain: "S1 1 S1" is read as "S1, leader,
- * term 1, votedFor S1". Such a name cannot contain the visible text word for word.
+ * term 1, votedFor S1". A small server shows its role by its shape alone, and its name says the role between the visible
+ * words. Such a name cannot contain the visible text word for word.
  */
 function isExempt(rule: string, html: string): boolean {
-  return rule === 'label-content-name-mismatch' && /^<g class="(row-label|message)[ "]/.test(html);
+  return rule === 'label-content-name-mismatch' && /^<g class="(row-label|message|server-node)[ "]/.test(html);
 }
 
 async function analyse(axe: AxeBuilder): Promise<string[]> {
