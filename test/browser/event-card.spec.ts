@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { runToCompletion } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
-import { measurePageText } from '#picture/layout/page-font.ts';
+import { measurePageFontWidth } from '#picture/layout/page-font.ts';
 import { encodeRunLink } from '#scenario/links/link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -163,7 +163,8 @@ test.describe('on a laptop', () => {
     );
     const sentences = lines.filter(({ text, fontWeight }) => text.length > 10 && fontWeight === '400');
     expect(sentences.length).toBeGreaterThan(2);
-    for (const { text, size, width } of sentences) expect(measurePageText(text, size) / width, text).toBeCloseTo(1, 1);
+    for (const { text, size, width } of sentences)
+      expect(measurePageFontWidth(text, size) / width, text).toBeCloseTo(1, 1);
   });
 
   test('“Send” says what it sends where the command has no field', async ({ page }) => {

@@ -24,14 +24,14 @@ const ADVANCES = new Map(
   ),
 );
 
-/** Any other character may come from a fallback font. A full-width one fills its em. */
+/** A generous advance, in em, for characters that are not in the table. Full-width characters take 1 em instead. */
 const OTHER_ADVANCE = 0.9;
 
 /**
  * Returns a line's width in the page's own font, to within a few percent. `estimateTextWidth` allows for other fonts,
  * and so would break a line a word too early.
  */
-export function measurePageText(text: string, size: number): number {
+export function measurePageFontWidth(text: string, size: number): number {
   let width = 0;
   for (const character of text)
     width += ADVANCES.get(character) ?? (countDisplayColumns(character) > 1 ? 1 : OTHER_ADVANCE);

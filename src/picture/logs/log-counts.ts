@@ -61,7 +61,7 @@ export function countStoredEntries(
     const holders = listDiskHolders(world, index, term, isLocked).filter((holder) => !rivals.includes(holder));
 
     const tally = tallyCopies(view, source, index, holders);
-    // A broken rule can count a server that is no voter.
+    // A broken rule can count a server that is not a voter.
     const listOmitted = (each: Tally): number[] => holders.filter((holder) => !listCounted(each).includes(holder));
     const [omitted, ...others] = listOmitted(tally).map((holder) => texts.table.besides(name(holder)));
     const scope = others.length > 0 ? texts.table.votersOnly : (omitted ?? null);

@@ -110,10 +110,11 @@ export function drawArrow(arrow: Arrow, y: number, layout: StoryLayout): FigureM
   return withMeaning({ kind: isLost ? 'lost' : 'arrow', from: arrow.from, to: arrow.to }, marks);
 }
 
-/** Where a graph's arrows run, and where they meet a mark, measured from their row's line. */
+/** The rail is the horizontal line above a row's marks that a sender's arrows share. This is its offset from them. */
 export const RAIL_HEIGHT = 15;
+/** The vertical offset from a mark's centre at which an arrow ends. */
 const MARK_EDGE = 9;
-/** How far an arrow runs sideways while it joins the rail or leaves it. */
+/** The width of the curve between a mark and the rail. */
 const RAIL_RAMP = 13;
 const STUB_DROP = 12;
 const MAX_STUB_LANE_WIDTH = 36;
@@ -146,7 +147,7 @@ export function drawRailArrow(arrow: Arrow, y: number, layout: StoryLayout): Fig
 }
 
 /** Draws a lost message whose receiver's lane is taken, as a stub with a cross below its sender's mark. */
-export function drawLostStub({ from, to }: Arrow, y: number, layout: StoryLayout): FigureMark[] {
+export function drawLostMessageStub({ from, to }: Arrow, y: number, layout: StoryLayout): FigureMark[] {
   const x = getLaneX(layout, from);
   const end = { x: x + (Math.sign(to - from) * Math.min(layout.laneWidth, MAX_STUB_LANE_WIDTH)) / 2, y: y + STUB_DROP };
   const marks = drawLostMessagePath(`M${formatPoints({ x, y })}L${formatPoints(end)}`, end, GRAPH_HEAD_SCALE);

@@ -90,7 +90,7 @@ function groupNeighbours(lanes: readonly LaneEntries[], { servers, laneWidth }: 
   return groups;
 }
 
-/** A stack of cells, on one lane or across several. */
+/** The entry cells of one server, or of adjacent servers that share them. */
 interface DrawnEntries extends StepMarks {
   readonly servers: readonly Address[];
   readonly halfWidth: number;
@@ -149,10 +149,10 @@ function drawChangedEntry({ term, label, fate }: ChangedEntry, width: number, is
       : ({ stroke: `edge-${term}`, thickness: 1.3 } as const);
   const middle = { x: width / 2, y: CELL_HEIGHT / 2 };
 
-  const marks: FigureMark[] = [
-    { ...box, fill: 'paper' },
-    { ...box, ...edge, ...(isCommitted ? { fill: `wash-${term}` } : { dash: [4, 1.5] }) },
-  ];
+  const marks: FigureMark[] = [{ ...box, fill: 'paper' }];
+  if (isCommitted) marks.push({ ...box, ...edge, fill: `wash-${term}` });
+  else marks.push({ ...box, ...edge, dash: [4, 1.5] });
+
   if (label !== '') {
     const ink = isErased ? 'text-2' : 'text';
     marks.push(

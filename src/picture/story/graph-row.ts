@@ -7,7 +7,7 @@ import { circleMark, type FigureMark, groupAt, withMeaning } from '../marks/mark
 import {
   type Arrow,
   chooseSign,
-  drawLostStub,
+  drawLostMessageStub,
   drawRailArrow,
   drawStraightArrow,
   listArrows,
@@ -28,7 +28,7 @@ const TAG_GAP = 3;
 /** The space between a straight arrow's tip and its receiver's mark, and the least length of such an arrow. */
 const TIP_GAP = 1;
 const MIN_STRAIGHT_LENGTH = 9;
-/** A graph's signs are smaller than those of wide lanes. They shrink further where they would touch. */
+/** The graph layout scales its signs down, and further in narrow lanes so that they do not touch. */
 const MAX_SIGN_SCALE = 0.9;
 const FULL_SIZE_LANE_WIDTH = 26;
 
@@ -56,7 +56,7 @@ export interface GraphRow {
 
 /** Chooses the marks of a row, and measures them. */
 export function planGraphRow(row: StoryRow, layout: StoryLayout, context: StoryTextContext): GraphRow {
-  const arrows = listArrows(row).map(withoutIdleCurve);
+  const arrows = listArrows(row).map(simplifyLateRefusal);
   const signs: LaneSign[] = [];
   const entries: LaneEntries[] = [];
 
@@ -83,8 +83,8 @@ export function planGraphRow(row: StoryRow, layout: StoryLayout, context: StoryT
   return { signs, entries, arrows, tags, tagRise, above, below };
 }
 
-/** A late message that is rightly refused changes nothing, so it is not worth a curve across the rows above. */
-function withoutIdleCurve(arrow: Arrow): Arrow {
+/** Turns a late message that is correctly refused into an ordinary arrow, since its curve would clutter earlier rows. */
+function simplifyLateRefusal(arrow: Arrow): Arrow {
   return arrow.outcome === 'refused' && !arrow.isWrong ? { ...arrow, lateSince: null } : arrow;
 }
 
@@ -191,7 +191,7 @@ function drawArrows(
   const areStraight = whole.every(isUnobstructed);
 
   const draw = (arrow: Arrow): FigureMark[] => {
-    if (isStub(arrow)) return drawLostStub(arrow, y, layout);
+    if (isStub(arrow)) return drawLostMessageStub(arrow, y, layout);
     if (!areStraight) return drawRailArrow(arrow, y, layout);
 
     const { from, to } = arrow;

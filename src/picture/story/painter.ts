@@ -85,7 +85,7 @@ const COMPACT_QUIET_GAP = 3;
 export const PILL_HEIGHT = 17;
 /** The space below the words of a row in a graph. */
 const GRAPH_TEXT_PADDING = 5.5;
-/** From the top of a row's words to the middle of their first line. */
+/** Half the height of a text line, which centres a row's first line on its marks. */
 const HALF_LINE = 9.5;
 /** A fold or a quiet stretch has no marks, so it needs less room above its line. */
 const QUIET_ABOVE = 15;

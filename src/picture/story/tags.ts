@@ -139,7 +139,7 @@ export function drawTags(tags: readonly Tag[], y: number, networkX: number, layo
   };
 }
 
-/** A graph's tags are grey, because there the accent marks the current row. */
+/** `isGrey` is for the graph layout, which reserves the accent colour for the current row. */
 export function drawTag(label: string, box: Box, isGrey = false): FigureMark[] {
   const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const edge = isGrey

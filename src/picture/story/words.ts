@@ -1,7 +1,7 @@
 import type { StoryItemText } from '#texts/describe/story/story.ts';
 import { captionAt } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
-import { measurePageText } from '../layout/page-font.ts';
+import { measurePageFontWidth } from '../layout/page-font.ts';
 import { estimateTextWidth, wrapText } from '../layout/text-metrics.ts';
 import { type FigureMark, type TextMark, withMeaning } from '../marks/mark.ts';
 import type { StoryLayout } from './layout.ts';
@@ -45,8 +45,8 @@ export function drawItemText(
     const lastLine = addParagraph(main, mainStyle).at(-1) ?? '';
 
     // In a graph, a short remark shares the main fact's line, which keeps the rows even.
-    const remarkLeft = measurePageText(lastLine, getMeasuredSize(mainStyle)) + REMARK_GAP;
-    const sharesLine = isGraph && after !== '' && remarkLeft + measurePageText(after, PALE.size) <= textWidth;
+    const remarkLeft = measurePageFontWidth(lastLine, getMeasuredSize(mainStyle)) + REMARK_GAP;
+    const sharesLine = isGraph && after !== '' && remarkLeft + measurePageFontWidth(after, PALE.size) <= textWidth;
     if (sharesLine) {
       const remark = captionAt(textLeft + remarkLeft, y - (size + LINE_GAP) / 2, after, PALE);
       marks.push(...withMeaning('decoration', [remark]));
@@ -67,7 +67,7 @@ function getMeasuredSize({ size, isStrong }: TextStyle): number {
 }
 
 function breakLines(text: string, width: number, style: TextStyle, isInPageFont: boolean): string[] {
-  const measure = isInPageFont ? measurePageText : estimateTextWidth;
+  const measure = isInPageFont ? measurePageFontWidth : estimateTextWidth;
   return text.split('\n').flatMap((paragraph) => wrapText(paragraph, getMeasuredSize(style), width, measure));
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatAddress } from '#engine/cluster/names.ts';
-import { measurePageText } from '#picture/layout/page-font.ts';
+import { measurePageFontWidth } from '#picture/layout/page-font.ts';
 import { computeGraphLayout } from '#picture/story/layout.ts';
 import { paintStory } from '#picture/story/painter.ts';
 import { listStoryRows } from '#story/rows.ts';
@@ -28,7 +28,7 @@ it.each(sampleSeeds([4, 7, 65], 48))(
         const layout = computeGraphLayout([story], width);
         const { items, bottom } = paintStory(story, layout, context);
         const figure = { title: '', width: layout.width, height: bottom, marks: items.flatMap(({ marks }) => marks) };
-        expect(findOverlaps(figure, measurePageText)).toEqual([]);
+        expect(findOverlaps(figure, measurePageFontWidth)).toEqual([]);
       }
 
       for (const row of listStoryRows(timeline, 1, timeline.steps)) {

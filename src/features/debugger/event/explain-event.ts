@@ -71,7 +71,7 @@ export function describeReason(
   const decided = explain(decision);
   // The sentence of a timeout says why the timer has run out, which the rule does not.
   const ruling = decided.ruling?.rule === 'electionTimeoutRule' ? null : decided.ruling;
-  // A reason that is borrowed from standard Raft begins with the event's sentence, which the outcome replaces.
+  // Under a changed rule, `why` begins with the event's sentence. Remove it, because `outcome` says the same.
   const why = ruling?.why.replace(decided.sentence, '').trim();
   const explanation = why ?? describeUnusualArrival(timeline, event.step, name, texts) ?? sentence;
 
