@@ -75,6 +75,7 @@ export const FIELDS = {
   columns: row('view', 'recipient', {}),
   followedServers: row('view', 'recipient', []),
   linkedQueries: row('view', 'recipient', { breakpoints: [], watches: [] }),
+  reader: row('view', 'recipient', null),
   firstVisit: row('view', 'owner', false),
   bet: row('view', 'owner', { after: 0, server: null }),
   table: row('view', 'owner', null),

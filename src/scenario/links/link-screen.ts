@@ -130,7 +130,7 @@ export const linkDebugSchema = objectSchema({
   watches: listSchema(MAX_QUERIES, querySource),
 });
 
-export const MAX_NOTES = 10;
+export const MAX_NOTES = 30;
 export const MAX_NOTE_LENGTH = 500;
 
 export const MAX_TITLE_LENGTH = 120;
@@ -151,6 +151,8 @@ export const linkMomentSchema = objectSchema({
   lastStep: v.exactOptional(count),
   /** The sender saw a script's run event by event, and not as a scene with a stop for each line. */
   hasNoStops: v.exactOptional(booleanSchema),
+  /** The index of the note at which the reader opens. The link's position stays the sender's moment. */
+  openingNote: v.exactOptional(integerSchema(0, MAX_NOTES - 1)),
 });
 
 /** What the senders have written, oldest first. The `stateHash` at a note's moment tells which runs have that moment. */

@@ -40,6 +40,11 @@ export interface PlaceView {
   readonly panes: PaneChoice | null;
   /** The tabs that were brought to the front, most recent first. Unknown names are ignored. */
   readonly tabs: readonly string[];
+  /**
+   * Non-null while the reader is the screen, which covers the panes. `note` is the index in `notes` of the note that is
+   * being read. It is null if there are no notes, or if the user has moved away from them.
+   */
+  readonly reader: { readonly note: number | null } | null;
 
   /** These three override what the scene asks for, unless they are null. */
   readonly table: 'folded' | 'unfolded' | null;
