@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { sumCounts } from '../src/model/poll.ts';
-import type { ClassScreen, LecturerResponse, PhoneQuestionView } from '../src/model/protocol.ts';
+import type { AnswerCounts, ClassScreen, LecturerResponse, PhoneQuestionView } from '../src/model/protocol.ts';
 import {
   ClassServerProcess,
   createInvalidRequestBodies,
@@ -14,7 +14,7 @@ import {
   postJson,
   SimulatedPhone,
 } from '../test/class-harness.ts';
-import { createPollScreen, createQuestionView, LECTURER_KEY, OTHER_LECTURER_KEY } from '../test/support.ts';
+import { createPollScreen, createQuestionView, LECTURER_KEY, OTHER_LECTURER_KEY, withCounts } from '../test/support.ts';
 
 const PHONES = Math.min(1_000, Number(process.argv[2] ?? 400));
 const INVALID_REQUEST_COUNT = 10_000;
@@ -39,8 +39,12 @@ function report(what: string, holds: boolean, figures: string): void {
   if (!holds) process.exitCode = 1;
 }
 
-async function sendAsLecturer(screen: ClassScreen | null, key = LECTURER_KEY): Promise<LecturerResponse> {
-  return (await postJson(`${server.page}class`, { key, isDoorOpen: true, screen })).body as LecturerResponse;
+type CountedResponse = LecturerResponse & { readonly counts: readonly AnswerCounts[] };
+
+/** Acknowledges no vote, so the server relays all of them in every response. */
+async function sendAsLecturer(screen: ClassScreen, key = LECTURER_KEY): Promise<CountedResponse> {
+  const { body } = await postJson(`${server.page}class`, { key, isDoorOpen: true, screen });
+  return withCounts(body as LecturerResponse, screen);
 }
 
 /**
@@ -48,7 +52,7 @@ async function sendAsLecturer(screen: ClassScreen | null, key = LECTURER_KEY): P
  */
 async function pollAsLecturerUntil(
   screen: ClassScreen,
-  isDone: (heard: LecturerResponse) => boolean,
+  isDone: (heard: CountedResponse) => boolean,
   key = LECTURER_KEY,
 ): Promise<number> {
   const startMs = performance.now();
@@ -86,7 +90,7 @@ async function ask(phones: readonly SimulatedPhone[], poll: string, view: PhoneQ
       setTimeout(() => void line.choose(value), thinkingMs);
     };
   }
-  const isCounted = ({ counts }: LecturerResponse): boolean => isDeepStrictEqual(counts, [sent]);
+  const isCounted = ({ counts }: CountedResponse): boolean => isDeepStrictEqual(counts, [sent]);
   const isRight = (await pollAsLecturerUntil(screen, isCounted, key)) < Infinity;
   return { screen, isCounted, isRight, seenMs, total: sumCounts(sent) };
 }
@@ -212,7 +216,7 @@ try {
   const greeting = server.printed;
   await checkPhoneInterruptions(phones);
   const { code } = await sendAsLecturer(createPollScreen(''));
-  await sendAsLecturer(null);
+  await postJson(`${server.page}class`, { key: LECTURER_KEY, isDoorOpen: true, screen: null });
   const { status } = await postJson(`${server.phones}phone`, { class: code });
   for (const phone of allPhones) phone.state = 'gone';
   await checkTwoClasses();

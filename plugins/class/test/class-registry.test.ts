@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ClassRegistry } from '../src/command/class-registry.ts';
 import { PhoneClient, type PhoneSession } from '../src/command/phone.ts';
 import { CLASS_SERVER_LIMITS, type ClassScreen } from '../src/model/protocol.ts';
-import { createPollScreen, createQuestionView, LECTURER_KEY, OTHER_LECTURER_KEY } from './support.ts';
+import { createPollScreen, createQuestionView, LECTURER_KEY, OTHER_LECTURER_KEY, withCounts } from './support.ts';
 
 /** A class server running in virtual time, connected to the real phone client code. */
 class ClassFixture {
@@ -17,7 +17,7 @@ class ClassFixture {
   lead(screen: ClassScreen = createPollScreen('one'), key = LECTURER_KEY, isDoorOpen = true) {
     const led = this.classes.handleLecturerRequest({ key, isDoorOpen, screen });
     if (!led.ok || led.value === null) throw new Error('the class is not open');
-    return led.value;
+    return withCounts(led.value, screen);
   }
 
   async phone(remembered: PhoneSession): Promise<PhoneClient> {
@@ -70,6 +70,19 @@ describe('a phone', () => {
       [{}],
       [{ 1: 1 }],
     ]);
+  });
+
+  it('shows its first answer for the verdict if it has skipped the second round', async () => {
+    const { hall, phone } = await openClass();
+    await phone.choose(1);
+    const second = { ...createPollScreen('two'), firstRound: 'one' };
+    hall.lead(second);
+    await phone.sync();
+    expect(phone.chosen).toBeNull();
+
+    hall.lead({ ...second, isOpen: false, right: 1 });
+    await phone.sync();
+    expect(phone).toMatchObject({ chosen: 1, counted: 1, screen: { right: 1 } });
   });
 
   it('gets the view of its own group only, and no count', async () => {
@@ -178,12 +191,12 @@ describe('the limits', () => {
     expect(late.problem).toBeNull();
   });
 
-  it('free the slot of an idle phone, which gets a new one when it wakes', async () => {
+  it('free the slot of an idle phone, and keep its vote', async () => {
     const { hall, code, phone } = await openClass();
     await phone.choose(1);
     hall.nowMs += CLASS_SERVER_LIMITS.silentMs;
     hall.classes.evictIdle();
-    expect(hall.lead()).toMatchObject({ phones: 0, counts: [{}] });
+    expect(hall.lead()).toMatchObject({ phones: 0, counts: [{ 1: 1 }] });
     expect((await hall.phone({ class: code })).remembered.token).toMatch(/^0\./);
     await phone.sync();
     expect(hall.lead()).toMatchObject({ phones: 2, counts: [{ 1: 1 }] });

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { sendRandomRequests } from '../../../test/package/cli/random-requests.ts';
 import type { LecturerResponse, PhoneResponse } from '../src/model/protocol.ts';
 import { ClassServerProcess, createInvalidRequestBodies, postJson } from './class-harness.ts';
-import { createPollScreen, LECTURER_KEY } from './support.ts';
+import { createPollScreen, LECTURER_KEY, withCounts } from './support.ts';
 
 /** The real `raftlight class` process with the real build, without a browser. */
 
@@ -13,10 +13,10 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => server.stop());
 
-async function lead(poll: string): Promise<LecturerResponse> {
+async function lead(poll: string) {
   const screen = { ...createPollScreen(poll), home: '#/run/abc' };
-  return (await postJson(`${server.page}class`, { key: LECTURER_KEY, isDoorOpen: true, screen }))
-    .body as LecturerResponse;
+  const { body } = await postJson(`${server.page}class`, { key: LECTURER_KEY, isDoorOpen: true, screen });
+  return withCounts(body as LecturerResponse, screen);
 }
 
 const askAsPhone = async (body: object) => (await postJson(`${server.phones}phone`, body)).body as PhoneResponse;
@@ -28,7 +28,7 @@ test('the server survives thousands of random requests, and a class loses no ans
   tag: '@release',
 }, async () => {
   test.setTimeout(600_000);
-  const { code, life } = await lead('');
+  const { code } = await lead('');
   const phones = await Promise.all(Array.from({ length: 30 }, () => askAsPhone({ class: code })));
   const [first] = phones as [PhoneResponse];
   const home = `/${takeHomePath(first)}`;
@@ -49,7 +49,7 @@ test('the server survives thousands of random requests, and a class loses no ans
     for (const [index, { token }] of phones.entries())
       await askAsPhone({ class: code, token, answer: { poll, value: index % 3 } });
     expect(await requests).not.toContain(500);
-    expect(await lead(poll)).toMatchObject({ life, counts: [{ 0: 10, 1: 10, 2: 10 }] });
+    expect(await lead(poll)).toMatchObject({ counts: [{ 0: 10, 1: 10, 2: 10 }] });
   }
   expect(server.printed).toBe(greeting);
 });

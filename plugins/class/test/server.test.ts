@@ -13,7 +13,7 @@ import { createLocalhostListener, createPublicListener } from '../src/command/se
 import { formatStartupMessage, listServerUrls } from '../src/command.ts';
 import type { LecturerResponse, PhoneResponse } from '../src/model/protocol.ts';
 import { createInvalidRequestBodies, postJson } from './class-harness.ts';
-import { createPollScreen, LECTURER_KEY } from './support.ts';
+import { createPollScreen, LECTURER_KEY, withCounts } from './support.ts';
 
 const PASSWORD = 'a long password';
 const folder = mkdtempSync(join(tmpdir(), 'class-page-'));
@@ -53,8 +53,10 @@ const failing = await served(
   createLocalhostListener({ ...serving, addresses: () => assert.fail('no network interfaces') }),
 );
 
-const lead = async (screen = createPollScreen('one')) =>
-  (await postJson(`${own}class`, { key: LECTURER_KEY, isDoorOpen: true, screen })).body as LecturerResponse;
+const lead = async (screen = createPollScreen('one')) => {
+  const { body } = await postJson(`${own}class`, { key: LECTURER_KEY, isDoorOpen: true, screen });
+  return withCounts(body as LecturerResponse, screen);
+};
 const statusOf = async (url: string, headers = {}) => (await fetch(url, { headers })).status;
 
 describe('a phone', () => {

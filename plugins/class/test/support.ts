@@ -4,7 +4,8 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { applyGroupAnswers, findNextDecisionRound, type ServerDecision } from '../src/model/decisions.ts';
-import type { ClassScreen, PhoneQuestionView } from '../src/model/protocol.ts';
+import { tallyVotes } from '../src/model/poll.ts';
+import type { AnswerCounts, ClassScreen, LecturerResponse, PhoneQuestionView } from '../src/model/protocol.ts';
 
 export const LECTURER_KEY = 'a'.repeat(32);
 export const OTHER_LECTURER_KEY = 'b'.repeat(32);
@@ -19,6 +20,15 @@ export function createPollScreen(
   isOpen = true,
 ): ClassScreen {
   return { poll, isOpen, language: 'en', right: null, home: null, views };
+}
+
+/** Adds the counts of the screen's poll to a response. They are complete as long as the lecturer acknowledges no vote. */
+export function withCounts<Response extends Pick<LecturerResponse, 'votes'>>(
+  response: Response,
+  { poll, views }: ClassScreen,
+): Response & { readonly counts: readonly AnswerCounts[] } {
+  const { heard } = tallyVotes({ heard: {}, ballots: {} }, response.votes);
+  return { ...response, counts: views.map((_, group) => heard[poll]?.[group] ?? {}) };
 }
 
 export async function loadClassScene(): Promise<Scenario> {

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { hash64 } from '#base/hash.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import {
-  type AnswerCounts,
+  type Ballots,
   CLASS_SERVER_LIMITS,
   type ClassScreen,
   JOIN_CODE_DIGITS,
@@ -13,6 +13,7 @@ import {
   type PhoneRequest,
   type PhoneResponse,
   type RejectionReason,
+  type Vote,
 } from '../model/protocol.ts';
 
 const shortString = v.pipe(v.string(), v.maxLength(100));
@@ -43,6 +44,7 @@ const lecturerRequestSchema: v.GenericSchema<unknown, LecturerRequest> = v.stric
   screen: v.nullable(
     v.strictObject({
       poll: shortString,
+      firstRound: v.exactOptional(shortString),
       isOpen: v.boolean(),
       language: shortString,
       right: v.nullable(nonNegativeInteger),
@@ -51,6 +53,7 @@ const lecturerRequestSchema: v.GenericSchema<unknown, LecturerRequest> = v.stric
       views: v.pipe(v.array(viewSchema), v.minLength(1), v.maxLength(9)),
     }),
   ),
+  tallied: v.exactOptional(v.record(shortString, nonNegativeInteger)),
 });
 const phoneRequestSchema: v.GenericSchema<unknown, PhoneRequest> = v.strictObject({
   class: shortString,
@@ -59,10 +62,10 @@ const phoneRequestSchema: v.GenericSchema<unknown, PhoneRequest> = v.strictObjec
   answer: v.exactOptional(v.strictObject({ poll: shortString, value: nonNegativeInteger })),
 });
 
-/** Answers to this many recent polls are retained, so that the lecturer can go back to an earlier question. */
-const MAX_RETAINED_POLLS = 4;
 /** A phone counts as present if it has sent a request within this time. */
 const PRESENCE_TIMEOUT_MS = 15_000;
+/** In hexadecimal digits. The lecturer's tab stores an ID for each vote, so they are short. */
+const VOTER_ID_LENGTH = 12;
 
 interface Phone {
   /** The phone's group is its seat number modulo the number of groups. */
@@ -77,10 +80,11 @@ function sign(key: string, message: string): string {
   return createHmac('sha256', key).update(message).digest('hex').slice(0, 20);
 }
 
-/** The server-side state of one class: the current screen, the phones by token, and their answers by poll. */
+/** The server-side state of one class: the current screen, the phones by token, and the votes on their way to the tally. */
 class ClassSession {
   readonly phones = new Map<string, Phone>();
-  readonly answers = new Map<string, Map<string, number>>();
+  /** By voter. A vote stays here until the lecturer's window acknowledges it, even if its phone has left. */
+  readonly pendingVotes = new Map<string, Vote>();
   readonly name: string;
   /**
    * Secret URL segment that grants access to the app for take-home links. Phones receive it with the first such link.
@@ -92,6 +96,7 @@ class ClassSession {
   isDoorOpen = true;
   lastUsedMs = 0;
   private readonly key: string;
+  private tallied: Ballots = {};
   private joinBucket: { readonly tokens: number; readonly atMs: number } = {
     tokens: CLASS_SERVER_LIMITS.newAtOnce,
     atMs: 0,
@@ -108,9 +113,13 @@ class ClassSession {
   setScreen(screen: ClassScreen): void {
     this.screen = screen;
     this.version = hash64(JSON.stringify(screen));
-    if (!screen.isOpen || this.answers.has(screen.poll)) return;
-    this.answers.set(screen.poll, new Map());
-    for (const poll of [...this.answers.keys()].slice(0, -MAX_RETAINED_POLLS)) this.answers.delete(poll);
+  }
+
+  acknowledge(tallied: Ballots): void {
+    this.tallied = tallied;
+    for (const [voter, { answer }] of this.pendingVotes) {
+      if (tallied[voter] === answer) this.pendingVotes.delete(voter);
+    }
   }
 
   /**
@@ -149,30 +158,32 @@ class ClassSession {
   /** Records a phone's answer, replacing its previous one. Returns the reason if the answer is rejected. */
   recordAnswer(
     token: string,
+    group: number,
     { kind, options }: PhoneQuestionView,
     { poll, value }: NonNullable<PhoneRequest['answer']>,
   ): RejectionReason | null {
     if (poll !== this.screen.poll || !this.screen.isOpen) return 'closed';
     if (value >= (kind === 'many' ? 2 ** options.length : options.length)) return 'nonsense';
-    this.answers.get(poll)?.set(token, value);
+    if (this.pendingVotes.size >= CLASS_SERVER_LIMITS.pendingVotes) return 'busy';
+
+    const voter = this.getVoterId(token, poll);
+    this.pendingVotes.set(voter, { poll, group, voter, answer: value });
     return null;
   }
 
-  counts(): AnswerCounts[] {
-    const { views, poll } = this.screen;
-    const counts = views.map((): { [answer: number]: number } => ({}));
-    for (const [token, answer] of this.answers.get(poll) ?? []) {
-      const groupCounts = counts[(this.phones.get(token)?.seat ?? 0) % views.length] ?? {};
-      groupCounts[answer] = (groupCounts[answer] ?? 0) + 1;
-    }
-    return counts;
+  findAnswer(token: string, poll: string): number | null {
+    const voter = this.getVoterId(token, poll);
+    return this.pendingVotes.get(voter)?.answer ?? this.tallied[voter] ?? null;
+  }
+
+  /** The ID depends on the round, so that the lecturer's window cannot follow a student from one answer to the next. */
+  private getVoterId(token: string, poll: string): string {
+    return sign(this.key, `voter ${token} ${poll}`).slice(0, VOTER_ID_LENGTH);
   }
 
   evictIdlePhones(nowMs: number): void {
     for (const [token, { lastSeenMs }] of this.phones) {
-      if (nowMs - lastSeenMs < CLASS_SERVER_LIMITS.silentMs) continue;
-      this.phones.delete(token);
-      for (const answers of this.answers.values()) answers.delete(token);
+      if (nowMs - lastSeenMs >= CLASS_SERVER_LIMITS.silentMs) this.phones.delete(token);
     }
   }
 }
@@ -180,7 +191,6 @@ class ClassSession {
 /** All classes hosted by one server. They are held in memory only and never see a client's network address. */
 export class ClassRegistry {
   private readonly byName = new Map<string, ClassSession>();
-  private readonly life = randomBytes(8).toString('hex');
   private readonly now: () => number;
   private readonly publicPage: string | null;
 
@@ -204,7 +214,7 @@ export class ClassRegistry {
     const parsed = v.safeParse(lecturerRequestSchema, body);
     if (!parsed.success) return fail('nonsense');
 
-    const { key, screen, isDoorOpen } = parsed.output;
+    const { key, screen, isDoorOpen, tallied = {} } = parsed.output;
     const name = sign(key, 'name');
     if (screen === null) {
       this.byName.delete(name);
@@ -217,11 +227,12 @@ export class ClassRegistry {
     found.lastUsedMs = this.now();
     found.isDoorOpen = isDoorOpen;
     found.setScreen(screen);
+    found.acknowledge(tallied);
 
     const phones = [...found.phones.values()].filter(
       ({ lastSeenMs }) => found.lastUsedMs - lastSeenMs < PRESENCE_TIMEOUT_MS,
     ).length;
-    return ok({ code: found.code, life: this.life, phones, counts: found.counts() });
+    return ok({ code: found.code, phones, votes: [...found.pendingVotes.values()] });
   }
 
   /** Handles a request from a phone. The response contains only its own group's view, and no vote counts. */
@@ -237,15 +248,17 @@ export class ClassRegistry {
 
     const token = admitted.value;
     const phone = found.phones.get(token);
-    const { views, home, ...asked } = found.screen;
-    const view = views[(phone?.seat ?? 0) % views.length];
+    const { views, home, firstRound, ...asked } = found.screen;
+    const group = (phone?.seat ?? 0) % views.length;
+    const view = views[group];
     if (phone === undefined || view === undefined) return fail('nonsense');
 
     phone.lastSeenMs = this.now();
-    const refusal = answer === undefined ? null : found.recordAnswer(token, view, answer);
+    const refusal = answer === undefined ? null : found.recordAnswer(token, group, view, answer);
     if (refusal !== null) return fail(refusal);
 
-    const counted = found.answers.get(asked.poll)?.get(token) ?? null;
+    let counted = found.findAnswer(token, asked.poll);
+    if (!asked.isOpen && firstRound !== undefined) counted ??= found.findAnswer(token, firstRound);
     const link = home === null ? null : (this.publicPage ?? `run/${found.pass}/`) + home;
     const screen = seen === found.version ? {} : { screen: { ...asked, view, home: link } };
     return ok({ class: found.name, token, version: found.version, ...screen, counted });

@@ -1,5 +1,5 @@
 import type { QuestionGuess } from '#analysis/questions/answer.ts';
-import type { AnswerCounts, PhoneQuestionView } from './protocol.ts';
+import type { AnswerCounts, Ballots, PhoneQuestionView, Vote } from './protocol.ts';
 
 /**
  * The answers to one round of a question. `heard` counts complete answers from phones; `typed` counts cards or raised
@@ -8,6 +8,32 @@ import type { AnswerCounts, PhoneQuestionView } from './protocol.ts';
 export interface PollTally {
   readonly heard: AnswerCounts;
   readonly typed: AnswerCounts;
+}
+
+/** The votes from phones, keyed by poll ID. */
+export interface PhoneVotes {
+  /** The answer counts of each group. */
+  readonly heard: { readonly [poll: string]: readonly AnswerCounts[] };
+  /** Who is behind these counts, so that a vote that is changed or delivered twice counts once. */
+  readonly ballots: { readonly [poll: string]: Ballots };
+}
+
+/** Adds votes to the tally. Each replaces its voter's earlier one. */
+export function tallyVotes(before: PhoneVotes, votes: readonly Vote[]): PhoneVotes {
+  const heard = { ...before.heard };
+  const ballots = { ...before.ballots };
+
+  for (const { poll, group, voter, answer } of votes) {
+    const earlier = ballots[poll]?.[voter];
+    const counts = { ...heard[poll]?.[group] };
+    if (earlier !== undefined) counts[earlier] = (counts[earlier] ?? 0) - 1;
+    counts[answer] = (counts[answer] ?? 0) + 1;
+
+    const groupCount = Math.max(group + 1, heard[poll]?.length ?? 0);
+    heard[poll] = Array.from({ length: groupCount }, (_, index) => heard[poll]?.[index] ?? {}).with(group, counts);
+    ballots[poll] = { ...ballots[poll], [voter]: answer };
+  }
+  return { heard, ballots };
 }
 
 type QuestionFormat = Pick<PhoneQuestionView, 'kind' | 'options'>;

@@ -9,6 +9,8 @@ export const CLASS_SERVER_LIMITS = {
   /** A phone that sends no request for this long loses its seat. It rejoins when it wakes up. */
   silentMs: 10 * 60_000,
   unusedMs: 3 * 60 * 60_000,
+  /** Votes that the lecturer's window has not acknowledged. Beyond this, phones must wait. */
+  pendingVotes: 10_000,
   options: 200,
   phoneBytes: 1_000,
   lecturerBytes: 500_000,
@@ -57,6 +59,8 @@ interface PollScreenBase {
 /** What the phones of a class display: one view for everybody, or one view per group. */
 export interface ClassScreen extends PollScreenBase {
   readonly views: readonly PhoneQuestionView[];
+  /** In the second round, the ID of the first. Once the poll has closed, a phone that skipped the second shows that answer. */
+  readonly firstRound?: string;
 }
 
 export interface PhoneScreen extends PollScreenBase {
@@ -66,23 +70,37 @@ export interface PhoneScreen extends PollScreenBase {
 /** The number of students who gave each answer. */
 export type AnswerCounts = Readonly<Record<number, number>>;
 
-/** Every request carries the lecturer's full state, so a restarted server recovers the class immediately. */
+/** One phone's answer in one round. `voter` is opaque, and differs in every round. */
+export interface Vote {
+  readonly poll: string;
+  readonly group: number;
+  readonly voter: string;
+  readonly answer: number;
+}
+
+/** The answer of each voter. */
+export type Ballots = Readonly<Record<string, number>>;
+
+/**
+ * The lecturer's window owns the tally, and the server relays each vote until a request acknowledges it. Every request
+ * carries all that the phones need, so a restarted server recovers the class immediately.
+ */
 export interface LecturerRequest {
   readonly key: string;
   readonly isDoorOpen: boolean;
   /** Null ends the class. */
   readonly screen: ClassScreen | null;
+  /** The tallied votes of the rounds on the screen and of those in the previous response. */
+  readonly tallied?: Ballots;
 }
 
 export interface LecturerResponse {
   readonly code: string;
-  /** Random ID of the server process, used to detect restarts. */
-  readonly life: string;
   /** The URLs at which phones may reach the server, the most likely one first. Empty if unknown. */
   readonly addresses: readonly string[];
   readonly phones: number;
-  /** The answer counts of each group. */
-  readonly counts: readonly AnswerCounts[];
+  /** The votes that have not been acknowledged, of any round. */
+  readonly votes: readonly Vote[];
 }
 
 export interface PhoneRequest {

@@ -12,6 +12,7 @@ import {
 import { pageState } from '#scheduler/page-lifetime.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import type { Mistake } from '../model/mistakes.ts';
+import type { PhoneVotes } from '../model/poll.ts';
 import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';
 
 /** The stage that the class has reached in a question. */
@@ -31,18 +32,17 @@ export interface GroupVerdict {
 }
 
 /** The state of the class. It is shared between the speaker and audience windows, and survives a reload. */
-export interface ClassroomState {
+export interface ClassroomState extends PhoneVotes {
   /** Random salt for poll IDs, so that they reveal nothing to phones. Null if no class is running. */
   readonly salt: string | null;
   /** The stage reached in each question, keyed by question hash. */
   readonly progress: { readonly [question: string]: PollProgress };
-  /** Answer counts keyed by poll ID: `typed` as entered by the lecturer, `heard` from phones, per group. */
+  /** The answer counts that the lecturer has entered, keyed by poll ID. */
   readonly typed: { readonly [poll: string]: AnswerCounts };
-  readonly heard: { readonly [poll: string]: readonly AnswerCounts[] };
 
   /** The secret that identifies the class to the server. Null if the class does not use phones. */
   readonly key: string | null;
-  readonly server: Omit<LecturerResponse, 'counts'> | null;
+  readonly server: Omit<LecturerResponse, 'votes'> | null;
   readonly problem: 'noServer' | 'lost' | 'tooMany' | null;
   readonly chosenAddress: string | null;
   readonly hasPhoneArrived: boolean;
@@ -77,6 +77,7 @@ export const INITIAL_CLASSROOM_STATE: ClassroomState = {
   progress: {},
   typed: {},
   heard: {},
+  ballots: {},
   key: null,
   server: null,
   problem: null,

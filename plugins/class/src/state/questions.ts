@@ -46,6 +46,8 @@ export interface ClassPoll extends Pick<DisplayedQuestion, 'stage'>, PollProgres
   readonly question: string;
   /** The opaque ID of the current round. */
   readonly name: string;
+  /** The ID of the first round. */
+  readonly firstRound: string;
   readonly isOpen: boolean;
   readonly view: PhoneQuestionView;
   /** One tally for each round so far. */
@@ -168,7 +170,7 @@ export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }
     heard: heard[getRoundId(roundNumber)]?.[0] ?? {},
   }));
   const isOpen = shown.stage === 'asked' && !hasBars;
-  return { ...shown, round, hasBars: !isOpen, isOpen, name: getRoundId(round), tallies };
+  return { ...shown, round, hasBars: !isOpen, isOpen, name: getRoundId(round), firstRound: getRoundId(1), tallies };
 }
 
 /** Returns the correct answer, encoded as a phone would send it. Null if no answer is correct. */

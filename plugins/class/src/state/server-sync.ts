@@ -1,3 +1,4 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { toSceneStopIndex } from '#page/api/scene.ts';
 import { discloseScenario } from '#page/api/sharing.ts';
@@ -15,8 +16,8 @@ import { deflateCompression } from '#scheduler/compression.ts';
 import { pageState, unlessPageEnds } from '#scheduler/page-lifetime.ts';
 import type { Language } from '#texts/index.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
-import { sumCounts } from '../model/poll.ts';
-import type { AnswerCounts, ClassScreen, LecturerRequest, LecturerResponse } from '../model/protocol.ts';
+import { tallyVotes } from '../model/poll.ts';
+import type { Ballots, ClassScreen, LecturerRequest, LecturerResponse } from '../model/protocol.ts';
 import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, classroomStore, INITIAL_CLASSROOM_STATE, updateClassroomState } from './class-store.ts';
 import {
@@ -28,12 +29,10 @@ import {
 import { getCorrectPollAnswer, getCurrentPoll } from './questions.ts';
 
 /**
- * Syncs the lecturer's window with the class server. The window owns the state and sends all of it in every request.
+ * Syncs the lecturer's window with the class server. The window owns the state, including the tally.
  */
 
 const REQUEST_TIMEOUT_MS = 4_000;
-/** After a server restart, phones need a few seconds to resend their answers. */
-const RECOVERY_MS = 10_000;
 
 /** Phones open the link with a tap, so it may be longer than one that is sent. It carries all texts of its scene. */
 const MAX_TAKE_HOME_LENGTH = 8_000;
@@ -95,14 +94,15 @@ interface SyncState {
   /** The cached link to the most recently revealed run. It stays on the phones until the next question. */
   takeHome: { readonly of: readonly unknown[]; readonly link: string | null };
   shownScreen: ClassScreen | null;
-  restartedMs: number;
+  /** The rounds that had votes in the last response, which the next request acknowledges. */
+  receivedPolls: readonly string[];
   queue: Promise<void>;
 }
 
 const sync = pageState<SyncState>(() => ({
   takeHome: { of: [], link: null },
   shownScreen: null,
-  restartedMs: -Infinity,
+  receivedPolls: [],
   queue: Promise.resolve(),
 }));
 
@@ -118,7 +118,7 @@ async function buildScreen(state: AppState, classState: ClassroomState): Promise
   if (poll !== null) {
     const messages = getClassTexts(state.language).theClass;
     const views = [{ ...poll.view, title: poll.round === 2 ? messages.secondRound : '' }];
-    const asked = { ...idle, poll: poll.name, isOpen: poll.isOpen, views };
+    const asked = { ...idle, poll: poll.name, firstRound: poll.firstRound, isOpen: poll.isOpen, views };
     if (poll.stage !== 'resolved') return asked;
     if (poll.stopIndex !== null) await updateTakeHomeLink(state);
     return { ...asked, right: getCorrectPollAnswer(state, poll), home: sync().takeHome.link };
@@ -146,7 +146,7 @@ async function post(request: LecturerRequest): Promise<LecturerResponse | 'tooMa
     const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
     const response = await fetch('./class', { method: 'POST', headers, body: JSON.stringify(request), signal });
     const reply = (await response.json()) as LecturerResponse | { readonly refused?: string } | null;
-    if (reply === null || 'life' in reply) return reply;
+    if (reply === null || 'votes' in reply) return reply;
     return reply.refused === 'full' ? 'tooMany' : null;
   } catch {
     return null;
@@ -166,32 +166,28 @@ async function syncNow(): Promise<void> {
   const frozenScreen = appStore.getState().overlay.frozen ? sync().shownScreen : null;
   const screen = frozenScreen ?? (await buildScreen(appStore.getState(), classroomStore.getState()));
   sync().shownScreen = screen;
-  const reply = await unlessPageEnds(post({ key, isDoorOpen, screen }));
+  const reply = await unlessPageEnds(post({ key, isDoorOpen, screen, tallied: collectBallots(screen) }));
   const classState = classroomStore.getState();
   if (classState.key !== key) return;
-  if (reply !== null && reply !== 'tooMany') applyResponse(classState, screen, reply);
+  if (reply !== null && reply !== 'tooMany') applyResponse(classState, reply);
   else if (classState.server === null) updateClassroomState({ key: null, problem: reply ?? 'noServer' });
   else if (classState.problem === null) updateClassroomState({ problem: reply ?? 'lost' });
 }
 
-function applyResponse(
-  classState: ClassroomState,
-  { poll, isOpen }: ClassScreen,
-  { counts, ...server }: LecturerResponse,
-): void {
-  if (classState.server !== null && classState.server.life !== server.life) sync().restartedMs = Date.now();
-  const sum = (groups: readonly AnswerCounts[] = []): number =>
-    groups.reduce((all, group) => all + sumCounts(group), 0);
-  const mayHaveForgotten = !isOpen || Date.now() - sync().restartedMs < RECOVERY_MS;
-  const keepsOldCounts = poll === '' || (mayHaveForgotten && sum(counts) < sum(classState.heard[poll]));
-  const next = {
-    server,
-    problem: null,
-    hasPhoneArrived: classState.hasPhoneArrived || server.phones > 0,
-    ...(classState.server === null && { isCodeLarge: true }),
-    ...(!keepsOldCounts && { heard: { ...classState.heard, [poll]: counts } }),
-  };
-  if (JSON.stringify({ ...classState, ...next }) !== JSON.stringify(classState)) updateClassroomState(next);
+/** Returns the tallied votes that the server needs: to tell each phone its answer, and to stop relaying those it has sent. */
+function collectBallots({ poll, firstRound = poll }: ClassScreen): Ballots {
+  const { ballots } = classroomStore.getState();
+  const polls = new Set([poll, firstRound, ...sync().receivedPolls]);
+  return Object.fromEntries([...polls].flatMap((id) => Object.entries(ballots[id] ?? {})));
+}
+
+function applyResponse(classState: ClassroomState, { votes, ...server }: LecturerResponse): void {
+  if (votes.length > 0) updateClassroomState(tallyVotes(classState, votes));
+  sync().receivedPolls = votes.map(({ poll }) => poll);
+
+  if (classState.server === null) updateClassroomState({ isCodeLarge: true });
+  if (classState.problem !== null || !isDeepEqual(server, classState.server))
+    updateClassroomState({ server, problem: null, hasPhoneArrived: classState.hasPhoneArrived || server.phones > 0 });
 }
 
 export function endClass(): void {

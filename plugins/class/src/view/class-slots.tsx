@@ -60,7 +60,8 @@ export function ClassHead() {
   // The results of a poll need the room, and nobody can answer any more.
   const showsResults = isPresenting && poll?.hasBars === true && !classState.isCodeLarge && problem === null;
   if (server === null || showsResults) return null;
-  const groups = classState.heard[poll?.isOpen === true ? poll.name : (classState.deciding?.poll ?? '')];
+  const openPoll = poll?.isOpen === true ? poll.name : classState.deciding?.poll;
+  const groups = openPoll === undefined ? undefined : (classState.heard[openPoll] ?? []);
   const answers = groups?.reduce((sum, group) => sum + sumCounts(group), 0);
   const phones = classState.hasPhoneArrived ? messages.here(server.phones) : messages.nobody;
   return (

@@ -153,7 +153,7 @@ export const theClass = {
     tooLate: 'The class moved on before your last answer arrived.',
     right: 'Your answer was right.',
     wrong: 'Not quite. The correct answer is ticked.',
-    none: 'None',
+    none: 'nobody',
     home: 'Take this run home',
     noScript: 'This page needs JavaScript.',
     problems: {

@@ -139,7 +139,7 @@ export const theClass: typeof english = {
     tooLate: '您最后的答案还没送到，课堂就已继续。',
     right: '您答对了。',
     wrong: '您没有答对。正确答案带有对勾。',
-    none: '都不是',
+    none: '没有',
     home: '把这次运行带回家',
     noScript: '此页面需要 JavaScript。',
     problems: {
