@@ -7,6 +7,7 @@ import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
 import { messages as labMessages } from '#features/build-raft/texts/en/index.ts';
 import { englishTexts } from '#features/find-run/texts/english.ts';
 import { CHECK_OPTIONS, checkSubcommand, MISSING_SEEDS, parseDueStep } from '#package/cli/check-command.ts';
+import { measureWidth, padToWidth } from '#package/cli/columns.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
 import { isLink } from '#package/cli/link-argument.ts';
 import { checkOutputs, writeOutput } from '#package/cli/output.ts';
@@ -102,7 +103,7 @@ async function checkClass(paths: readonly string[], options: ClassOptions, io: C
   ];
   printDiagnostics(json ? notes : [describeLayout(read.value, texts), ...notes], io, 'note');
 
-  const nameWidth = Math.min(MAX_NAME_WIDTH, Math.max(...submissions.map((each) => measureWidth(getShownName(each)))));
+  const nameWidth = Math.min(MAX_NAME_WIDTH, Math.max(...submissions.map((each) => measureWidth(formatStudent(each)))));
   const rows: GradeRow[] = [];
   let printedCount = 0;
 
@@ -261,28 +262,14 @@ function rowToJson({ submission, solved, task, score, maxScore, failure, warning
 const MAX_NAME_WIDTH = 40;
 const SCORE_WIDTH = '10 of 10'.length;
 
-function getShownName(submission: OpenedSubmission): string {
-  return formatStudent(submission) || `line ${submission.row?.line ?? 1}`;
-}
-
-/** Chinese, Japanese and Korean characters take two columns of a terminal. */
-function measureWidth(text: string): number {
-  return text.length + (text.match(/[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/gu)?.length ?? 0);
-}
-
 function printRow(row: GradeRow, nameWidth: number, csv: string | null, io: CliIo): void {
   const { submission, solved, task, score, maxScore, failure, warnings } = row;
-  const name = getShownName(submission);
-  const padding = ' '.repeat(Math.max(0, nameWidth - measureWidth(name)));
+  const name = padToWidth(formatStudent(submission), nameWidth);
   const points = (score === null ? '-' : `${score} of ${maxScore}`).padStart(SCORE_WIDTH);
   const place = submission.row === null ? submission.file : `${submission.file}:${submission.row.line}`;
 
   const result = task === null ? `NOT GRADED ${place}` : `${solved ? 'SOLVED' : 'NOT SOLVED'} ${task}`;
-  printResult(
-    joinLines([`${name}${padding}  ${points}  ${result}${failure === null ? '' : `: ${failure}`}`]),
-    [csv],
-    io,
-  );
+  printResult(joinLines([`${name}  ${points}  ${result}${failure === null ? '' : `: ${failure}`}`]), [csv], io);
   printDiagnostics(
     warnings.map((warning) => `${place}: ${warning}`),
     io,

@@ -12,6 +12,7 @@ import type { Scenario } from '#scenario/types.ts';
 import { createHostNamer } from '#texts/host-namer.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
+import { measureWidth, padToWidth } from './columns.ts';
 import { type CliIo, printDiagnostics } from './io.ts';
 import type { LinkArgument, RunLimit } from './link-argument.ts';
 import { formatLogTable } from './log-table.ts';
@@ -91,10 +92,10 @@ export function printOtherVerdicts(text: string, io: CliIo): void {
 }
 
 export function alignVerdicts(lines: readonly DescribedLine[]): { line: number; text: string }[] {
-  const width = Math.min(MAX_PADDED_WIDTH, Math.max(...lines.map(({ text }) => text.length)));
+  const width = Math.min(MAX_PADDED_WIDTH, Math.max(...lines.map(({ text }) => measureWidth(text))));
   return lines.map(({ line, text, status, verdict }) => ({
     line,
-    text: `${text.padEnd(width)}  ${VERDICT_MARKS[status]} ${verdict}`.trimEnd(),
+    text: `${padToWidth(text, width)}  ${VERDICT_MARKS[status]} ${verdict}`.trimEnd(),
   }));
 }
 

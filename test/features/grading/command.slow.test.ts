@@ -39,13 +39,13 @@ it('grades each row by the step that is due, whatever is wrong with the others',
 });
 
 it('asks all ten steps by default, and exits with 0 only if every row is solved', async () => {
-  const files = { 'class.txt': `Ada ${await handIn(getSolution(2), 2)}` };
-  const { exit, output } = await runCliInMemory('check class.txt --json', files);
+  const files = { 'Ada.txt': await handIn(getSolution(2), 2) };
+  const { exit, output } = await runCliInMemory('check Ada.txt --json', files);
   expect([exit, JSON.parse(output)]).toMatchObject([
     6,
     { solved: false, rows: [{ line: 1, label: 'Ada', task: 'Build Raft', solved: false, score: 2, maxScore: 10 }] },
   ]);
-  expect((await runCliInMemory('check class.txt --step 2', files)).exit).toBe(0);
+  expect((await runCliInMemory('check Ada.txt --step 2', files)).exit).toBe(0);
 });
 
 it('has no note about the layout of a single link, which keeps its own step', async () => {
@@ -184,8 +184,17 @@ it.each([
   [1, []],
   [2, ['All links were made at step 1, but they are graded up to step 2.']],
 ])('says whether any link was made at the due step %i', async (step, notes) => {
-  const files = { 'list.txt': `Ada ${await handIn(getSolution(1), 1)}` };
+  const files = { 'list.txt': `Name Link\nAda ${await handIn(getSolution(1), 1)}` };
   const { output } = await runCliInMemory(`check list.txt --step ${step} --json`, files);
 
   expect(JSON.parse(output)).toMatchObject({ notes });
+});
+
+it('aligns the scores whatever the names are written in', async () => {
+  const names = ['Zoe\u0308 Me\u0301bu', 'Ọ\u0300ṣun', '李华（二班）', 'Bob Stone'];
+  const rows = names.map((name) => `${name},#/task/new-leader`);
+  const { output } = await runCliInMemory('check class.csv', { 'class.csv': rows.join('\n') });
+
+  const gaps = [...output.matchAll(/ +(?=0 of 1)/g)].map(([gap]) => gap.length);
+  expect(gaps).toEqual([8, 4, 12, 9].map((width) => 16 - width));
 });

@@ -133,7 +133,7 @@ describe.each([
   it('gives each line of a text with several links a row, and says so', async () => {
     expect(await read(toFiles(pack({ 'ada.py': PROGRAM, 'late.txt': `Bo ${LINK}\nCy ${LINK}` })))).toMatchObject({
       value: {
-        submissions: [{ name: 'late: Bo' }, { name: 'late: Cy' }, { name: 'ada' }],
+        submissions: [{ name: 'Bo', row: { origin: 'late' } }, { name: 'Cy' }, { name: 'ada' }],
         doubtfulLists: [expect.any(String)],
       },
     });
@@ -177,6 +177,49 @@ describe.each([
     expect(result).toMatchObject({
       value: { submissions: [{ name: 'ada' }], skipped: [{ line: null }, { line: null }] },
     });
+  });
+});
+
+it.each([
+  ['ada.txt', `${LINK}\n`, ['ada: link']],
+  ['ada.csv', LINK, ['ada: link']],
+  ['ada.txt', `Hi Professor,\n\nhere is my homework:\n${LINK}\n\nThanks,\nAda`, ['ada: link']],
+  ['ada.txt', `Link:\n${LINK}\nThanks`, ['ada: link']],
+  ['ada.txt', `My homework: ${LINK}`, ['ada: link']],
+  ['ada.html', `<p>Hi,</p><p><a href="${LINK}">here</a></p><p>Ada</p>`, ['ada: link']],
+  ['ada.txt', `Hi,\n${PROGRAM}Thanks`, ['ada: program']],
+  ['ada.txt', `# See ${LINK}\n${PROGRAM}`, ['ada: program']],
+  ['ada.py', PROGRAM, ['ada: program']],
+  ['ada.raftlight.json', '{}', ['ada: scenario']],
+  ['late.txt', `${LINK}\n${LINK}`, ['late:1: link', 'late:2: link']],
+  ['late.txt', `Bo ${LINK}\nCy ${LINK}`, ['Bo: link', 'Cy: link']],
+  ['late.txt', `Name Link\nBo ${LINK}\nCy`, ['Bo: link', 'Cy: ']],
+  ['late.csv', `Name,Link\nBo,${LINK}\n,${LINK}`, ['Bo: link', 'late:3: link']],
+])('gives %s with %j the same rows alone, in a folder and in a ZIP', async (path, text, rows) => {
+  const among = { [path]: text, 'zoe.py': PROGRAM };
+
+  for (const alone of [{ [path]: text }, inFolder({ [path]: text }), { 'class.zip': zip({ [path]: text }) }])
+    expect(await listKinds(alone)).toEqual(rows);
+  for (const contents of [among, inFolder(among), { 'class.zip': zip(among) }])
+    expect(await listKinds(contents)).toEqual([...rows, 'zoe: program']);
+});
+
+it.each([
+  [LINK, [], []],
+  [`Ada ${LINK}\nBo`, ['a.txt'], []],
+  [`Ada ${LINK}\nBo ${LINK}`, [], ['a.txt']],
+  [`Name Link\nAda ${LINK}\nBo ${LINK}`, [], []],
+])('says whether %j could be either a list or one student’s text', async (text, doubtfulTexts, doubtfulLists) => {
+  expect(await read(toFiles({ 'a.txt': text }))).toMatchObject({ value: { doubtfulTexts, doubtfulLists } });
+});
+
+it.each([
+  ['gil.html', `<p>Hi,</p><pre>${PROGRAM}# end</pre><p>Thanks, Gil</p>`, `${PROGRAM}# end`, 'Thanks, Gil'],
+  ['gil.txt', `Dear Prof,\n\n${PROGRAM}\nBest (and sorry),\n  Gil`, PROGRAM, 'Best (and sorry),'],
+  ['gil.txt', `${PROGRAM}persist()`, `${PROGRAM}persist()`, null],
+])('leaves out the prose around the program in %s, but no code', async (path, written, text, signOff) => {
+  expect(await read(toFiles({ [path]: written }))).toMatchObject({
+    value: { submissions: [{ items: [{ kind: 'program', text, signOff }] }] },
   });
 });
 

@@ -56,7 +56,7 @@ function listInputCells({ row, name, id, file }: OpenedSubmission, texts: Gradin
   // Without a table's header, no column of the input is known to be the name.
   const header = row?.separator === null ? null : (row?.header ?? null);
   if (header === null) written.push([columns.name, name]);
-  if (row === null) written.push([columns.file, file]);
+  if (row === null || row.origin !== null) written.push([columns.file, file]);
   if (id !== null) written.push([columns.id, id]);
 
   const cells = row?.cells ?? [];

@@ -34,11 +34,12 @@ const MAX_NAMED_FILES = 5;
 /** Says what was skipped or guessed. `canvasChoice` tells how to declare an export of Canvas. */
 export function listInputNotes(input: ClassSubmissions, canvasChoice: string, texts: GradingTexts): string[] {
   const { grading, betweenNames } = texts;
-  const { skipped, attachments, doubtfulLists, guessedNames, guessedEncodings } = input;
+  const { skipped, attachments, doubtfulLists, doubtfulTexts, guessedNames, guessedEncodings } = input;
   const formatFiles = (files: readonly string[]): string =>
     (files.length > MAX_NAMED_FILES ? [...files.slice(0, MAX_NAMED_FILES), '…'] : files).join(betweenNames);
 
   const notes = doubtfulLists.map(grading.doubtfulList);
+  if (doubtfulTexts.length > 0) notes.push(grading.doubtfulTexts(formatFiles(doubtfulTexts)));
   if (input.isAmbiguous) notes.push(grading.ambiguousNames);
   if (input.canvasDoubt === 'possible') notes.push(grading.mayBeCanvas + texts.betweenSentences + canvasChoice);
   if (input.canvasDoubt === 'absent') notes.push(grading.notCanvas);

@@ -65,7 +65,9 @@ export function createRowBuilder(all: readonly OpenedSubmission[], options: Grad
       if (outcome === undefined) return null;
 
       const grade = describeOutcome(opened.value, outcome, options, texts);
-      graded.push({ ...grade, submission: withFile, work: grade.task === null ? null : { handedIn, attempt } });
+      const row = { ...grade, submission: withFile, work: grade.task === null ? null : { handedIn, attempt } };
+      const signOff = handedIn.kind === 'program' ? (handedIn.signOff ?? null) : null;
+      graded.push(signOff === null ? row : addWarnings(row, texts.grading.skippedSignOff(signOff)));
     }
 
     return mergeByTask(submission, graded, texts).map((row) => {
@@ -80,9 +82,10 @@ export function createRowBuilder(all: readonly OpenedSubmission[], options: Grad
   };
 }
 
-/** Returns the name with the platform's ID, which tells students of the same name apart. */
-export function formatStudent({ name, id }: OpenedSubmission): string {
-  return id === null || id === name ? name : `${name} (${id})`;
+/** Returns the name with the platform's ID or the list's file, which tell students of the same name apart. */
+export function formatStudent({ name, id, row }: OpenedSubmission): string {
+  const detail = id ?? row?.origin ?? name;
+  return detail === name ? name : `${name} (${detail})`;
 }
 
 function getTask(attempt: Attempt): string {
@@ -97,7 +100,6 @@ function getNameKey({ name, id }: OpenedSubmission, task: string): string {
 function countNames(all: readonly OpenedSubmission[]): Map<string, number> {
   const counts = new Map<string, number>();
   for (const submission of all) {
-    if (submission.name === '') continue;
     const tasks = submission.items.flatMap(({ opened }) => (opened.ok ? getTask(opened.value.attempt) : []));
     for (const task of new Set(tasks))
       counts.set(getNameKey(submission, task), (counts.get(getNameKey(submission, task)) ?? 0) + 1);

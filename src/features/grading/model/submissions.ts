@@ -8,6 +8,7 @@ import { type InputFile, isSystemFile, isZip, listArchive } from './files.ts';
 import { htmlToText } from './html-text.ts';
 import { GRADING_LIMITS } from './limits.ts';
 import { cleanLinks, maskLinks } from './links-in-text.ts';
+import { findPastedProgram, hasProgram } from './pasted-program.ts';
 import { createAttachmentTest, nameByPath } from './plain-files.ts';
 import { type Owner, type Platform, parseReceipt, recognizeExport } from './platforms.ts';
 
@@ -19,9 +20,9 @@ import { type Owner, type Platform, parseReceipt, recognizeExport } from './plat
 /** Why a file has nothing to grade. */
 export type FileProblem = 'unreadable' | 'tooLarge' | 'officeDocument' | 'unknownKind' | 'emptyFolder';
 
-/** One thing that a student has handed in. */
+/** One thing that a student has handed in. `signOff` begins the text that was left out after a pasted program. */
 export type HandedIn = { readonly file: string } & (
-  | { readonly kind: 'link' | 'scenario' | 'program'; readonly text: string }
+  | { readonly kind: 'link' | 'scenario' | 'program'; readonly text: string; readonly signOff?: string | null }
   | { readonly kind: FileProblem }
 );
 
@@ -41,6 +42,8 @@ interface ListRow extends Pick<ClassList, 'header' | 'separator'> {
   readonly line: number;
   readonly label: string;
   readonly cells: readonly string[];
+  /** The name of the list's file, if there are other files and all its rows may be the work of one student. */
+  readonly origin: string | null;
 }
 
 interface SkippedInput {
@@ -57,6 +60,8 @@ export interface ClassSubmissions {
   readonly canvasDoubt: 'possible' | 'absent' | null;
   /** The files that may be a list or one student's text, and are read as lists. */
   readonly doubtfulLists: readonly string[];
+  /** The files that may be a list with a single link, and are read as one student's text. */
+  readonly doubtfulTexts: readonly string[];
   /** The files that are skipped because they only accompany a student's work. */
   readonly attachments: readonly string[];
   readonly submissions: readonly Submission[];
@@ -107,6 +112,7 @@ export async function* readSubmissions(
   const skipped: SkippedInput[] = listed.value.filter(isSystemFile).map(({ path }) => ({ file: path, line: null }));
   const guessedEncodings: ClassSubmissions['guessedEncodings'][number][] = [];
   const doubtfulLists: string[] = [];
+  const doubtfulTexts: string[] = [];
   const ofLists: Submission[] = [];
   const studentFiles: StudentFile[] = [];
 
@@ -130,19 +136,20 @@ export async function* readSubmissions(
     const { text, guessed } = decoded.value;
     if (guessed !== null) guessedEncodings.push({ file: path, encoding: guessed });
 
-    const list = owner === null ? readList(path, text, isOnlyFile) : null;
-    if (list === null) {
+    const list = owner === null ? parseLines(path, text) : null;
+    if (isOnlyFile && lacksLinks(list)) return fail({ kind: 'noLinks', file: path });
+
+    if (list === null || !isListOfStudents(path, list)) {
+      if (mayBeList(list)) doubtfulTexts.push(path);
       studentFiles.push(readStudentFile(path, text, owner));
       continue;
     }
-
-    if (list.rows.every(({ links }) => links.length === 0)) return fail({ kind: 'noLinks', file: path });
     if (ofLists.length + list.rows.length > GRADING_LIMITS.rows) return fail({ kind: 'tooManyRows' });
 
-    const isDoubtful = file.isNested && !isOnlyFile && !TABLE_NAME.test(path);
+    const isDoubtful = !isDeclaredList(path, list);
     if (isDoubtful) doubtfulLists.push(path);
-    ofLists.push(...listRowSubmissions(path, list, isDoubtful ? `${at(pathNames, index)}: ` : ''));
-    for (const line of list.skippedLines) skipped.push({ file: path, line });
+    ofLists.push(...listRowSubmissions(path, list, at(pathNames, index), isDoubtful && !isOnlyFile));
+    skipped.push(...list.skippedLines.map((line) => ({ file: path, line })));
   }
 
   const attachments = findAttachments(studentFiles);
@@ -154,6 +161,7 @@ export async function* readSubmissions(
     isAmbiguous: isAmbiguous && files.length > 1,
     canvasDoubt: findCanvasDoubt(recognized, isCanvas),
     doubtfulLists,
+    doubtfulTexts,
     attachments: [...attachments].map(({ path }) => path),
     submissions,
     skipped,
@@ -229,9 +237,6 @@ async function readText(file: ListedFile): Promise<Result<DecodedFile, FileProbl
   return isBinary ? fail('unknownKind') : ok(decoded);
 }
 
-const PROGRAM_LINE = /^(?:declare (?:persistent|volatile):|on \w+\(.*\) *:)/m;
-/** A pasted program may follow a heading or a greeting. */
-const PROGRAM_START = /^(?:declare \w+:|(?:on|def) \w+\(|#(?!\/))/m;
 const TABLE_NAME = /\.[ct]sv$/i;
 
 function isHtml(path: string, text: string): boolean {
@@ -240,22 +245,50 @@ function isHtml(path: string, text: string): boolean {
 
 function findWholeFileKind(path: string, text: string): 'scenario' | 'program' | null {
   if (text.trimStart().startsWith('{') && !text.startsWith('{\\rtf')) return 'scenario';
-  if (/\.py$/i.test(path)) return 'program';
-  return !isHtml(path, text) && !TABLE_NAME.test(path) && PROGRAM_LINE.test(text) ? 'program' : null;
+  return /\.py$/i.test(path) ? 'program' : null;
 }
 
-/** Reads a file outside an export. Links on several lines may be several students', so they always make it a list. */
-function readList(path: string, text: string, isOnlyFile: boolean): ClassList | null {
+/** Splits a file into the rows that it would have as a list. Null for a scenario or a program. */
+function parseLines(path: string, text: string): ClassList | null {
   if (findWholeFileKind(path, text) !== null) return null;
 
-  const hasMarkup = isHtml(path, text);
-  const shown = hasMarkup ? htmlToText(text) : text;
+  const shown = isHtml(path, text) ? htmlToText(text) : text;
   const list = parseClassList(shown);
-  const linkRowCount = list.rows.filter(({ links }) => links.length > 0).length;
-  if (linkRowCount > (TABLE_NAME.test(path) ? 0 : 1)) return list;
+  const isProgram = hasProgram(shown) && !TABLE_NAME.test(path) && !(isHtml(path, text) && countLinkRows(list) > 1);
+  return isProgram ? null : list;
+}
 
-  const isOneStudent = hasMarkup && (list.rows.length === 1 || linkRowCount === 0 || PROGRAM_LINE.test(shown));
-  return isOnlyFile && !isOneStudent ? list : null;
+function countLinkRows({ rows }: ClassList): number {
+  return rows.filter(({ links }) => links.length > 0).length;
+}
+
+/**
+ * Decides by the file alone, so that it has the same rows whatever is graded with it. Links on several lines may be
+ * several students'. A single link is in a list only if a header or the file's type says so.
+ */
+function isListOfStudents(path: string, list: ClassList): boolean {
+  const linkRowCount = countLinkRows(list);
+  if (linkRowCount !== 1) return linkRowCount > 1;
+
+  // A mail may have "Link:" above its link.
+  const hasHeader = list.header !== null && list.rows.some(({ label, links }) => label !== '' && links.length > 0);
+  return hasHeader || (hasWords(list) && TABLE_NAME.test(path));
+}
+
+function isDeclaredList(path: string, { header }: ClassList): boolean {
+  return header !== null || TABLE_NAME.test(path);
+}
+
+function lacksLinks(list: ClassList | null): boolean {
+  return list !== null && countLinkRows(list) === 0;
+}
+
+function mayBeList(list: ClassList | null): boolean {
+  return list !== null && countLinkRows(list) > 0 && hasWords(list);
+}
+
+function hasWords({ rows }: ClassList): boolean {
+  return rows.some(({ label }) => label !== '');
 }
 
 function readStudentFile(path: string, text: string, owner: Owner | null): StudentFile {
@@ -263,20 +296,26 @@ function readStudentFile(path: string, text: string, owner: Owner | null): Stude
   const kind = receipt === null ? findWholeFileKind(path, text) : null;
   if (kind !== null) return { path, owner, items: [{ kind, file: path, text }] };
 
-  const items: HandedIn[] = cleanLinks(maskLinks(text).links).map((link) => ({ kind: 'link', file: path, text: link }));
-  const typed = htmlToText(receipt?.submission ?? (isHtml(path, text) ? text : ''));
-  if (PROGRAM_LINE.test(typed))
-    items.push({ kind: 'program', file: path, text: typed.slice(typed.search(PROGRAM_START)) });
+  const markup = receipt?.submission ?? (isHtml(path, text) ? text : null);
+  const program = findPastedProgram(markup === null ? text : htmlToText(markup));
+  // A link in a comment of a plain program is not handed in.
+  const outsideProgram = markup === null && program !== null ? text.replace(/(?:^|\s)#(?!\/).*/g, '') : text;
+  const links = cleanLinks(maskLinks(outsideProgram).links);
+
+  const items: HandedIn[] = links.map((link) => ({ kind: 'link', file: path, text: link }));
+  if (program !== null) items.push({ kind: 'program', file: path, text: program.code, signOff: program.signOff });
 
   if (items.length === 0) items.push({ kind: 'unknownKind', file: path });
   return { path, owner: receipt?.owner ?? owner, items };
 }
 
-function listRowSubmissions(file: string, { rows, header, separator }: ClassList, namePrefix: string): Submission[] {
+/** A row without a name is named after its file and line. */
+function listRowSubmissions(file: string, list: ClassList, listName: string, showsOrigin: boolean): Submission[] {
+  const { rows, header, separator } = list;
   return rows.map(({ line, label, name, cells, links }) => ({
     file,
-    row: { line, label, cells, header, separator },
-    name: shortenName(namePrefix + name),
+    row: { line, label, cells, header, separator, origin: showsOrigin && name !== '' ? listName : null },
+    name: name === '' ? `${shortenName(listName)}:${line}` : shortenName(name.normalize('NFC')),
     id: null,
     items: links.map((text) => ({ kind: 'link', file, text })),
   }));

@@ -99,7 +99,7 @@ const Row = memo(function Row({ row }: { readonly row: GradeRow }) {
   const { grading } = useFeatureTexts(getGradingTexts);
   const { title } = useFeatureTexts(getBuildLabels);
   const { submission, solved, task, score, maxScore, failure, warnings, work } = row;
-  const name = formatStudent(submission) || grading.unnamed(submission.row?.line ?? 1);
+  const name = formatStudent(submission);
 
   return (
     <tr data-solved={solved}>

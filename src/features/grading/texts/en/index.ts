@@ -28,7 +28,6 @@ export const messages = {
       failure: 'First failure',
       warnings: 'Remarks',
     },
-    unnamed: (line: number) => `Line ${line}`,
     score: (score: number, maxScore: number) => `${score} of ${maxScore}`,
     notGraded: 'Not graded',
     open: 'Open',
@@ -68,6 +67,8 @@ export const messages = {
       }),
     doubtfulList: (file: string) =>
       `${file} has links on several lines, so each line has a row. They may all be one student’s.`,
+    doubtfulTexts: (files: string) =>
+      `A text with one link is read as one student’s work, and named after its file: ${files}. If it is a list, add the header “Name Link”.`,
     skippedAttachments: (files: string) => `Skipped beside a student’s work, with nothing to grade: ${files}`,
     skippedLines: (file: string, count: number, lines: string) =>
       fillTemplate('{file}: skipped as a header or comment: {count:line|lines} {lines}', { file, count, lines }),
@@ -91,6 +92,7 @@ export const messages = {
     tooManyMoves: (used: number, allowed: number) => `It uses ${used} moves, and the task allows ${allowed}.`,
     forbiddenMove: 'The task does not allow one of the moves.',
 
+    skippedSignOff: (line: string) => `The text from “${line}” on was not read as code.`,
     bestCounts: (count: number) => `The submission has ${count} attempts at this task. The best one counts.`,
     alsoHandedIn: (problem: string) => `Another part of the submission was not graded: ${problem}`,
     repeatedName: (count: number) => `This name has ${count} submissions for this task. Each has its own row.`,

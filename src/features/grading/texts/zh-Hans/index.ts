@@ -28,7 +28,6 @@ export const messages: typeof english = {
       failure: '第一处失败',
       warnings: '备注',
     },
-    unnamed: (line) => `第 ${line} 行`,
     score: (score, maxScore) => `${score} 分，满分 ${maxScore}`,
     notGraded: '未评分',
     open: '打开',
@@ -60,6 +59,8 @@ export const messages: typeof english = {
     notCanvas: '这些文件的名称不符合 Canvas 的格式，因此没有按 Canvas 导出读取。',
     otherStep: (steps, _count, due) => `所有链接都是在第 ${steps} 步生成的，但评分一直到第 ${due} 步。`,
     doubtfulList: (file) => `${file} 中有多行含有链接，因此每行单独列出。它们可能都属于同一位学生。`,
+    doubtfulTexts: (files) =>
+      `只含一个链接的文本视为一位学生的作业，并以文件名命名：${files}。如果它是名单，请加上表头“姓名 链接”。`,
     skippedAttachments: (files) => `以下文件附在学生的作业旁，没有可评分的内容，已跳过：${files}`,
     skippedLines: (file, _count, lines) => `${file}：第 ${lines} 行被当作表头或注释跳过`,
     skippedFiles: (count, files) => `跳过了 ${count} 个隐藏文件或系统文件：${files}`,
@@ -81,6 +82,7 @@ export const messages: typeof english = {
     tooManyMoves: (used, allowed) => `用了 ${used} 次操作，而任务只允许 ${allowed} 次。`,
     forbiddenMove: '其中一次操作是任务不允许的。',
 
+    skippedSignOff: (line) => `从“${line}”起的文字没有作为代码读取。`,
     bestCounts: (count) => `这份作业对这个任务有 ${count} 次尝试，按最好的一次计分。`,
     alsoHandedIn: (problem) => `这份作业的另一部分没有评分：${problem}`,
     repeatedName: (count) => `这个姓名就这个任务交了 ${count} 份作业，每份各占一行。`,
