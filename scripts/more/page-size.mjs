@@ -20,15 +20,15 @@ function measureChunks(...names) {
 
 /** In kB. A ceiling is a budget with room for a release's growth. Update `released` with each release. */
 const BUDGETS = [
-  { what: 'before the controls work', size: measureChunks('index'), released: 351.9, ceiling: 362 },
-  { what: 'before a run link opens', size: measureChunks('index', 'links'), released: 500.3, ceiling: 480 },
+  { what: 'before the controls work', size: measureChunks('index'), released: 350.4, ceiling: 362 },
+  { what: 'before a run link opens', size: measureChunks('index', 'links'), released: 441.4, ceiling: 480 },
   {
     what: 'before any other link opens',
     size: measureChunks('index', 'links', 'story'),
-    released: 500.3,
+    released: 510.2,
     ceiling: 520,
   },
-  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4234.2, ceiling: 4420 },
+  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4409.3, ceiling: 4420 },
 ];
 
 for (const { what, size, released, ceiling } of BUDGETS) {

@@ -22,6 +22,7 @@ export const RELEASES = [
   '6831a7f1',
   '941c5397f',
   'f09974880',
+  '0760ba453',
 ];
 
 /** Returns whether a release is `first` or a later one. */
