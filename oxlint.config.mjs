@@ -119,6 +119,23 @@ export default {
       files: ['src/page/store/**', 'src/page/scene/{tools,first-run}.ts'],
       rules: { 'no-restricted-properties': 'off' },
     },
+    {
+      // A link is written from what `disclose` returns, and read into a place.
+      files: ['src/page/sharing/{link-*,read-link,write-link,enter-reader}.ts', 'src/features/*/state/*-hash.ts'],
+      rules: {
+        'no-restricted-imports': [
+          'error',
+          {
+            patterns: [
+              {
+                group: ['**/store/{store,hooks,navigation}.ts', '**/store/view/*-actions.ts'],
+                message: 'Code that writes or reads a link gets its values as arguments, and never uses the store.',
+              },
+            ],
+          },
+        ],
+      },
+    },
     { files: ['src/package/cli/**'], rules: { 'no-console': 'off' } },
   ],
 };

@@ -44,18 +44,33 @@ function listFiles(...parts) {
   return parts.flatMap((part) => PARTS[part].map((index) => FILES[index]));
 }
 
-/** Whether a packed link opens the script editor (src/scenario/links/link.ts). The app reports a damaged one. */
-async function opensEditor(hash) {
-  const packed = /[?&]show=([\w-]{1,2000})[0-9a-f]{8}$/.exec(hash)?.[1];
-  if (packed === undefined) return false;
+/** Returns the JSON of a link's payload or part (src/scenario/links/link.ts). Null if it is damaged, which the app reports. */
+async function unpack(packed) {
+  if (packed === undefined) return null;
 
   try {
     const binary = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
     const { body } = new Response(Uint8Array.from(binary, (character) => character.charCodeAt(0)));
-    return 'scriptLine' in (await new Response(body.pipeThrough(new DecompressionStream('deflate-raw'))).json());
+    return await new Response(body.pipeThrough(new DecompressionStream('deflate-raw'))).json();
   } catch {
-    return false;
+    return null;
   }
+}
+
+async function opensEditor(hash) {
+  const screen = await unpack(/[?&]show=([\w-]{1,2000})[0-9a-f]{8}$/.exec(hash)?.[1]);
+  return screen?.scriptLine !== undefined;
+}
+
+/** A script, edited code and stops have no preview (src/page/preview/linked-moment.ts), so their links do not wait for it. */
+async function mayBeFreePlay(hash) {
+  if (hash.startsWith('#/run?')) return !/[?&]script=/.test(hash);
+  if (!hash.startsWith('#/run/v')) return false;
+
+  // The preview itself decides about a link that is too long to look into here.
+  const payload = await unpack(/^#\/run\/v\d+\.([\w-]{1,20000})\./.exec(hash)?.[1]);
+  const { script, code, beats } = payload?.scenario ?? {};
+  return script === undefined && code === undefined && !beats?.length;
 }
 
 /** A presentation and a frame have no editor, and a phone has no panes beside it. */
@@ -92,7 +107,7 @@ async function startPreview(hash, translation) {
   if (HAS_COVERS && Object.hasOwn(SCENES, scene)) {
     addToHead('link', { rel: 'preload', as: 'fetch', href: `covers/${scene}.${document.documentElement.lang}.json` });
     await Promise.all(runEntry(listFiles('sceneCover')));
-  } else if (/^#\/run(\/v[12]\.|\?(?!(.*&)?script=))/.test(hash)) {
+  } else if (await mayBeFreePlay(hash)) {
     await Promise.all([...runEntry(listFiles('runPreview')), ...translation.map(download)]);
     await Promise.race(SHARED_SCRIPTS.map(download));
   }

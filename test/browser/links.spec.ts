@@ -29,7 +29,7 @@ function packed(payload: Uint8Array | string): string {
 
 const BAD_LINKS: readonly (readonly [what: string, hash: string | (() => Promise<string>), says: RegExp])[] = [
   ['foreign', '#/elsewhere/42', patternOf(en.links.problems.foreign)],
-  ['of a newer version', '#/run/v7.abc.12345678', patternOf(en.links.problems.newer)],
+  ['of a newer version', '#/run/v8.abc.12345678', patternOf(en.links.problems.newer)],
   [
     'cut short',
     async () => (await createMomentLink(defaultScenarioWith(), 200)).hash.slice(0, -20),

@@ -61,6 +61,6 @@ test('a full session by keyboard: crash the leader, watch the election, rewind, 
     await page.keyboard.press('Enter');
     await hand.press(page.getByRole('dialog').getByRole('button', { name: en.dialogs.share.copy, exact: true }));
     await expect(page.getByText(en.dialogs.share.copied)).toBeVisible();
-    expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#/run/v1.');
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#/run/v7.');
   });
 });

@@ -4,9 +4,9 @@ import { beforeEach, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { ActionBar } from '#page/menus/action-bar.tsx';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
-import { openUrlHash } from '#page/sharing/share.ts';
 // Imported here, so that no test waits while the lazy dialog is compiled.
 import '#page/sharing/share-dialog.tsx';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
 import { TopBar } from '#page/shell/top-bar.tsx';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';

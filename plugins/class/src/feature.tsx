@@ -52,13 +52,14 @@ export const classFeature: Feature = {
       : [],
   headline: (state, headline) => classFeatureHooks.hooks.headline?.(state, headline) ?? null,
   onArrowKey: (direction) => classFeatureHooks.hooks.onArrowKey?.(direction) ?? false,
-  openLink: ({ panels }) => {
-    if (panels?.includes('cards') === true) openDialog({ kind: 'cards' });
-    if (panels?.includes('class') === true) {
-      beginClass(true);
-      openClassDialog();
+  openLink: (place, { afterOpen }) => {
+    const { panels = [] } = place.view;
+    if (panels.includes('cards')) afterOpen(() => openDialog({ kind: 'cards' }));
+    if (panels.includes('class')) {
+      afterOpen(() => beginClass(true));
+      afterOpen(openClassDialog);
     }
-    return undefined;
+    return place;
   },
 };
 

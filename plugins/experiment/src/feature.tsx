@@ -19,7 +19,8 @@ export const experimentFeature: Feature = {
     const options = { mainMenu: ['tools', 3], description: texts.menus.descriptions.experiment } as const;
     return [{ ...createRouteCommand('experiment', texts, options), run: openExperiments }];
   },
-  openLink: ({ experiment: question }) => {
-    if (question !== undefined) openRoute('experiment');
+  openLink: (place, { afterOpen }) => {
+    if (place.view.experiment !== undefined) afterOpen(() => openRoute('experiment'));
+    return place;
   },
 };

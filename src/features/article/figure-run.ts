@@ -41,7 +41,7 @@ export async function buildDebuggerLink(run: FigureRun): Promise<string> {
   const { step, atUs } = getMoment(run, file.figure.endMs);
   const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
   const link = { scenario, position, fingerprint: stateHash(timeline.worldAt(step)), branch: null, view: {} };
-  const screen = { panes: { isOpen: true, tabs: [], maximised: null } };
+  const screen = { panes: { isOpen: true, tabs: [] } };
   return `../${await appendLinkScreen(await encodeRunLink(link, deflateCompression), screen, deflateCompression)}`;
 }
 

@@ -3,7 +3,7 @@ import { EXERCISE_PROGRAM_ID } from '#features/debugger/code/editing/programs.ts
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import { buildScenarioLinkHash } from '#page/sharing/share.ts';
+import { buildScenarioLinkHash } from '#page/sharing/write-link.ts';
 import { createCommand } from '#page/store/command.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';
@@ -57,9 +57,11 @@ export const buildRaftFeature: Feature = {
   commands: ({ kind }, { store }) =>
     kind === 'cluster' ? [createCommand('buildRaft', getBuildLabels(store.language).title, openLab)] : [],
   openWork: { programs: openProgram },
-  openLink: async (view, request) => {
-    if (request?.kind === 'build') return (await session.load()).openStepLink(request);
-    return view.build === undefined ? null : (await session.load()).openHandedInLink(view.build);
+  openLink: async (place, context) => {
+    const { request } = context;
+    if (request?.kind === 'build') return (await session.load()).readStepLink(request, context);
+    const { build } = place.view;
+    return build === undefined ? place : (await session.load()).readHandedInLink(place, build, context);
   },
   getLinkHash: (view, content) => {
     const exercise = getCodeExercise(content.state);

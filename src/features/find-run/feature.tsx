@@ -65,8 +65,11 @@ export const findRunFeature: Feature = {
     ...searchCommands(target, context),
     ...(target.kind === 'cluster' ? [createSearchPageCommand(context), ...brokenRuleCommands(context)] : []),
   ],
-  openLink: async (_, request) =>
-    request?.kind === 'search' ? (await searchLinks.load()).openSearchLink(request.find, request.hasCluster) : null,
+  openLink: async (place, context) => {
+    const { request } = context;
+    if (request?.kind === 'search') (await searchLinks.load()).scheduleLinkedSearch(place.scenario, request, context);
+    return place;
+  },
 };
 
 function createSearchPageCommand({ store }: CommandContext): UiCommand {

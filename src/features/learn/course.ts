@@ -2,7 +2,6 @@ import { persistedAnswers } from '#page/scene/answers.ts';
 import { activatePlaylist, isCourseActive, openSceneByRef } from '#page/scene/playlist.ts';
 import { type Feature, getFeatures } from '#page/store/feature.ts';
 import { mergeLists, persistedWork } from '#page/store/persisted-work.ts';
-import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import {
@@ -134,8 +133,9 @@ export const getCourseHeadline: NonNullable<Feature['headline']> = (state) => {
 };
 
 /** The article is a page of its own. A part counts as read when the link at its end opens the chapter's scene. */
-export function markArticlePartRead(): undefined {
-  const state = appStore.getState();
-  const [current] = getCurrentAndNextStep(state);
-  if (current?.kind === 'scene' && state.cursor.step === 0) markPassed({ ...current, kind: 'article' });
-}
+export const markArticlePartRead: NonNullable<Feature['openLink']> = (place, { page }) => {
+  const [current] = getCurrentAndNextStep(place);
+  const isLinked = place.runId !== page.runId;
+  if (isLinked && current?.kind === 'scene' && place.cursor.step === 0) markPassed({ ...current, kind: 'article' });
+  return place;
+};

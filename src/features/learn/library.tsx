@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { openSceneByRef } from '#page/scene/playlist.ts';
 import { useLibrarySearch } from '#page/search/use-search.ts';
-import { titleToFileName } from '#page/sharing/share.ts';
+import { titleToFileName } from '#page/sharing/save-file.ts';
 import { UnknownPageNotice } from '#page/sharing/unknown-page-notice.tsx';
 import { RoutePageHeader } from '#page/shell/route-page.tsx';
 import { RouteLink } from '#page/shell/top-bar.tsx';

@@ -31,6 +31,7 @@ declare module '#page/store/types.ts' {
 const labCard = lazyModule(() => import('./view/lab-card.tsx'));
 const LabCard = lazyComponent(labCard.load, 'story');
 const taskAttempt = lazyModule(() => import('./state/task-attempt.ts'));
+const taskHash = lazyModule(() => import('./state/task-hash.ts'));
 const taskCard = lazyModule(() => import('./view/task-card.tsx'), [taskAttempt]);
 const TaskCard = lazyComponent(taskCard.load, 'story');
 const NextQuestion = lazyComponent(() => import('./view/quiz-setup.tsx'), 'story');
@@ -59,12 +60,14 @@ export const practiseFeature: Feature = {
     return attempt.isForbiddenByTask(store, action) ? why.task : null;
   },
   headline: (state, defaultHeadline) => taskAttempt.peek()?.getTaskHeadline(state, defaultHeadline) ?? null,
-  openLink: async (view, request) =>
-    request?.kind === 'task' || view.task !== undefined ? (await taskAttempt.load()).openTaskLink(view, request) : null,
+  openLink: async (place, context) => {
+    const isTask = context.request?.kind === 'task' || place.view.task !== undefined;
+    return isTask ? (await taskAttempt.load()).readTaskLink(place, context) : place;
+  },
   getLinkHash: (view, content) => {
     const { source } = content.state;
     return source.kind === 'task'
-      ? taskAttempt.load().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view, content))
+      ? taskHash.load().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view, content))
       : null;
   },
   getCourseSteps: () => ({

@@ -4,7 +4,7 @@ import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '#engine/cu
 import { Button } from '#page/controls/button.tsx';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { leaveCourse } from '#page/scene/playlist.ts';
-import { buildScenarioLinkHash } from '#page/sharing/share.ts';
+import { buildScenarioLinkHash } from '#page/sharing/write-link.ts';
 import { createCommand } from '#page/store/command.ts';
 import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -71,10 +71,8 @@ export const rulesFeature: Feature = {
   getCourseSteps: () => ({ kind: 'rule', open: openExercise, solved: solvedRules }),
   openWork: { rules: (text, id) => void editor.load().then((loaded) => loaded.openSavedRule(text, id)) },
   onArrowKey: (direction) => editor.peek()?.handleArrowKey(direction) ?? false,
-  openLink: async ({ rule }) => {
-    if (rule !== undefined) (await editor.load()).openLinkedRule(rule);
-    return null;
-  },
+  openLink: async (place, context) =>
+    place.view.rule === undefined ? place : (await editor.load()).withLinkedRule(place, context),
   getLinkHash: (view, content) => {
     const rule = content.state.ruleEditor?.name;
     const isUsed = rule !== undefined && content.state.scenario.rules?.[rule] !== undefined;

@@ -21,15 +21,9 @@ import {
   withOptions,
 } from '../store/command.ts';
 import { getCurrentRun, isSceneDraft } from '../store/current-run.ts';
+import { createInitialSnapshot } from '../store/new-place.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
-import {
-  appStore,
-  createInitialSnapshot,
-  currentTimeline,
-  isPresentationMode,
-  keepEditedScene,
-  seekToCursor,
-} from '../store/store.ts';
+import { appStore, currentTimeline, isPresentationMode, keepEditedScene, seekToCursor } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';

@@ -3,7 +3,8 @@ import { canReplayAfter } from '#timeline/editing/edit.ts';
 import { startsUserAction } from '#timeline/steering.ts';
 import { editActions } from '../store/branches/action-edit.ts';
 import { getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
-import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
+import { appStore, currentBranch, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
 /**

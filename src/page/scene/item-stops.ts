@@ -1,12 +1,13 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
 import { formatSceneRef, type Playlist, type SceneRef, type StopSelection } from '#scenario/library/playlist.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { getTexts } from '#texts/index.ts';
+import { getTexts, type Language } from '#texts/index.ts';
 import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { getStopSelection, withAllStops } from '../store/scene/stop-selection.ts';
 import { appStore } from '../store/store.ts';
+import type { AppState } from '../store/types.ts';
 import { listScenarioStops } from './own-scene.ts';
 import { loadScriptStops } from './script-stops.ts';
 
@@ -48,18 +49,35 @@ export async function loadSceneStops(ref: SceneRef): Promise<SceneStops> {
 }
 
 /** Says that a range names a stop which its scene lacks. Null if it does not. */
-function describeRangeProblem({ from = 1, to = from }: StopSelection, count: number, index: number): string | null {
+function describeRangeProblem(
+  { from = 1, to = from }: StopSelection,
+  count: number,
+  index: number,
+  language: Language,
+): string | null {
   if (count === 0 || to <= count) return null;
-  return getTexts(appStore.getState().language).playlists.noSuchStop(index + 1, to, count);
+  return getTexts(language).playlists.noSuchStop(index + 1, to, count);
 }
 
 export async function findRangeProblem(list: Playlist): Promise<string | null> {
   for (const [index, item] of list.entries()) {
     if (item.selection === undefined) continue;
-    const problem = describeRangeProblem(item.selection, (await loadSceneStops(item)).stops.length, index);
+    const { stops } = await loadSceneStops(item);
+    const problem = describeRangeProblem(item.selection, stops.length, index, appStore.getState().language);
     if (problem !== null) return problem;
   }
   return null;
+}
+
+/** Like `findRangeProblem`, for the item that a state shows. */
+export function findOpenRangeProblem(state: AppState): string | null {
+  const { source, view, language } = state;
+  return describeRangeProblem(
+    getStopSelection(source),
+    getRunStops(withAllStops(state)).length,
+    view.item ?? 0,
+    language,
+  );
 }
 
 /** Goes from the start of the run to the first stop of its range. A range that begins with the scene keeps the opening. */
@@ -70,6 +88,6 @@ export function showRangeStart(): void {
   if (selection.from !== undefined && isAtRunStart && getStopFinder(state).at(state.cursor) === null)
     state.jumpToStop(1);
 
-  const problem = describeRangeProblem(selection, getRunStops(withAllStops(state)).length, state.view.item ?? 0);
+  const problem = findOpenRangeProblem(state);
   if (problem !== null) state.setNotice({ kind: 'problem', text: problem });
 }

@@ -165,14 +165,14 @@ export async function openItem({ item, index }: ItemTarget, onOpened?: () => voi
 }
 
 /** Loads what a range of stops needs. Returns the function that goes to its first stop once the item is open, if it has one. */
-export async function prepareItemStart(item: PlaylistItem, scenario: Scenario): Promise<(() => void) | undefined> {
+async function prepareItemStart(item: PlaylistItem, scenario: Scenario): Promise<(() => void) | undefined> {
   if (item.selection === undefined) return undefined;
   const { showRangeStart } = await withLoadError('scene', itemStops.load());
   await loadScriptStops(scenario);
   return showRangeStart;
 }
 
-const itemStops = lazyModule(() => import('./item-stops.ts'));
+export const itemStops = lazyModule(() => import('./item-stops.ts'));
 
 /** Makes a playlist the active one and opens the item at `index`, like `openItem`. */
 export async function openPlaylist(list: Playlist, index = 0, onOpened?: () => void): Promise<void> {

@@ -5,17 +5,16 @@ import { compareCursors } from '#timeline/stop-finder.ts';
 import { getOpenSlide } from '../store/current-run.ts';
 import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
 import { watchStore } from '../store/page-store.ts';
+import { STOP_SEARCH_LIMIT } from '../store/playback/look-ahead.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { dismissAnswer, showAnswerAgain, showClosingScreen, withdrawGuess } from '../store/scene/scene-actions.ts';
-import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
+import { findSettledStop, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { getStopSelection } from '../store/scene/stop-selection.ts';
 import {
   appStore,
-  currentTimeline,
   isAudienceWindow,
   isEmbedded,
   isPresentationMode,
-  STOP_SEARCH_LIMIT,
   searchRunAhead,
   seekToCursor,
 } from '../store/store.ts';
@@ -265,13 +264,9 @@ export function findStopAtOrBeforeCursor(): SceneStop | null {
 
 /** Seeks to the stop with the given index. */
 export function seekToStop(stopIndex: number): void {
-  const stops = getStopFinder(appStore.getState());
+  const state = appStore.getState();
+  const stops = getStopFinder(state);
   const known = stops.all().length;
-
-  // A stop at a given time is final only once all steps at that time have been simulated.
-  const isSettled = (stop: SceneStop): boolean => stop.atUs < currentTimeline(appStore.getState()).nextAtUs;
-  const find = (): SceneStop | null =>
-    stops.all().find((stop) => stop.stopIndex === stopIndex && isSettled(stop)) ?? null;
 
   const arrive = (found: SceneStop | null): void => {
     const stop = found ?? stops.all().at(-1);
@@ -280,5 +275,5 @@ export function seekToStop(stopIndex: number): void {
     else if (stop !== undefined) seekToCursor(stop);
   };
 
-  searchRunAhead(find, arrive, STOP_SEARCH_LIMIT);
+  searchRunAhead(() => findSettledStop(state, stopIndex), arrive, STOP_SEARCH_LIMIT);
 }

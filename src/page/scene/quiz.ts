@@ -7,22 +7,14 @@ import { getBranchScenario } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
 import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
+import { createTimeline } from '../store/new-place.ts';
+import { STOP_SEARCH_LIMIT, simulateUntilFound } from '../store/playback/look-ahead.ts';
 import { runAnalysis } from '../store/run-analysis.ts';
 import { schedulePause, storeGuess, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { findStopList } from '../store/scene/stop-list.ts';
 import { skipsQuestions, toSceneStopIndex, withAllStops } from '../store/scene/stop-selection.ts';
-import {
-  appStore,
-  createTimeline,
-  currentBranch,
-  currentTimeline,
-  isEmbedded,
-  STOP_SEARCH_LIMIT,
-  searchRunAhead,
-  seekToCursor,
-  simulateUntilFound,
-} from '../store/store.ts';
+import { appStore, currentBranch, currentTimeline, isEmbedded, searchRunAhead, seekToCursor } from '../store/store.ts';
 import type { AppState, GuessesByStop } from '../store/types.ts';
 import { saveAnswerResult } from './answers.ts';
 

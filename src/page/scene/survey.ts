@@ -2,8 +2,9 @@ import { createWeakCache } from '#base/memoize.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getCurrentRun, hasStops } from '../store/current-run.ts';
+import { STOP_SEARCH_LIMIT } from '../store/playback/look-ahead.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
-import { currentTimeline, STOP_SEARCH_LIMIT } from '../store/store.ts';
+import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { type SceneSurvey, surveyScene } from './survey-scene.ts';
 

@@ -1,10 +1,9 @@
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
-import type { Timeline } from '#timeline/timeline.ts';
 import { getCodeExercise } from '../store/current-run.ts';
 import { getInheritedFields, inherits, type Tool } from '../store/inheritance.ts';
+import type { ToolRun } from '../store/new-place.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
-import type { Place, ScenarioOrigin } from '../store/types.ts';
 import { endFirstVisit } from '../store/view/page-actions.ts';
 import { closeRoute } from '../store/view/route.ts';
 import { isFirstRunUnchanged } from './first-run.ts';
@@ -20,14 +19,6 @@ export function inheritsOpenRun(tool: Tool): boolean {
 
 export function getInheritedScenario(tool: Tool): Scenario {
   return inheritsOpenRun(tool) ? appStore.getState().scenario : defaultScenario;
-}
-
-interface ToolRun {
-  readonly scenario: Scenario;
-  readonly source: ScenarioOrigin;
-  readonly timeline?: Timeline;
-  /** What the tool brings into its place, such as a way back. */
-  readonly fields?: Partial<Place>;
 }
 
 export const NEW_CLUSTER: ToolRun = { scenario: defaultScenario, source: { kind: 'custom' } };

@@ -1,13 +1,15 @@
 import { createPort } from '#base/lazy-module.ts';
-import type { Navigation } from '../store/navigation.ts';
-import type { ScenarioOrigin } from '../store/types.ts';
+import type { Result } from '#base/result.ts';
+import type { ToolRun } from '../store/new-place.ts';
+import type { AppState, ScenarioOrigin } from '../store/types.ts';
 
-export type OpenScriptResult =
-  { readonly kind: 'fine' | 'superseded' } | { readonly kind: 'problem'; readonly message: string };
-
-/** Opens the script of a link or a file, which need not wait for the runtime. */
+/** Reads the script of a link or a file, which need not wait for the runtime. The error is a message for the user. */
 interface ScriptReader {
-  readonly openScript: (text: string, source: ScenarioOrigin, navigation: Navigation) => Promise<OpenScriptResult>;
+  readonly readScript: (
+    text: string,
+    source: ScenarioOrigin,
+    page: Pick<AppState, 'language' | 'view'>,
+  ) => Promise<Result<ToolRun, string>>;
 }
 
 export const scriptReaderPort = createPort<ScriptReader>('script reader');

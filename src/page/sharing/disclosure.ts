@@ -1,16 +1,23 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
 import { formatPlaylist, needsListLink, type Playlist } from '#scenario/library/playlist.ts';
+import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
+import { getPaneChoice } from '../layout/layout.ts';
+import { getLayout } from '../layout/use-layout.ts';
 import { getActivePlaylist } from '../scene/playlist.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
-import { isShownToOthers } from '../store/current-run.ts';
+import { hasStops, isShownToOthers } from '../store/current-run.ts';
 import { listFields, pickFields } from '../store/fields.ts';
-import { EMPTY_PLACE } from '../store/place.ts';
+import { type Disclosed, type DisclosedField, WITHHELD_FIELDS } from '../store/link-types.ts';
+import { selectQueries } from '../store/place.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
-import type { AppState, Branch, Disclosed } from '../store/types.ts';
-import { getSharedDebug } from './link-debug.ts';
+import { getScriptLine } from '../store/script/script.ts';
+import { isPresentationMode } from '../store/store.ts';
+import type { AppState, Branch } from '../store/types.ts';
+import { PLAIN_PICTURE } from '../store/view/pane-choice.ts';
+import { toLinkDebug } from './link-debug.ts';
 
 /**
  * The one gate for what leaves the page. Every link and piece of embed code is built from what `disclose` returns, or from
@@ -38,28 +45,56 @@ function permits(audience: Audience, part: PrivatePart): boolean {
   return parts.includes(part);
 }
 
-const WITHOUT_OWN_FIELDS = pickFields(EMPTY_PLACE, listFields(['work', 'view'], 'owner'));
+const DISCLOSED_FIELDS = [
+  ...listFields(['work', 'view'], 'audience'),
+  ...listFields(['work', 'view'], 'recipient'),
+].filter((name): name is DisclosedField => !WITHHELD_FIELDS.some((withheld) => withheld === name));
 
 export async function disclose(state: AppState, audience: Audience): Promise<Disclosed> {
-  const debug = permits(audience, 'queries') ? getSharedDebug(state) : undefined;
   // A presentation or a frame does not show the notes, so its user could not know that they are sent.
   const hasNotes = permits(audience, 'notes') && !isShownToOthers(state);
+  const presentsCode = isPresentationMode(state) && getLayout(state).column === 'code';
+  const hasEditor = state.scriptDraft !== null && !presentsCode;
 
-  const disclosed: AppState = {
-    ...state,
-    ...WITHOUT_OWN_FIELDS,
+  const derived = {
+    scriptLine: hasEditor ? (getScriptLine(state) ?? 0) : null,
+    hasStops: hasStops(state),
+    debug: permits(audience, 'queries') ? getSharedDebug(state) : undefined,
+    hasOriginal: permits(audience, 'original'),
+  };
+  const fields: Disclosed['state'] = {
+    ...pickFields(state, DISCLOSED_FIELDS),
+    ...getSharedPanes(state, presentsCode),
     scenario: await discloseScenario(state.scenario, audience),
     branches: await Promise.all(state.branches.map((branch) => discloseBranch(branch, audience))),
     view: await discloseView(state, audience),
     notes: hasNotes ? state.notes : [],
     sharedMoment: permits(audience, 'title') ? state.sharedMoment : null,
   };
-  return { state: disclosed, debug, hasOriginal: permits(audience, 'original') };
+  return { ...derived, state: fields };
+}
+
+/** Of the presenter's panes, the audience sees at most the code. */
+function getSharedPanes(state: AppState, presentsCode: boolean): Pick<AppState, 'panes' | 'tabs'> {
+  if (presentsCode) return { panes: { isDebuggerOpen: true, sidePanes: ['code'] }, tabs: ['code'] };
+  if (isPresentationMode(state)) return { panes: PLAIN_PICTURE, tabs: [] };
+  return { panes: getPaneChoice(state, state.firstVisit), tabs: state.tabs };
+}
+
+/**
+ * The user's own are shared only while the debugger shows them, and those of a link are always passed on. Either could
+ * point to a hidden rule, or to a task's solution.
+ */
+export function getSharedDebug(state: AppState): LinkDebug | undefined {
+  const hasSecret = state.branches.some(({ timeline }) => timeline.spec.secret === true);
+  const isExercise = state.source.kind === 'task' || state.source.asksForRule === true;
+  if (hasSecret || isExercise || isPresentationMode(state)) return undefined;
+  return toLinkDebug(getLayout(state).isDebugging ? state : { followedServers: [], ...selectQueries(state, 'linked') });
 }
 
 /** Whether the place holds speaker notes other than the library's, which travel in no link. */
 export async function hasSpeakerNotes(state: AppState): Promise<boolean> {
-  const listPrivateParts = (each: AppState): unknown[] => {
+  const listPrivateParts = (each: Disclosed['state']): unknown[] => {
     const ownBranches = each.branches.filter(({ setup }) => (setup ?? each).source.kind !== 'scene');
     const scenarios = ownBranches.map((branch) => getBranchScenario(each, branch));
     return [each.view.list, scenarios.map(({ beats, script }) => [beats, script?.text])];

@@ -6,11 +6,14 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { findMatchingStep } from '#timeline/editing/comparison.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { getBranchScenario } from '../store/branches/branching.ts';
-import { switchSides } from '../store/branches/comparison.ts';
+import { getBranchScenario, withBranchName, withVariantBranch } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
-import type { AppState, Branch, RunCursor } from '../store/types.ts';
+import { getSnapshotBranch } from '../store/current-run.ts';
+import type { Disclosed } from '../store/link-types.ts';
+import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
+import { clampCursorToRun } from '../store/playback/playhead.ts';
+import type { Branch, Place, RunCursor } from '../store/types.ts';
+import type { ReadContext } from './link-parts.ts';
 
 /** Converts between the second run of a comparison and its part of a link. Only such links load this. */
 
@@ -18,20 +21,19 @@ type Beside = NonNullable<LinkScreen['beside']>;
 const MAX_NAME_LENGTH = 200;
 
 /** Returns the cursor of either compared branch at the current branch's moment. */
-export function getCursorIn(state: AppState, { id, timeline }: Branch, cursor: RunCursor): RunCursor {
+export function getCursorIn(state: Disclosed['state'], { id, timeline }: Branch, cursor: RunCursor): RunCursor {
   if (id === state.branchId) return cursor;
   timeline.extendTo({ atUs: cursor.atUs, maxSteps: MAX_SYNC_SEEK_STEPS });
-  return { step: findMatchingStep(currentTimeline(state), cursor.step, cursor.atUs, timeline), atUs: cursor.atUs };
+  return {
+    step: findMatchingStep(getSnapshotBranch(state).timeline, cursor.step, cursor.atUs, timeline),
+    atUs: cursor.atUs,
+  };
 }
 
 /** Describes the second run of a comparison by its differences from the first. */
-export function* describeBeside(
-  state: AppState,
-  [first, second]: readonly [Branch, Branch],
-  cursor: RunCursor,
-): Work<Beside> {
+export function* describeBeside(state: Disclosed['state'], [first, second]: readonly [Branch, Branch]): Work<Beside> {
   const scenarioOf = (branch: Branch) => toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
-  const { step } = getCursorIn(state, second, cursor);
+  const { step } = getCursorIn(state, second, state.cursor);
   return {
     patch: createScenarioPatch(scenarioOf(first), scenarioOf(second)),
     names: [first.name.slice(0, MAX_NAME_LENGTH), second.name.slice(0, MAX_NAME_LENGTH)],
@@ -41,23 +43,33 @@ export function* describeBeside(
   };
 }
 
-/** Opens a link's second run beside the current one, which must be at the link's moment. */
-export async function* openBeside(beside: Beside): AsyncWork<'fine' | 'damaged' | 'differs'> {
+/** Returns the place with a link's second run beside the current one, which must be at the link's moment. */
+export async function* withBeside(place: Place, beside: Beside, { report, cause }: ReadContext): AsyncWork<Place> {
   const { patch, names, step, fingerprint, isCurrent } = beside;
-  const first = currentBranch(appStore.getState());
-  const patched = applyScenarioPatch(toScenarioWithActions(appStore.getState().scenario, first.timeline), patch);
-  const parsed = await prepareScenario(patched);
-  if (!parsed.ok) return 'damaged';
+  const first = getSnapshotBranch(place);
+  const parsed = await prepareScenario(
+    applyScenarioPatch(toScenarioWithActions(place.scenario, first.timeline), patch),
+  );
+  if (!parsed.ok) {
+    report({ kind: 'badScreen' });
+    return place;
+  }
+
   const scenario = parsed.value;
   const timeline = Timeline.of(shareActions(scenarioToSpec(scenario), first.timeline.spec.actions));
-  const { atUs } = appStore.playhead.position();
+  const { atUs } = place.cursor;
   while (timeline.extendTo({ steps: step, atUs, maxSteps: MAX_SYNC_SEEK_STEPS }) > 0) yield;
   const reached = Math.min(step, timeline.steps);
-  const isSame = (yield* stateHashIncrementally(timeline.worldAt(reached))) === fingerprint;
-  // The user may have opened something else in the meantime.
-  if (currentTimeline(appStore.getState()) !== first.timeline) return 'fine';
-  appStore.getState().renameBranch(first.id, names[0], true);
-  appStore.getState().addBesideBranch({ scenario, timeline, leftOut: [] }, names[1]);
-  if (isCurrent) switchSides(reached);
-  return isSame ? 'fine' : 'differs';
+  if ((yield* stateHashIncrementally(timeline.worldAt(reached))) !== fingerprint)
+    report({ kind: 'differs', step, cause });
+
+  const cursor = isCurrent ? clampCursorToRun(timeline, { step: reached, atUs }) : { step: 0, atUs: 0 };
+  const second = withVariantBranch(
+    withBranchName(place, names[0]),
+    { scenario, timeline, leftOut: [] },
+    names[1],
+    cursor,
+  );
+  if (isCurrent) return { ...place, ...second, besideId: first.id };
+  return { ...place, branches: second.branches, besideId: second.branchId };
 }

@@ -1,11 +1,10 @@
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
-import { getLayout } from '../layout/use-layout.ts';
 import { serializeQueries } from '../store/breakpoints/debug-queries.ts';
-import { selectQueries } from '../store/place.ts';
-import { isPresentationMode } from '../store/store.ts';
+import { loadQueryParser } from '../store/breakpoints/load-query-parser.ts';
 import type { AppState } from '../store/types.ts';
+import type { FieldReader, FieldWriter } from './link-parts.ts';
 
-/** Converts the followed servers, the breakpoints and the watches to the `debug` part of a link. */
+/** The `debug` part of a link: the followed servers, the breakpoints and the watches. */
 
 /** Returns undefined if there are none. */
 export function toLinkDebug(
@@ -18,13 +17,13 @@ export function toLinkDebug(
   return { follow: followedServers, breakpoints: [...stored.breakpoints], watches: [...stored.watches] };
 }
 
-/**
- * The user's own are shared only while the debugger shows them, and those of a link are always passed on. Either could
- * point to a hidden rule, or to a task's solution.
- */
-export function getSharedDebug(state: AppState): LinkDebug | undefined {
-  const hasSecret = state.branches.some(({ timeline }) => timeline.spec.secret === true);
-  const isExercise = state.source.kind === 'task' || state.source.asksForRule === true;
-  if (hasSecret || isExercise || isPresentationMode(state)) return undefined;
-  return toLinkDebug(getLayout(state).isDebugging ? state : { followedServers: [], ...selectQueries(state, 'linked') });
-}
+export const writeDebug: FieldWriter = ({ debug }) => ({ debug });
+
+export const readDebug: FieldReader = async (place, { debug }, { page, report }) => {
+  if (debug === undefined) return place;
+
+  const { parseQueries } = await loadQueryParser();
+  const { queries, invalid } = parseQueries(debug, { ...page, ...place });
+  if (invalid.length > 0) report({ kind: 'badQueries', sources: invalid });
+  return { ...place, followedServers: debug.follow, linkedQueries: queries };
+};

@@ -1,44 +1,87 @@
-import type { Work } from '#base/work.ts';
-import type { LinkMomentDetails } from '#scenario/links/link-screen.ts';
+import { omit } from '#base/omit.ts';
+import { runWork } from '#scheduler/run-work.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
-import { getCurrentRun, hasStops } from '../store/current-run.ts';
+import { findPointedMark } from '../scene/note-moments.ts';
+import { getCurrentRun, getSnapshotBranch } from '../store/current-run.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
-import type { AppState } from '../store/types.ts';
-import { refreshViews } from '../store/view/page-actions.ts';
-import { showLinkedRemarks } from '../store/view/view-actions.ts';
+import type { AppState, Place } from '../store/types.ts';
+import { enterReader } from './enter-reader.ts';
+import type { FieldReader, FieldWriter } from './link-parts.ts';
+import { isPhone } from './link-screen.ts';
 
-/** Converts between the page's state and the `moment` part of a link: how the sender's page named and framed the moment. */
+/** The `moment` and `notes` parts of a link: how the sender's page named and framed the moment, and what was said about it. */
 
 /** The recipient's timeline reaches at most this many events beyond the link's moment. */
 const MAX_STEPS_AHEAD = 20_000;
+/** Any more of them are simulated once the picture is there. */
+const MAX_STEPS_BEFORE_OPENING = 200;
 
 /** A title is true of its moment only, so no other moment's link carries it. */
-export function findTitleAtCursor({ sharedMoment, branchId, cursor }: AppState): string | null {
+export function findTitleAtCursor(state: Pick<Place, 'sharedMoment' | 'branchId' | 'cursor'>): string | null {
+  const { sharedMoment, branchId, cursor } = state;
   const isThere = sharedMoment?.branchId === branchId && compareCursors(sharedMoment.cursor, cursor) === 0;
   return isThere ? sharedMoment.title : null;
 }
 
-export function describeMoment(state: AppState, isFrame: boolean): LinkMomentDetails {
+export const writeTitle: FieldWriter = ({ state }) => {
   const title = findTitleAtCursor(state);
-  const named = title === null ? {} : { title };
-  const { kind } = getCurrentRun(state);
+  return title === null ? {} : { details: { title } };
+};
+
+export const readTitle: FieldReader = (place, { details }) => {
+  const { branchId, cursor, notes } = place;
+  const title = details?.title ?? null;
+  if (title === null && notes.length === 0) return place;
+  return { ...place, sharedMoment: { title, branchId, cursor, isReceived: true } };
+};
+
+export const writeHasNoStops: FieldWriter = ({ state, hasStops, scriptLine }, { mode }) => {
+  const isDebuggedScript = getCurrentRun(state).kind === 'script' && !hasStops && scriptLine === null;
+  return isDebuggedScript && mode !== 'embed' ? { details: { hasNoStops: true } } : {};
+};
+
+export const writeLastStep: FieldWriter = ({ state, hasStops }, { mode }) => {
   // A scene and a script have a length of their own, and a frame starts at its moment.
-  if (isFrame || hasStops(state)) return named;
-  if (kind === 'script') return state.scriptDraft === null ? { ...named, hasNoStops: true } : named;
+  if (mode === 'embed' || hasStops || getCurrentRun(state).kind === 'script') return {};
 
-  const { steps: lastStep } = currentTimeline(state);
-  return lastStep > state.cursor.step ? { ...named, lastStep } : named;
+  const { steps: lastStep } = getSnapshotBranch(state).timeline;
+  return lastStep > state.cursor.step ? { details: { lastStep } } : {};
+};
+
+export const readLastStep: FieldReader = (place, { details }, { afterOpen }) => {
+  const { timeline } = getSnapshotBranch(place);
+  const steps = Math.min(details?.lastStep ?? 0, place.cursor.step + MAX_STEPS_AHEAD);
+  if (steps > timeline.steps + MAX_STEPS_BEFORE_OPENING) afterOpen(() => runWork(extendTimeline(timeline, { steps })));
+  else timeline.extendTo({ steps });
+  return place;
+};
+
+export const writeNotes: FieldWriter = ({ state: { notes } }) =>
+  notes.length === 0 ? {} : { notes: notes.map((note) => omit(note, 'isOwn')) };
+
+export const readNotes: FieldReader = (place, { notes }, { page }) =>
+  notes === undefined ? place : revealPointedMark({ ...place, notes }, page);
+
+/** Brings the ring or the table into sight if a note points into it. A phone shows only one pane at a time. */
+function revealPointedMark(place: Place, page: AppState): Place {
+  const mark = findPointedMark({ ...page, ...place, playing: false });
+  if (mark === undefined) return place;
+
+  const isInTable = mark.kind === 'entry' || mark.kind === 'value';
+  const unfolded: Place = isInTable ? { ...place, table: 'unfolded' } : place;
+  if (!isPhone(page)) return unfolded;
+
+  // Where the table is no tab of its own, it stands below the cluster.
+  const front = isInTable ? ['logs', 'cluster'] : ['cluster'];
+  return { ...unfolded, tabs: [...new Set([...front, ...place.tabs])] };
 }
 
-/** Call it at the link's moment, once its notes are there. */
-export function* showMoment({ title, lastStep = 0 }: LinkMomentDetails): Work<void, number> {
-  const state = appStore.getState();
-  const { branchId, cursor, notes } = state;
-  if (title !== undefined || notes.length > 0)
-    showLinkedRemarks({ sharedMoment: { title: title ?? null, branchId, cursor, isReceived: true } });
+/** The reader opens at the first note that the sender has added, or else at the one that they are reading. */
+export const writeOpeningNote: FieldWriter = ({ state: { notes, reader } }) => {
+  const firstOwn = notes.findIndex(({ isOwn }) => isOwn === true);
+  const openingNote = firstOwn >= 0 ? firstOwn : (reader?.note ?? null);
+  return openingNote !== null && openingNote < notes.length ? { details: { openingNote } } : {};
+};
 
-  if (lastStep <= currentTimeline(state).steps) return;
-  yield* extendTimeline(currentTimeline(state), { steps: Math.min(lastStep, cursor.step + MAX_STEPS_AHEAD) });
-  refreshViews();
-}
+export const readOpeningNote: FieldReader = (place, { details }, { page }) =>
+  runWork(enterReader(place, { openingNote: details?.openingNote, isPhone: isPhone(page) }));

@@ -1,4 +1,4 @@
-import type { AsyncWork, Work } from '#base/work.ts';
+import { type AsyncWork, type Work, withProgress } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
@@ -6,11 +6,13 @@ import type { RunLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch, createScenarioPatch, type LinkOriginal } from '#scenario/links/link-screen.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { getTexts } from '#texts/index.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { getTexts, type Language } from '#texts/index.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario, withNewBranch } from '../store/branches/branching.ts';
+import { getBesideBranch } from '../store/branches/comparison.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import {
   findReceivedBranch,
@@ -19,34 +21,41 @@ import {
   getSnapshotBranch,
   listLineage,
 } from '../store/current-run.ts';
+import type { Disclosed } from '../store/link-types.ts';
 import { clampCursorToRun, STEPS_PER_BUDGET_CHECK } from '../store/playback/playhead.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
-import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
+import type { Branch, RunCursor, ScenarioOrigin, UndoSnapshot } from '../store/types.ts';
+import type { FieldWriter } from './link-parts.ts';
 
 /**
  * Converts between the run that a what-if has left and what its link says about that run.
  *
  * For example, a user removes a line of the code in free play. The link's own run has the code, and its `original` is the
- * patch `{ members: { code: null } }` with the moment to return to. The recipient's page opens the original first, and then
- * adds the link's run as a what-if of it.
+ * patch `{ members: { code: null } }` with the moment to return to. The recipient's place has the original as its first branch,
+ * and the link's run as a what-if of it.
  */
 
 /** Returns the received run if the current one answers it, however many what-ifs lie between the two. */
-function findAnsweredBranch(state: AppState): Branch | null {
+function findAnsweredBranch(state: Disclosed['state']): Branch | null {
   const received = findReceivedBranch(state);
   const { base } = getCurrentRun(state);
   return received?.id === state.branchId || base === 'task' || base === 'recording' ? null : received;
 }
 
 /** Returns the last step that two branches share: the earliest fork on the way from one to the other. */
-function findSharedStep(state: AppState, other: Branch): number {
+function findSharedStep(state: Disclosed['state'], other: Branch): number {
   const [own, others] = [listLineage(state), listLineage({ ...state, branchId: other.id })];
   const way = [...own, ...others].filter((branch) => own.includes(branch) !== others.includes(branch));
   return Math.min(...way.map(({ forkStep }) => forkStep));
 }
 
+export const writeOriginal: FieldWriter = async ({ state, hasOriginal }, { rule }) => {
+  // A comparison has both runs already, and the rule editor opens runs of its own.
+  if (!hasOriginal || getBesideBranch(state) !== null || rule !== undefined) return {};
+  return { original: (await runWork(describeOriginal(state))) ?? undefined };
+};
+
 /** Returns null if the current run is neither a reply nor a what-if with a way back. */
-export function* describeOriginal(state: AppState): Work<LinkOriginal | null, number> {
+function* describeOriginal(state: Disclosed['state']): Work<LinkOriginal | null> {
   const original = findAnsweredBranch(state) ?? findReceivedOriginal(state) ?? getCurrentRun(state).original;
   const run = original && describeRun(state, original);
   if (original === null || run === null) return null;
@@ -57,7 +66,7 @@ export function* describeOriginal(state: AppState): Work<LinkOriginal | null, nu
   return { run, forkStep, cursor, fingerprint: yield* computeFingerprint(original.timeline, cursor) };
 }
 
-function describeRun(state: AppState, original: Branch): LinkOriginal['run'] | null {
+function describeRun(state: Disclosed['state'], original: Branch): LinkOriginal['run'] | null {
   const scenario = getBranchScenario(state, original);
   const { source } = original.setup ?? state;
 
@@ -70,19 +79,16 @@ function describeRun(state: AppState, original: Branch): LinkOriginal['run'] | n
   if (isOtherText && findReceivedBranch(state) === null) return null;
 
   return createScenarioPatch(
-    toScenarioWithActions(state.scenario, currentTimeline(state)),
+    toScenarioWithActions(state.scenario, getSnapshotBranch(state).timeline),
     toScenarioWithActions(scenario, original.timeline),
   );
 }
 
 /** Simulates up to the cursor's step or time, whichever comes first, and yields its progress from 0 to 1. */
-function* computeFingerprint(timeline: Timeline, { step, atUs }: RunCursor): Work<string, number> {
+function* computeFingerprint(timeline: Timeline, { step, atUs }: RunCursor): Work<string, number | undefined> {
   while (timeline.extendTo({ steps: step, atUs, maxSteps: STEPS_PER_BUDGET_CHECK }) > 0) yield timeline.steps / step;
 
-  const hashing = stateHashIncrementally(timeline.worldAt(Math.min(step, timeline.steps)));
-  let next = hashing.next();
-  for (; next.done !== true; next = hashing.next()) yield 1;
-  return next.value;
+  return yield* withProgress(stateHashIncrementally(timeline.worldAt(Math.min(step, timeline.steps))), () => undefined);
 }
 
 export interface OriginalRun {
@@ -97,7 +103,7 @@ export interface OriginalRun {
 export async function* loadOriginal(
   whatIf: Scenario,
   original: LinkOriginal,
-): AsyncWork<OriginalRun | 'damaged' | 'differs', number> {
+): AsyncWork<OriginalRun | 'damaged' | 'differs', number | undefined> {
   const { run, forkStep, cursor, fingerprint } = original;
   const isScene = 'scene' in run;
   const parsed = await (isScene
@@ -113,9 +119,13 @@ export async function* loadOriginal(
   return { scenario, source, timeline, forkStep, cursor: { ...cursor, ...clampCursorToRun(timeline, cursor) } };
 }
 
-/** Switches from the original, which has just been opened, to the link's own run. Both are one undo step. */
-export function branchFromOriginal(original: OriginalRun, { scenario, branch }: RunLink): void {
-  const { language, reviseRun } = appStore.getState();
+/** Adds the link's own run to the fresh place of its original, and switches to it. */
+export function branchFromOriginal(
+  opened: UndoSnapshot,
+  original: OriginalRun,
+  { scenario, branch }: RunLink,
+  language: Language,
+): UndoSnapshot {
   const whatIf = {
     name: branch ?? getTexts(language).shell.branchName(2),
     timeline: Timeline.of(shareActions(scenarioToSpec(scenario), original.timeline.spec.actions)),
@@ -128,17 +138,15 @@ export function branchFromOriginal(original: OriginalRun, { scenario, branch }: 
   const { members } = createScenarioPatch(original.scenario, scenario);
   const hasOwnSettings = Object.keys(members).some((name) => name !== 'beats');
 
-  reviseRun((_, opened) => {
-    const { source, timeline, cursor } = original;
-    const root = { ...getSnapshotBranch(opened), timeline };
-    if (!hasOwnSettings) return withNewBranch({ ...opened, cursor, branches: [root] }, whatIf, getStops(scenario));
+  const { source } = opened;
+  const { cursor } = original;
+  if (!hasOwnSettings) return withNewBranch({ ...opened, cursor }, whatIf, getStops(scenario));
 
-    const branches = [{ ...root, setup: { scenario: original.scenario, source } }];
-    const setup: Branch['setup'] = { scenario, source: source.kind === 'link' ? source : { kind: 'link' } };
-    const next = { ...withNewBranch({ ...opened, cursor, branches }, { ...whatIf, setup }), ...setup };
+  const branches = [{ ...getSnapshotBranch(opened), setup: { scenario: original.scenario, source } }];
+  const setup: Branch['setup'] = { scenario, source: source.kind === 'link' ? source : { kind: 'link' } };
+  const next = { ...withNewBranch({ ...opened, cursor, branches }, { ...whatIf, setup }), ...setup };
 
-    // A reply that has edited a script is a later version of it, which plays its own lines.
-    const isVersion = 'script' in members && findScriptEnd(whatIf.timeline.spec) !== null;
-    return isVersion ? { ...next, branches: next.branches.map((each) => ({ ...each, parent: null })) } : next;
-  }, true);
+  // A reply that has edited a script is a later version of it, which plays its own lines.
+  const isVersion = 'script' in members && findScriptEnd(whatIf.timeline.spec) !== null;
+  return isVersion ? { ...next, branches: next.branches.map((each) => ({ ...each, parent: null })) } : next;
 }

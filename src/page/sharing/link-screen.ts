@@ -1,68 +1,118 @@
-import { omit } from '#base/omit.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isAboutExistingHosts, type LinkScreen } from '#scenario/links/link-screen.ts';
-import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
+import { toCursor } from '#timeline/stop-finder.ts';
 import { getPaneChoice } from '../layout/layout.ts';
-import { bringTabToFront } from '../layout/panes.ts';
-import { getLayout } from '../layout/use-layout.ts';
-import { findPointedMark } from '../scene/note-moments.ts';
-import type { FieldName } from '../store/fields.ts';
-import { getWorldAtCursor } from '../store/hooks.ts';
-import { chooseScriptLine, getScriptLine, showScriptDraft } from '../store/script/script.ts';
-import {
-  appStore,
-  chooseStopAtMoment,
-  currentTimeline,
-  isPresentationMode,
-  MAX_SYNC_SEEK_STEPS,
-} from '../store/store.ts';
-import type { AppState } from '../store/types.ts';
+import { getSnapshotBranch } from '../store/current-run.ts';
+import { toPlaceUpdate } from '../store/place.ts';
+import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
+import type { AppState, Place } from '../store/types.ts';
 import { type PaneId, SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
-import {
-  chooseColumns,
-  reorderTabs,
-  showLinkedPanes,
-  showWhyNotAnswer,
-  unfoldTable,
-} from '../store/view/view-actions.ts';
+import type { FieldReader, FieldWriter } from './link-parts.ts';
 
-/** Converts between the page's state and what a link says about the screen. */
+/** The `show` part of a link. The writers leave out whatever is in its initial state. */
 
 type LinkedPanes = NonNullable<LinkScreen['panes']>;
-type LinkedView = Pick<AppState, FieldName<'view', 'audience' | 'recipient'>>;
 
-/** Returns the panes, the selection and the open question, leaving out whatever is in its initial state. */
-function getScreen(): LinkScreen {
-  const state = appStore.getState();
-  const { tie } = state.cursor;
-  const screen = {
-    ...toLinkScreen({ ...state, panes: getPaneChoice(state, state.firstVisit) }),
-    ...(tie !== undefined && { tie }),
-  };
-  return state.scriptDraft === null ? screen : { ...screen, scriptLine: getScriptLine(state) ?? 0 };
+export function isPhone({ viewport }: AppState): boolean {
+  return viewport.screen === 'phone' || viewport.screen === 'sideways';
 }
 
-/** A frame has none of the sender's panes. A link from a presentation has only the code, if the audience sees it. */
-export function getSharedScreen(state: AppState, view: LinkViewOptions): LinkScreen {
-  const isFrame = view.mode === 'embed';
-  if (!isFrame && !isPresentationMode(state)) return getScreen();
+export const writeTie: FieldWriter = ({ state: { cursor } }) =>
+  cursor.tie === undefined ? {} : { screen: { tie: cursor.tie } };
 
-  const screen = omit(getScreen(), 'panes');
-  if (isFrame || getLayout(state).column !== 'code') return screen;
-  return { ...omit(screen, 'scriptLine'), panes: { isOpen: true, tabs: ['code'], maximised: null } };
+export const readTie: FieldReader = (place, { screen }) =>
+  screen?.tie === undefined ? place : { ...place, cursor: toCursor({ ...place.cursor, tie: screen.tie }) };
+
+export const writeColumns: FieldWriter = ({ state: { columns } }) =>
+  Object.keys(columns).length === 0 ? {} : { screen: { columns } };
+
+export const readColumns: FieldReader = (place, { screen }) => ({
+  ...place,
+  columns: screen?.columns ?? place.columns,
+});
+
+export const writeScriptLine: FieldWriter = ({ scriptLine }) => (scriptLine === null ? {} : { screen: { scriptLine } });
+
+/** The editor opens with the text that the run was made from. A frame has no editor. */
+export const readScriptLine: FieldReader = (place, { screen }) => {
+  const { script } = place.scenario;
+  if (screen?.scriptLine === undefined || script === undefined) return place;
+
+  const line = Math.min(screen.scriptLine, script.text.split('\n').length);
+  return { ...place, scriptDraft: place.view.mode === 'embed' ? null : script.text, chosenLine: { line } };
+};
+
+export const writeSelection: FieldWriter = ({ state: { selection } }) =>
+  selection === null ? {} : { screen: { selection } };
+
+export const readSelection: FieldReader = (place, { screen }, { report }) => {
+  if (screen?.selection === undefined) return place;
+  if (existsInRun(screen.selection, place)) return { ...place, selection: screen.selection };
+
+  report({ kind: 'badScreen' });
+  return place;
+};
+
+export const writeWhyNot: FieldWriter = ({ state: { whyNot } }) => (whyNot === null ? {} : { screen: { whyNot } });
+
+/** The answer stands in the details, which open with it. */
+export const readWhyNot: FieldReader = (place, { screen }, { page, report }) => {
+  if (screen?.whyNot === undefined) return place;
+  if (existsInRun(screen.whyNot, place))
+    return withPanes({ ...place, whyNot: screen.whyNot }, { isOpen: false, tabs: ['details'] }, page);
+
+  report({ kind: 'badScreen' });
+  return place;
+};
+
+function existsInRun(item: NonNullable<LinkScreen['selection' | 'whyNot']>, place: Place): boolean {
+  const { timeline } = getSnapshotBranch(place);
+  if (item.kind !== 'event') return isAboutExistingHosts(item, timeline.worldAt(place.cursor.step).hosts);
+
+  timeline.extendTo({ steps: item.step, maxSteps: MAX_SYNC_SEEK_STEPS });
+  return item.step <= timeline.steps && item.i < timeline.eventsOf(item.step).length;
 }
 
 /** In a link, a pane is open if it is among the tabs. A frame names its panes in `view` instead. */
-function toLinkScreen({ view, panes, tabs, selection, whyNot, columns }: LinkedView): LinkScreen {
+export const writePanes: FieldWriter = ({ state: { panes, tabs, view } }, { mode }) => {
   const isOpen = panes?.isDebuggerOpen === true;
-  const hasPanes = view.mode !== 'embed' && (isOpen || tabs.length > 0);
-  return {
-    ...(hasPanes && { panes: { isOpen, tabs: [...tabs], maximised: null } }),
-    ...(selection !== null && { selection }),
-    ...(whyNot !== null && { whyNot }),
-    ...(Object.keys(columns).length > 0 && { columns }),
-  };
+  const hasPanes = mode !== 'embed' && view.mode !== 'embed' && (isOpen || tabs.length > 0);
+  return hasPanes ? { screen: { panes: { isOpen, tabs: [...tabs] } } } : {};
+};
+
+export const readPanes: FieldReader = (place, { screen }, { page }) => {
+  const linked = screen?.panes;
+  if (linked === undefined) return place;
+
+  // A phone's debugger shows one pane in place of the picture, so only the details can show a selected message.
+  const needsDetails = linked.isOpen && isPhone(page) && hasSelectedMessageInFlight(place);
+  const panes = needsDetails ? { isOpen: true, tabs: ['details', ...linked.tabs] } : linked;
+  return putEventBeforeLists(withPanes(place, panes, page), page);
+};
+
+function hasSelectedMessageInFlight(place: Place): boolean {
+  const { selection, cursor } = place;
+  if (selection?.kind !== 'message') return false;
+
+  const world = getSnapshotBranch(place).timeline.worldAt(cursor.step);
+  return messagesInFlight(world).some((envelope) => isSameMessage(envelope, selection.ref));
+}
+
+function withPanes(place: Place, panes: LinkedPanes, page: AppState): Place {
+  return { ...place, ...toPaneFields(panes, getPaneChoice({ ...page, ...place }, false).sidePanes) };
+}
+
+/** A link is about its event. Its empty lists close, and the others go behind the event's tab, which a phone then shows. */
+function putEventBeforeLists(place: Place, page: AppState): Place {
+  const { tabs, breakpoints, watches } = toPlaceUpdate(page, place);
+  const others = tabs.filter((name) => !STRIP_PANES.some((list) => list === name));
+  const openList = tabs.find((name) => !others.includes(name));
+  if (openList === undefined) return place;
+
+  const items = openList === 'list-watches' ? watches : breakpoints;
+  const front = [...new Set([...others.filter((name) => name !== 'logs'), 'story', ...others])];
+  return { ...place, tabs: items.length > 0 ? [...front, openList] : front };
 }
 
 /** Released links may name a maximised area. Those of the picture need no tab, because it is always in sight. */
@@ -88,7 +138,7 @@ function toCurrentTabs(tabs: readonly string[], maximised: string | null): reado
 }
 
 /** Returns the fields that show a link's panes, together with the side panes that are open already. */
-export function toPaneFields({ isOpen, tabs: linkedTabs, maximised }: LinkedPanes, open: readonly PaneId[]) {
+export function toPaneFields({ isOpen, tabs: linkedTabs, maximised = null }: LinkedPanes, open: readonly PaneId[]) {
   // Released links name the code by its predecessor, the summary of the rules.
   const tabs = linkedTabs.map((name) => (name === 'rules' ? 'code' : name));
   return {
@@ -96,81 +146,4 @@ export function toPaneFields({ isOpen, tabs: linkedTabs, maximised }: LinkedPane
     tabs: toCurrentTabs(tabs, maximised),
     ...(tabs.includes('logs') && { table: 'unfolded' as const }),
   };
-}
-
-/** Shows a link's panes in the current scene, without changing the saved ones. */
-function showPanes(panes: LinkedPanes): void {
-  const state = appStore.getState();
-  showLinkedPanes(toPaneFields(panes, getPaneChoice(state, state.firstVisit).sidePanes));
-}
-
-/** A link is about its event. Its empty lists close, and the others go behind the event's tab, which a phone then shows. */
-export function putEventBeforeLists(): void {
-  const { tabs, breakpoints, watches } = appStore.getState();
-  const others = tabs.filter((name) => !STRIP_PANES.some((list) => list === name));
-  const openList = tabs.find((name) => !others.includes(name));
-  if (openList === undefined) return;
-
-  const items = openList === 'list-watches' ? watches : breakpoints;
-  const front = [...new Set([...others.filter((name) => name !== 'logs'), 'story', ...others])];
-  reorderTabs(items.length > 0 ? [...front, openList] : front);
-}
-
-/** Brings the ring or the table into sight if a note points into it. A phone shows only one pane at a time. */
-export function revealPointedMark(): void {
-  const state = appStore.getState();
-  const mark = findPointedMark(state);
-  if (mark === undefined) return;
-
-  const isInTable = mark.kind === 'entry' || mark.kind === 'value';
-  if (isInTable) unfoldTable();
-  if (!['phone', 'sideways'].includes(getLayout(state).screen)) return;
-
-  // Where the table is no tab of its own, it stands below the cluster.
-  bringTabToFront('cluster');
-  if (isInTable) bringTabToFront('logs');
-}
-
-/** A phone's debugger shows one pane in place of the picture, so only the details can show a selected message. */
-function isMessageOutOfSight(selection: LinkScreen['selection'], { isOpen }: LinkedPanes): boolean {
-  const state = appStore.getState();
-  if (selection?.kind !== 'message' || !isOpen || !['phone', 'sideways'].includes(getLayout(state).screen))
-    return false;
-  return messagesInFlight(getWorldAtCursor(state)).some((envelope) => isSameMessage(envelope, selection.ref));
-}
-
-function withDetailsInFront(panes: LinkedPanes): LinkedPanes {
-  return { ...panes, tabs: ['details', ...panes.tabs], maximised: null };
-}
-
-/** Shows the panes, the selection and the question. Returns false if one of them names something that the run lacks. */
-export function showScreen({ panes, selection, whyNot, scriptLine, tie, columns }: LinkScreen): boolean {
-  const isValid = (selection === undefined || existsInRun(selection)) && (whyNot === undefined || existsInRun(whyNot));
-  if (isValid && selection !== undefined) appStore.getState().select(selection);
-  if (isValid && whyNot !== undefined) {
-    showWhyNotAnswer(whyNot);
-    showPanes({ isOpen: false, tabs: ['details'], maximised: null });
-  }
-  if (panes !== undefined)
-    showPanes(isValid && isMessageOutOfSight(selection, panes) ? withDetailsInFront(panes) : panes);
-  if (columns !== undefined) chooseColumns(columns);
-  if (scriptLine !== undefined) showScript(scriptLine);
-  if (tie !== undefined) chooseStopAtMoment(tie);
-  return isValid;
-}
-
-function showScript(line: number): void {
-  const { script } = appStore.getState().scenario;
-  if (script === undefined) return;
-  showScriptDraft(script.text);
-  chooseScriptLine(Math.min(line, script.text.split('\n').length));
-}
-
-function existsInRun(item: NonNullable<LinkScreen['selection' | 'whyNot']>): boolean {
-  const state = appStore.getState();
-  if (item.kind !== 'event') return isAboutExistingHosts(item, getWorldAtCursor(state).hosts);
-
-  const timeline = currentTimeline(state);
-  timeline.extendTo({ steps: item.step, maxSteps: MAX_SYNC_SEEK_STEPS });
-  return item.step <= timeline.steps && item.i < timeline.eventsOf(item.step).length;
 }

@@ -14,10 +14,13 @@ import { openPlaylist } from '../scene/playlist.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
 import { getFeatures } from '../store/feature.ts';
 import { beginNavigation } from '../store/navigation.ts';
+import { createToolPlace } from '../store/new-place.ts';
+import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
-
-import { type OpenLinkResult, refuseScript, SUPERSEDED, validateQuestions } from './share.ts';
+import type { ScenarioOrigin } from '../store/types.ts';
+import { type OpenLinkResult, SUPERSEDED } from './link-result.ts';
+import { findScenarioRefusal } from './scenario-refusal.ts';
 import { addWorkFile, isWorkFile } from './work-file.ts';
 
 /** Larger files are rejected without being read. */
@@ -26,7 +29,9 @@ const MAX_FILE_BYTES = 8_000_000;
 /** Opens a scenario, script, playlist or file of work. Errors give their location, and warnings are shown as a notice. */
 export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
   const navigation = beginNavigation();
-  const texts = getTexts(appStore.getState().language);
+  const source: ScenarioOrigin = { kind: 'file', name: file.name };
+  const { language } = appStore.getState();
+  const texts = getTexts(language);
   const { links } = texts;
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
 
@@ -50,11 +55,13 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   // An image or an archive has enough words in it to pass for a script.
   const isBinary = text.includes('\0');
   if (!isBinary && isScript(text, file.name)) {
-    const refusal = refuseScript();
-    if (refusal) return refusal;
+    const refusal = findScriptRefusal(language);
+    if (refusal !== null) return { kind: 'problem', message: refusal };
 
-    const { openScript } = await loadWithRetry('file', scriptReaderPort.load);
-    return openScript(text, { kind: 'file', name: file.name }, navigation);
+    const { readScript } = await loadWithRetry('file', scriptReaderPort.load);
+    const run = await readScript(text, source, appStore.getState());
+    if (!run.ok) return { kind: 'problem', message: run.error };
+    return navigation.open(createToolPlace(appStore.getState(), 'scene', run.value)) ? { kind: 'fine' } : SUPERSEDED;
   }
 
   const read = parseScenarioFile(bytes);
@@ -66,17 +73,14 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   }
   const { scenario } = read.value;
 
-  const refusal = scenario.script && refuseScript();
-  if (refusal) return refusal;
-
   const prepared = await prepareScenario(ok(scenario));
   if (!prepared.ok) return { kind: 'problem', message: prepared.error.map(formatScenarioProblem).join('\n') };
   const ofCode = listCodeWarnings(scenario);
   const warnings = [...read.value.warnings, ...ofCode.warnings, ...ofCode.notes, ...read.value.notes];
 
-  const problem = await runWork(validateQuestions(scenario));
+  const problem = await runWork(findScenarioRefusal(scenario, language));
   if (problem !== null) return { kind: 'problem', message: problem };
-  if (!navigation.open(scenario, { kind: 'file', name: file.name })) return SUPERSEDED;
+  if (!navigation.open(createToolPlace(appStore.getState(), 'scene', { scenario, source }))) return SUPERSEDED;
 
   const notice = [
     warnings.length === 0 ? '' : links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')),

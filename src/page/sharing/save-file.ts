@@ -1,5 +1,7 @@
+import { formatScenario } from '#scenario/format.ts';
 import { setPageTimeout } from '#scheduler/page-lifetime.ts';
-import { buildScenarioFile } from './share.ts';
+import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
+import { appStore, currentBranch } from '../store/store.ts';
 
 /**
  * Delay before revoking the blob URL, in ms. Safari reads it only after the click is handled and the user has
@@ -25,4 +27,20 @@ export function downloadScenario(): void {
 /** In locales with a decimal comma, spreadsheets expect semicolons between cells and would read 22.5 as a date. */
 export function getCsvSeparator(): ',' | ';' {
   return new Intl.NumberFormat().format(0.5).includes(',') ? ';' : ',';
+}
+
+/** Returns the file name and contents for saving the current branch's scenario. */
+export function buildScenarioFile(): { name: string; text: string } {
+  const state = appStore.getState();
+  const scenario = toScenarioWithActions(state.scenario, currentBranch(state).timeline);
+  const name = titleToFileName(scenario.title ?? '') || 'cluster';
+  return { name: `${name}.raftlight.json`, text: formatScenario(scenario) };
+}
+
+/** Converts a title to a file name slug. Empty if the title has no ASCII letters or digits. */
+export function titleToFileName(title: string): string {
+  return title
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-|-$/g, '');
 }

@@ -1,21 +1,17 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
-import { findUnusedLinkInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
 import { getPageSignal, onPageEnd, setPageTimeout, unlessPageEnds } from '#scheduler/page-lifetime.ts';
-import { describeLinkMistakes, summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts } from '#texts/index.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { FIRST_MOMENT_US, isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
 import { isShownToOthers } from '../store/current-run.ts';
-import { getFeatures } from '../store/feature.ts';
 import { listFields } from '../store/fields.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { PLACE_FIELDS } from '../store/place.ts';
 import { BEFORE_RELOAD_EVENT, loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
 import { sessionValue } from '../store/session-value.ts';
-import { appStore, capturePlace, currentTimeline, endLink, isEmbedded, isRunLong, openPlace } from '../store/store.ts';
+import { appStore, capturePlace, currentTimeline, isEmbedded, isRunLong, openPlace } from '../store/store.ts';
 import { loadPlaceDependencies, restorePlace, restorePlaceInRun } from '../store/stored-place.ts';
 import type { AppState } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
@@ -23,14 +19,15 @@ import { closeMenu } from '../store/view/open-menu.ts';
 import { finishOpeningLink, followUrlRoute } from '../store/view/page-actions.ts';
 import { findUrlLanguage } from '../store/view/preferences.ts';
 import { closeRoute, parseRouteHash } from '../store/view/route.ts';
-import { showLinkedRemarks } from '../store/view/view-actions.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
 import { hasSpeakerNotes } from './disclosure.ts';
 import { readHistoryEntry } from './entry-migrations.ts';
 import { createHistoryEntry, ENTRY_VERSION, type HistoryEntry, restoreTab, serializeTab } from './history-entry.ts';
+import { describeOpenResult, isRunOpen, mayNeedNewerVersion, type OpenLinkResult } from './link-result.ts';
 import { reloadIfOutdated } from './offline.ts';
+import { applyLinkLanguage, openUrlHash } from './open-link.ts';
 import { formatRouteLink, parseResultLink } from './route-link.ts';
-import { applyLinkLanguage, buildLinkHash, isRunOpen, type OpenLinkResult, openUrlHash } from './share.ts';
+import { buildLinkHash } from './share.ts';
 
 /** Delay between a state change and the URL update, in wall-clock milliseconds. */
 const URL_UPDATE_DELAY_MS = 250;
@@ -112,7 +109,6 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
       pending.fallbackBranches = null;
       await openEntry(hash, state, startFresh, navigation).catch((error: unknown) => {
         pending.fallbackBranches = appStore.getState().branches;
-        endLink();
         finishOpeningLink();
         follow();
         throw error;
@@ -121,7 +117,6 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     if (entry.opening !== pending) return;
     entry.shown = appStore.getState();
     entry.opening = null;
-    endLink();
     finishOpeningLink();
     clearUnloadState();
     if (appStore.getState().route !== null) appStore.getState().pause();
@@ -162,14 +157,6 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   addEventListener('pagehide', onPageHide, { signal });
 
   addEventListener(BEFORE_RELOAD_EVENT, () => rewriteEntry(entry), { signal });
-
-  // Show the linked run as soon as it is there, since seeking to its moment can take long.
-  const stopWaiting = appStore.subscribe(({ branches }, before) => {
-    if (branches === before.branches) return;
-    finishOpeningLink();
-    stopWaiting();
-  });
-  onPageEnd(stopWaiting);
 
   const saved = loadUnloadState();
   // Drop what an earlier visit in this tab left, or a reload before the link has opened would restore it instead.
@@ -364,7 +351,8 @@ async function openEntry(
   const place = stored === undefined ? null : restorePlace(stored);
   if (place === null) {
     if (stored?.recorded !== undefined) followUrlRoute(parseRouteHash(hash) ?? parseRouteHash(stored.recorded));
-    return openFresh(redirectToResult(hash), startFresh, navigation);
+    await openFresh(redirectToResult(hash), startFresh, navigation);
+    return;
   }
 
   await applyLinkLanguage(state?.language);
@@ -452,17 +440,15 @@ function writeHistoryEntry(isNew: boolean, state: HistoryEntry, address: string)
 /** Opens a link that the page has kept, as one undo step. The address follows. Returns false if something else opened first. */
 export async function openKeptLink(hash: string): Promise<boolean> {
   const navigation = beginNavigation();
-  await loadWithRetry('link', () => openFresh(hash, () => undefined, navigation).finally(endLink));
-  return !navigation.isSuperseded();
+  const outcome = await loadWithRetry('link', () => openFresh(hash, () => undefined, navigation));
+  return outcome.kind !== 'superseded';
 }
 
-async function openFresh(hash: string, startFresh: () => void, navigation: Navigation): Promise<void> {
-  const address = location.hash;
-  const { runId } = appStore.getState();
+async function openFresh(hash: string, startFresh: () => void, navigation: Navigation): Promise<OpenLinkResult> {
   const wasPresenting = ['presentation', 'speaker'].includes(appStore.getState().view.mode ?? '');
   // A route such as `#/learn` names no run, so open the default run, which shows when the user leaves that page.
   const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/', navigation);
-  if (outcome.kind === 'superseded') return;
+  if (outcome.kind === 'superseded') return outcome;
   // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
   if (mayNeedNewerVersion(outcome) && !wasPresenting) {
     // The link's history entry is still empty, so the reload would lose the tab's breakpoints and watches.
@@ -470,56 +456,10 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
     if (await reloadIfOutdated()) return new Promise(() => undefined);
   }
 
-  const isOpen = isRunOpen(outcome);
-  if (!isOpen) startFresh();
+  if (!isRunOpen(outcome)) startFresh();
 
-  const { scenario, view, notes, sharedMoment } = appStore.getState();
-  // A link such as `#/task/1` brings no run, so the notes are still those of the place before.
-  const hasLinkedRun = appStore.getState().runId !== runId;
-  const texts = getTexts(appStore.getState().language);
-  const notices = [describeLinkProblem(outcome, texts)];
-  const request = outcome.kind === 'written' ? outcome.request : null;
-  if (isOpen)
-    notices.push(summarizeUnusedInput(withoutSecrets(findUnusedLinkInput(scenario, view, request), scenario), texts));
-  for (const { openLink } of getFeatures()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
-  // A task or an exercise opens the link's run once more, as its own.
-  const hasRemarks = hasLinkedRun && (notes.length > 0 || sharedMoment !== null);
-  if (hasRemarks && location.hash === address) showLinkedRemarks({ notes, sharedMoment });
-
-  const text = notices.filter(Boolean).join(' ');
-  if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });
-}
-
-/** Whether the link has something that this version does not know: a route, a scene, a parameter or a scenario member. */
-function mayNeedNewerVersion(outcome: OpenLinkResult): boolean {
-  if (outcome.kind === 'written') return outcome.slips.length > 0;
-  if (outcome.kind === 'badLink') return ['foreign', 'newer', 'noScene'].includes(outcome.problem.kind);
-  return ['problem', 'badScreen', 'badNotes', 'badOriginal', 'badQueries'].includes(outcome.kind);
-}
-
-/** Returns the notice to show for a link, or null if it opened correctly. */
-function describeLinkProblem(outcome: OpenLinkResult, texts: Texts): string | null {
-  switch (outcome.kind) {
-    case 'fine':
-    case 'home':
-    case 'superseded':
-      return null;
-    case 'problem':
-      return outcome.message;
-    case 'badLink':
-      return outcome.problem.kind === 'noScene'
-        ? texts.links.noScene(outcome.problem.scene, outcome.problem.meant)
-        : texts.links.problems[outcome.problem.kind];
-    case 'badScreen':
-    case 'badNotes':
-    case 'badOriginal':
-    case 'originalCorrected':
-      return texts.links[outcome.kind];
-    case 'badQueries':
-      return texts.links.badQueries(outcome.sources.join('; '));
-    case 'written':
-      return describeLinkMistakes(outcome.slips, texts);
-    case 'differs':
-      return texts.links.differs[outcome.cause](outcome.step);
-  }
+  const { language, setNotice } = appStore.getState();
+  const text = describeOpenResult(outcome, getTexts(language));
+  if (text !== '') setNotice({ kind: 'problem', text });
+  return outcome;
 }

@@ -18,7 +18,7 @@ interface CurrentRun {
   readonly original: Branch | null;
 }
 
-type RunState = Pick<UndoSnapshot, 'scenario' | 'source' | 'branches' | 'branchId'>;
+export type RunState = Pick<UndoSnapshot, 'scenario' | 'source' | 'branches' | 'branchId'>;
 
 export function getSnapshotBranch({ branches, branchId }: Pick<UndoSnapshot, 'branches' | 'branchId'>): Branch {
   return branches.find(({ id }) => id === branchId) ?? at(branches, 0);
@@ -91,7 +91,7 @@ export function findReceivedOriginal(state: RunState): Branch | null {
 }
 
 /** Returns the run that a link has brought for discussion, which a reply answers. Null if there is none. */
-export function findReceivedBranch({ branches, notes, source }: UndoSnapshot): Branch | null {
+export function findReceivedBranch({ branches, notes, source }: RunState & Pick<UndoSnapshot, 'notes'>): Branch | null {
   const isDiscussed =
     notes.some(({ isOwn }) => isOwn !== true) || (source.kind === 'custom' && source.isReply === true);
   return branches.find(({ isReceived }) => isReceived) ?? (isDiscussed ? at(branches, 0) : null);

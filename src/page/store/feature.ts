@@ -6,17 +6,17 @@ import type { RuleName } from '#raft/rules/catalog.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import type { CourseStepKind } from '#scenario/library/course.ts';
 import type { Playlist } from '#scenario/library/playlist.ts';
-import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { Language } from '#texts/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { CommandContext, UiCommand } from './command.ts';
+import type { Disclosed, LinkContext } from './link-types.ts';
 import { createPageStore } from './page-store.ts';
 import type { Persisted } from './persisted.ts';
 import type { SavedPiece } from './saved-work.ts';
 import type { SearchEntry } from './search-entry.ts';
-import type { AppState, Disclosed, ScenarioOrigin } from './types.ts';
+import type { AppState, Place, ScenarioOrigin } from './types.ts';
 import type { PaneId } from './view/pane-choice.ts';
 import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view/view-types.ts';
 
@@ -50,8 +50,8 @@ export interface Feature {
     | null;
   /** Called on an arrow key press. Returns true if the feature handled it, in which case the cursor does not move. */
   readonly onArrowKey?: (direction: 1 | -1) => boolean;
-  /** Called after a link was opened. Resolves to a message about anything that the feature did not understand, or null. */
-  readonly openLink?: (view: LinkViewOptions, request: LinkFeatureRequest | null) => Promise<string | null> | undefined;
+  /** Returns the place that a link is to open, given the one that has been read so far. It must not change the store. */
+  readonly openLink?: (place: Place, context: LinkContext) => Place | Promise<Place>;
   /** Returns the link hash of the disclosed moment if the feature created the run and has its own link format, else null. */
   readonly getLinkHash?: (view: LinkViewOptions, content: Disclosed) => Promise<string> | null;
   /** Returns a better address under which to share a link, or null if the feature has none. */

@@ -16,7 +16,7 @@ import { persistedPreferences } from './view/preferences.ts';
  * - `browser` is shared by all tabs.
  * - `transient` ends with the page.
  */
-type Scope = 'work' | 'view' | 'tab' | 'address' | 'browser' | 'transient';
+export type Scope = 'work' | 'view' | 'tab' | 'address' | 'browser' | 'transient';
 
 /** The widest circle that may see a value: the audience of a presentation, the recipient of a link, or only its owner. */
 type Viewer = 'audience' | 'recipient' | 'owner';
@@ -115,7 +115,6 @@ export const FIELDS = {
     showsStory: false,
   }),
   editId: row('transient', 'owner', 0),
-  linkEditId: row('transient', 'owner', null),
   revision: row('transient', 'owner', 0),
   progress: row('transient', 'owner', null),
   undoStack: row('transient', 'owner', []),

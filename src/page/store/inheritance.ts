@@ -21,6 +21,8 @@ const INHERITANCE = {
   /** The search and the experiments, which name the run that they use beside their results. */
   analysis: ['run', 'demo', 'panes', 'presentation', 'playlist'],
   lab: [],
+  /** A link's options replace those of the page before it inherits them. Its panes are the sender's. */
+  link: ['presentation', 'playlist'],
   /** A task, a question or the exercise about a rule. */
   exercise: ['presentation', 'playlist'],
   /** A run that another tool has produced, such as a counterexample or a real cluster's trace. */

@@ -1,14 +1,13 @@
-import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { appStore } from './store.ts';
-import type { ScenarioOrigin } from './types.ts';
+import { appStore, openNewPlace } from './store.ts';
+import type { AppState, Place } from './types.ts';
 
 /** A request to open a link, scene or file that has to wait for downloads. Of several, the latest one wins. */
 export interface Navigation {
-  /** True once a later navigation has begun, or another run was opened before this one's. */
+  /** True once a later navigation has begun, or something else has opened another run. */
   readonly isSuperseded: () => boolean;
-  /** Opens the scenario unless the navigation is superseded. Returns whether it did. */
-  readonly open: (scenario: Scenario, source: ScenarioOrigin) => boolean;
+  /** Opens the place unless the navigation is superseded. Returns whether it did. */
+  readonly open: (place: Place, overrides?: Partial<AppState>) => boolean;
 }
 
 const navigations = pageState<{ latest: symbol | null }>(() => ({ latest: null }));
@@ -17,14 +16,12 @@ export function beginNavigation(): Navigation {
   const own = Symbol('navigation');
   navigations().latest = own;
 
-  const { runId } = appStore.getState();
-  let hasOpened = false;
-  const isSuperseded = (): boolean =>
-    own !== navigations().latest || (!hasOpened && appStore.getState().runId !== runId);
-  const open: Navigation['open'] = (scenario, source) => {
+  let { runId } = appStore.getState();
+  const isSuperseded = (): boolean => own !== navigations().latest || appStore.getState().runId !== runId;
+  const open: Navigation['open'] = (place, overrides) => {
     if (isSuperseded()) return false;
-    hasOpened = true;
-    appStore.getState().openScenario(scenario, source);
+    runId = place.runId;
+    openNewPlace(place, overrides);
     return true;
   };
   return { isSuperseded, open };

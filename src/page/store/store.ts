@@ -1,11 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { clamp } from '#base/clamp.ts';
-import { US_PER_SECOND, usToMs } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
+import { usToMs } from '#base/time.ts';
 import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
-import { buildSpec } from '#scenario/build-spec.ts';
 import { protocolTextsPort } from '#scenario/protocols.ts';
-import { getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
+import { getStops, isSmallProtocol } from '#scenario/types.ts';
 import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
@@ -14,7 +12,7 @@ import { isStepAmong } from '#timeline/playback/following.ts';
 import { skipScaffolding } from '#timeline/scaffolding.ts';
 import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { type SceneStop, toCursor } from '#timeline/stop-finder.ts';
-import { Timeline } from '#timeline/timeline.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { toDistinctName, withDistinctNames } from './branches/branch-names.ts';
 import {
   type ActionOptions,
@@ -35,34 +33,23 @@ import {
 } from './current-run.ts';
 import { type FieldName, getFieldStorage, readInitialFields } from './fields.ts';
 import { getInheritedFields } from './inheritance.ts';
+import { createInitialSnapshot, createPlace } from './new-place.ts';
 import { createPageStore, watchStore } from './page-store.ts';
-import { EMPTY_PLACE, inCurrentMode, pickWork, toPlace, toPlaceUpdate, withoutSavedDebugger } from './place.ts';
-import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playback/playhead.ts';
-import { precomputeStepData } from './playback/step-data.ts';
+import { inCurrentMode, pickWork, toPlace, toPlaceUpdate, withoutSavedDebugger } from './place.ts';
+import {
+  EVENT_SEARCH_LIMIT,
+  MAX_SYNC_SEEK_STEPS,
+  STOP_SEARCH_LIMIT,
+  simulateUntilFound,
+} from './playback/look-ahead.ts';
+import { clampCursorToRun, Playhead } from './playback/playhead.ts';
 import { runAnalysis } from './run-analysis.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
-import type {
-  AppActions,
-  AppState,
-  AppStore,
-  Branch,
-  Place,
-  RunCursor,
-  ScenarioOrigin,
-  UndoSnapshot,
-  UndoStep,
-} from './types.ts';
+import type { AppActions, AppState, AppStore, Branch, Place, RunCursor, UndoSnapshot, UndoStep } from './types.ts';
 import { getInitialLanguage } from './view/preferences.ts';
 import type { Selection } from './view/view-types.ts';
 
-/** A forward search gives up after `maxUs` of virtual time, and runs `syncSteps` steps before it first yields. */
-const EVENT_SEARCH_LIMIT = { maxUs: 10 * US_PER_SECOND, syncSteps: 200 };
-export const STOP_SEARCH_LIMIT = { maxUs: 60 * US_PER_SECOND, syncSteps: 1_500 };
 export const MAX_UNDO_DEPTH = 200;
-/** Seeks up to this many steps run synchronously; longer ones are time-sliced and show progress. */
-export const MAX_SYNC_SEEK_STEPS = 2_000;
-/** Maximum number of steps that a search simulates, however little virtual time they cover. */
-const MAX_SEARCH_STEPS = 50_000;
 const PAUSE_AND_DESELECT = { playing: false, selection: null } as const;
 
 const store = createPageStore<AppStore>(() => ({
@@ -92,7 +79,7 @@ watchStore(appStore, (state, before) => {
 /** A scene's speed suits its own events. Its what-ifs play at the automatic speed, unless the user has chosen one. */
 function getSpeedAfterChange(state: AppState, before: AppState): number | null {
   const scene = findOriginalSceneBranch(state);
-  const wasWhatIf = findOriginalSceneBranch(before) !== null;
+  const wasWhatIf = before.runId === state.runId && findOriginalSceneBranch(before) !== null;
   const { scenario } = scene?.setup ?? state;
   const sceneSpeed = scenario.view?.speed;
   if (sceneSpeed === undefined || isEmbedded(state) || isSmallProtocol(scenario)) return state.speed;
@@ -222,22 +209,6 @@ function getFirstVisitFields(state: AppState): Partial<Place> {
   return { firstVisit: true, panes: withoutSavedDebugger(state) };
 }
 
-/** The compiler of custom rules loads with the code that opens links and files, and so before any scenario that has some. */
-export function createTimeline(scenario: Scenario): Timeline {
-  return Timeline.of(scenario.rules === undefined ? buildSpec(scenario) : runAnalysis.get().scenarioToSpec(scenario));
-}
-
-export function createInitialSnapshot(
-  scenario: Scenario,
-  source: ScenarioOrigin,
-  { mainBranch }: Texts['shell'],
-  timeline = createTimeline(scenario),
-): UndoSnapshot {
-  const { branchId, cursor } = EMPTY_PLACE;
-  const branch: Branch = { id: branchId, name: mainBranch, timeline, parent: null, forkStep: 0, cursor };
-  return { ...pickWork(EMPTY_PLACE), scenario, source, branches: [branch] };
-}
-
 function keepIfSticky(notice: AppState['notice']): AppState['notice'] {
   return notice?.isSticky === true ? notice : null;
 }
@@ -365,26 +336,6 @@ function seekToAdjacentStop(direction: 1 | -1, moveTo: (cursor: RunCursor) => vo
   else onDone(find());
 }
 
-/** Extends the run until `find` returns a result. After `syncSteps` steps, it yields its progress from 0 to 1. */
-export function* simulateUntilFound<T>(
-  timeline: Timeline,
-  find: (lastChecked: number) => T | null,
-  { maxUs, syncSteps } = STOP_SEARCH_LIMIT,
-  lastChecked = 0,
-): Work<T | null, number> {
-  const { steps: first, endUs } = timeline;
-  const limit = { atUs: endUs + maxUs, steps: first + MAX_SEARCH_STEPS, maxSteps: STEPS_PER_BUDGET_CHECK };
-
-  let found = find(lastChecked);
-  for (let before = first; found === null && timeline.extendTo(limit) > 0; before = timeline.steps) {
-    found = find(before);
-    if (found !== null || timeline.steps <= first + syncSteps) continue;
-    precomputeStepData(timeline);
-    yield Math.max((timeline.steps - first) / MAX_SEARCH_STEPS, (timeline.endUs - endUs) / maxUs);
-  }
-  return found;
-}
-
 /** Returns where the user is. */
 export function capturePlace(): Place {
   return toPlace(appStore.getState(), appStore.playhead.position());
@@ -467,35 +418,15 @@ function pushUndoStep(isEdit: boolean): Partial<AppState> {
 
 /** Like `applyPlace`, but undo returns to the place that the user has left. */
 export function openPlace(place: Place, overrides: Partial<AppState> = {}): void {
-  const { editId, linkEditId, isOpeningLink } = appStore.getState();
+  const { editId, isOpeningLink } = appStore.getState();
   // Until its first run has opened, the page holds a default one that nobody has seen.
   const isStart = editId === 0 && (isOpeningLink || place.source.kind === 'first');
-
-  if (editId === linkEditId) applyPlace(place, { ...overrides, linkEditId: editId + 1 });
-  else applyPlace(place, { ...overrides, ...(!isStart && pushUndoStep(false)) });
+  applyPlace(place, { ...overrides, isOpeningLink: false, ...(!isStart && pushUndoStep(false)) });
 }
 
-/**
- * Begins the undo step of a link, which lasts until `endLink`. The place takes on the link's options, and drops what
- * the next run would inherit, so that the recipient sees what the sender saw.
- */
-export function beginLink(view: Place['view']): void {
-  const state = appStore.getState();
-  const { columns, everyEvent } = EMPTY_PLACE;
-  const isBegun = state.editId === state.linkEditId || (state.editId === 0 && state.isOpeningLink);
-  appStore.setState({
-    ...(!isBegun && pushUndoStep(false)),
-    view,
-    columns,
-    everyEvent,
-    panes: withoutSavedDebugger(state),
-    firstVisit: false,
-    linkEditId: state.editId,
-  });
-}
-
-export function endLink(): void {
-  appStore.setState({ linkEditId: null });
+/** Like `openPlace`, for a run that the user has not been in. Its scenario may choose the speed. */
+export function openNewPlace(place: Place, overrides: Partial<AppState> = {}): void {
+  openPlace(place, { speed: place.scenario.view?.speed ?? getKeptSpeed(), ...overrides });
 }
 
 /** Like `restore`, but adds an undo step. */
@@ -592,14 +523,9 @@ function editLabels(next: UndoSnapshot, amends: boolean): void {
 function editActions() {
   return {
     openScenario: (scenario, source, timeline, fields = getInheritedFields(appStore.getState(), 'scene')) => {
-      const place: Place = {
-        ...EMPTY_PLACE,
-        ...createInitialSnapshot(scenario, source, shellTexts(), timeline),
-        runId: Math.random(),
-        ...fields,
-        ...(source.kind === 'first' && getFirstVisitFields(appStore.getState())),
-      };
-      openPlace(place, { speed: scenario.view?.speed ?? getKeptSpeed() });
+      const state = appStore.getState();
+      const place = createPlace({ scenario, source, timeline, fields }, state.language);
+      openNewPlace(source.kind === 'first' ? { ...place, ...getFirstVisitFields(state) } : place);
     },
     restartRun: () => {
       const { scenario, source, scriptDraft, notes } = appStore.getState();

@@ -2,7 +2,7 @@ import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import type { SceneRef, Slide, StopSelection } from '#scenario/library/playlist.ts';
-import type { LinkDebug, LinkNote } from '#scenario/links/link-screen.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import type { Deviation, DeviationKind } from '#story/deviation-kinds.ts';
 import type { Language } from '#texts/index.ts';
@@ -175,8 +175,6 @@ export interface AppState extends ViewState, Place, DebugQueries {
    * on, such as typing or dragging.
    */
   readonly editId: number;
-  /** While a link opens: the `editId` after its latest part. Further parts continue its undo step. */
-  readonly linkEditId: number | null;
   /**
    * Incremented when the current timeline grows in place. Views that show its extent, like the scrubber, subscribe to
    * it.
@@ -246,15 +244,6 @@ export interface UndoSnapshot {
   /** Oldest first. They belong to all branches, and stay until another scenario opens. */
   readonly notes: readonly RunNote[];
   readonly sharedMoment: SharedMoment | null;
-}
-
-/** What an audience may see of the place (sharing/disclosure.ts). Links are built from this alone. */
-export interface Disclosed {
-  /** Has no drafts, and nothing else that the audience may not see. */
-  readonly state: AppState;
-  readonly debug: LinkDebug | undefined;
-  /** Whether a what-if may lead back to its original. */
-  readonly hasOriginal: boolean;
 }
 
 export interface AppActions {

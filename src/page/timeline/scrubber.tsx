@@ -20,9 +20,10 @@ import { findOriginalSceneBranch, hasStops, listLineage } from '../store/current
 import { useHasStarted } from '../store/feature.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
+import { simulateUntilFound } from '../store/playback/look-ahead.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { getStopSelection, selectStops } from '../store/scene/stop-selection.ts';
-import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../store/store.ts';
+import { appStore, currentBranch, currentTimeline, seekToCursor } from '../store/store.ts';
 import { formatStepPosition, useHostNamer, useTexts } from '../store/texts.ts';
 import { usePins } from './pin-list.ts';
 import './pins.css';

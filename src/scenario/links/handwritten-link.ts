@@ -65,10 +65,8 @@ export interface HandwrittenLink {
   readonly slips: readonly LinkParamWarning[];
 }
 
-/** A page that gets a link of a later version looks for an update of itself. */
-export const LATEST_LINK_VERSION = 6;
-/** A link with only a script's text never has code, so pages that know nothing of code can open it. */
-const SCRIPT_LINK_VERSION = 3;
+/** The version of every new link. A cached page that gets a link of a later one looks for an update of itself. */
+export const LATEST_LINK_VERSION = 7;
 
 const VIEW_PARAMS = ['language', 'mode', 'theme'];
 const MOMENT_PARAMS = ['at', 'event'];
@@ -190,7 +188,7 @@ const SCRIPT_LINK = /^#\/?run\/?\?(.*?&(?:amp;)?)??script=(.*?)(&(?:amp;)?[\w-]+
 
 /** Formats a link that holds only the text of a script. Without an event, it opens at the last line. */
 export function formatScriptLink(script: string, event: number | null, view: LinkViewOptions): string {
-  const params = new URLSearchParams({ script, v: String(SCRIPT_LINK_VERSION) });
+  const params = new URLSearchParams({ script, v: String(LATEST_LINK_VERSION) });
   if (event !== null) params.set('event', String(event));
 
   const stored = toStoredView(view);

@@ -41,8 +41,8 @@ export const linkScreenSchema = objectSchema({
     objectSchema({
       isOpen: booleanSchema,
       tabs: listSchema(32, textSchema(64)),
-      /** Written as null, because released versions require it. */
-      maximised: v.nullable(textSchema(32)),
+      /** Only older links have it. */
+      maximised: v.exactOptional(v.nullable(textSchema(32))),
     }),
   ),
   /** The columns of the server table that are switched on or off. Unknown names have no effect. */

@@ -10,12 +10,12 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '../checks/check-code.ts';
 import { NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { canonicalScenario } from '../format.ts';
-import { formatPlaylist, isArranged, type Playlist, type PlaylistItem, playlistToJson } from '../library/playlist.ts';
+import { formatPlaylist, type Playlist, type PlaylistItem, playlistToJson } from '../library/playlist.ts';
 import { SLIDE_SCENARIO } from '../library/slide.ts';
 import { formatScenarioProblem } from '../problem.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
 import { scenarioToSpec } from '../spec.ts';
-import type { Scenario, ScheduledActionJson, StopJson } from '../types.ts';
+import type { Scenario, ScheduledActionJson } from '../types.ts';
 import { type ParsedScenario, validateScenario } from '../validate.ts';
 import { type HandwrittenLink, LATEST_LINK_VERSION, parseHandwrittenLink } from './handwritten-link.ts';
 import {
@@ -30,7 +30,7 @@ import {
   linkOriginalSchema,
   linkScreenSchema,
 } from './link-screen.ts';
-import { findScenarios, hasCode, unpackLinkedCode, withPackedCode } from './linked-code.ts';
+import { unpackLinkedCode, withPackedCode } from './linked-code.ts';
 import {
   decodeMangledLink,
   extractLinkPath,
@@ -52,8 +52,8 @@ import {
 
 /**
  * Links keep all their data after the `#`, so that none of it is sent to a server (docs/reference/links.md).
- * `#/scene/<id>` opens a scene of the library; `#/run/v1.<payload>.<checksum>` carries a scenario and a position in its
- * run; `#/list/v1.<payload>.<checksum>` carries a playlist that is more than names. Compression is injected,
+ * `#/scene/<id>` opens a scene of the library; `#/run/v7.<payload>.<checksum>` carries a scenario and a position in its
+ * run; `#/list/v7.<payload>.<checksum>` carries a playlist that is more than names. Compression is injected,
  * so that this layer stays pure.
  */
 
@@ -61,20 +61,7 @@ import {
 const ENGINE_VERSION = 4;
 /** Written by all releases up to 0.9.0, and assumed for a list link, which names no engine. */
 const FIRST_ENGINE_VERSION = 1;
-const LINK_VERSION = 1;
-/**
- * The version of links with separately packed step choices. A page that does not understand them must reject the whole
- * link.
- */
-const LINK_VERSION_WITH_CHOICES = 2;
-/** A page that cannot present such a script would open it without its stops. A version that it does not know makes it update. */
-const LINK_VERSION_WITH_NARRATION = 3;
-/** A link with edited code in any of its parts. An older page must not open it, since it might show plain Raft. */
-const LINK_VERSION_WITH_CODE = 4;
-/** A link in which a stop has a figure. An older page would refuse that member, instead of updating itself. */
-const LINK_VERSION_WITH_FIGURE = 5;
-/** A link whose playlist has a range, a slide or a repetition. An older page would refuse the list, or drop it. */
-const LINK_VERSION_WITH_ARRANGED_LIST = 6;
+const FIRST_LINK_VERSION = 1;
 
 /**
  * The maximum length of a whole URL in characters. A longer link may not survive being sent, so a file is offered
@@ -168,23 +155,7 @@ export async function* encodeRunLinkIncrementally(
 
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
   yield;
-  const version = chooseVersion([scenario], packedChoices !== null);
-  return `#/run/v${version}.${packed}.${computeChecksum(packed)}`;
-}
-
-/** Also takes the members of a patch, in which null stands for no stops. */
-function hasFigure({ beats }: { readonly beats?: unknown }): boolean {
-  return Array.isArray(beats) && beats.some((stop: StopJson) => stop.figure !== undefined);
-}
-
-/** Returns the oldest version that can hold the link. */
-function chooseVersion(scenarios: readonly Scenario[], hasChoices: boolean): number {
-  if (scenarios.some(hasFigure)) return LINK_VERSION_WITH_FIGURE;
-  if (scenarios.some(({ code }) => code !== undefined)) return LINK_VERSION_WITH_CODE;
-
-  const mayHaveNarration = ({ script }: Scenario): boolean => /\b(?:say|note) *[:：]/i.test(script?.text ?? '');
-  if (scenarios.some(mayHaveNarration)) return LINK_VERSION_WITH_NARRATION;
-  return hasChoices ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
+  return `#/run/v${LATEST_LINK_VERSION}.${packed}.${computeChecksum(packed)}`;
 }
 
 /** A playlist, and the scene and moment at which it opens. */
@@ -200,77 +171,52 @@ export async function encodeListLink(link: ListLink, compression: Compression): 
   const moment = position === null ? {} : { position, fingerprint };
   const json = JSON.stringify(await withPackedCode({ playlist: playlistToJson(link.list), index, ...moment, view }));
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
-  const scenarios = link.list.flatMap(({ own }) => own?.scenario ?? []);
-  const version = isArranged(link.list) ? LINK_VERSION_WITH_ARRANGED_LIST : chooseVersion(scenarios, false);
-  return `#/list/v${version}.${packed}.${computeChecksum(packed)}`;
+  return `#/list/v${LATEST_LINK_VERSION}.${packed}.${computeChecksum(packed)}`;
 }
 
-/** Appends the `playlist` parameter to the run link of a what-if, which then returns to its item. It must come first. */
-export async function appendLinkPlaylist(
+/*
+ * A link's parts each have their own checksum, so that a damaged one leaves the run intact. Append them in the order of
+ * these functions, which is the order in which the parser looks for them.
+ */
+
+/** Appends the `playlist` part to the run link of a what-if, which then returns to its item. */
+export function appendLinkPlaylist(
   hash: string,
   { list, index }: Pick<ListLink, 'list' | 'index'>,
   compression: Compression,
 ): Promise<string> {
-  const appended = await appendPart(hash, 'playlist', { playlist: playlistToJson(list), index }, compression);
-  return raiseVersion(appended, LINK_VERSION_WITH_ARRANGED_LIST);
+  return appendPart(hash, 'playlist', { playlist: playlistToJson(list), index }, compression);
 }
 
-/**
- * Appends the `show` parameter to the hash of a scene or run link, unless the screen is empty. It comes last and has its
- * own checksum, so that pages that do not know it open the run without it.
- */
-export async function appendLinkScreen(hash: string, screen: LinkScreen, compression: Compression): Promise<string> {
-  return Object.keys(screen).length === 0 ? hash : appendPart(hash, 'show', screen, compression);
+export function appendLinkMoment(hash: string, details: LinkMomentDetails, compression: Compression): Promise<string> {
+  return appendPart(hash, 'moment', details, compression);
 }
 
-/**
- * Appends the `original` parameter to the hash of a run link. It must come before `show`: released versions skip what
- * follows the run's checksum, but reject an unknown member of `show`, or much text after it.
- */
-export function appendLinkOriginal(hash: string, original: LinkOriginal, compression: Compression): Promise<string> {
-  return appendPart(hash, 'original', original, compression);
+export function appendLinkNotes(hash: string, notes: readonly LinkNote[], compression: Compression): Promise<string> {
+  return appendPart(hash, 'notes', notes, compression);
 }
 
-/** Appends the `debug` parameter. It must precede `original` and `show`, after which released versions reject much text. */
 export function appendLinkDebug(hash: string, debug: LinkDebug, compression: Compression): Promise<string> {
   return appendPart(hash, 'debug', debug, compression);
 }
 
-/** Appends the `notes` parameter, unless there are none. It must precede `debug`, for the same reason. */
-export async function appendLinkNotes(
-  hash: string,
-  notes: readonly LinkNote[],
-  compression: Compression,
-): Promise<string> {
-  return notes.length === 0 ? hash : appendPart(hash, 'notes', notes, compression);
+export function appendLinkOriginal(hash: string, original: LinkOriginal, compression: Compression): Promise<string> {
+  return appendPart(hash, 'original', original, compression);
 }
 
-/** Appends the `moment` parameter, unless it is empty. It must come first, where released versions skip it. */
-export async function appendLinkMoment(
-  hash: string,
-  details: LinkMomentDetails,
-  compression: Compression,
-): Promise<string> {
-  return Object.keys(details).length === 0 ? hash : appendPart(hash, 'moment', details, compression);
+export function appendLinkScreen(hash: string, screen: LinkScreen, compression: Compression): Promise<string> {
+  return appendPart(hash, 'show', screen, compression);
 }
 
 type PartName = 'playlist' | 'moment' | 'notes' | 'debug' | 'original' | 'show';
 
+/** An empty part is left out. */
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
+  if (Object.keys(value).length === 0) return hash;
+
   const json = canonicalJson((await withPackedCode(value)) as Json);
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
-
-  let versioned = hash;
-  if (hasCode(value)) versioned = raiseVersion(versioned, LINK_VERSION_WITH_CODE);
-  if (findScenarios(value).some(hasFigure)) versioned = raiseVersion(versioned, LINK_VERSION_WITH_FIGURE);
-  return `${versioned}${hash.includes('?') ? '&' : '?'}${name}=${packed}${computeChecksum(packed)}`;
-}
-
-function raiseVersion(hash: string, minVersion: number): string {
-  return hash.replace(
-    /^(#\/\w+\/v)(\d+)(?=\.)/,
-    (_, start: string, version: string) => `${start}${Math.max(Number(version), minVersion)}`,
-  );
+  return `${hash}${hash.includes('?') ? '&' : '?'}${name}=${packed}${computeChecksum(packed)}`;
 }
 
 /** Splits a link at a parameter. The value keeps its `=`, which mail programs write as `=3D`. */
@@ -407,42 +353,33 @@ async function* parseRunLink(
 ): AsyncWork<Result<PageLink, LinkProblem>, number> {
   const payload = await inflatePayload(received, compression);
   if (!payload.ok) return payload;
-  const link = yield* parsePayload(payload.value.json, payload.value.version);
+  const link = yield* parsePayload(payload.value);
 
   const [, original] = splitAtPart(received, 'original') ?? [];
   if (!link.ok || original === undefined) return link;
   return ok({ ...link.value, original: await parsePart(original, linkOriginalSchema, compression) });
 }
 
-async function inflatePayload(
-  received: string,
-  compression: Compression,
-): Promise<Result<{ readonly json: unknown; readonly version: number }, LinkProblem>> {
-  const parts = findRunParts(received);
-  if (!parts.ok) return parts;
-  const { packed, version } = parts.value;
-  const bytes = fromBase64url(packed);
+async function inflatePayload(received: string, compression: Compression): Promise<Result<unknown, LinkProblem>> {
+  const packed = findPackedPayload(received);
+  if (!packed.ok) return packed;
+  const bytes = fromBase64url(packed.value);
   if (!bytes.ok) return failWithLinkProblem('foreign');
   const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
   if (!inflated.ok) return failWithLinkProblem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
 
   const json = await unpackLinkedCode(readJson(inflated.value));
-  if (json.ok) return ok({ json: json.value, version });
+  if (json.ok) return json;
   return json.error === 'noInterpreter'
     ? fail({ kind: 'scenario', message: formatScenarioProblem(NO_INTERPRETER_PROBLEM) })
     : failWithLinkProblem(json.error);
-}
-
-interface RunParts {
-  readonly version: number;
-  readonly packed: string;
 }
 
 /**
  * Finds the repaired candidate with a valid checksum. If there is none, the most likely candidate determines the
  * problem.
  */
-function findRunParts(received: string): Result<RunParts, LinkProblem> {
+function findPackedPayload(received: string): Result<string, LinkProblem> {
   let likeliest: { readonly version: number; readonly checksum: string | undefined } | null = null;
   for (const candidate of runLinkCandidates(received)) {
     const found = /^v(\d{1,6})\.([^.]*)(?:\.([0-9a-f]{8}))?/.exec(candidate);
@@ -450,11 +387,11 @@ function findRunParts(received: string): Result<RunParts, LinkProblem> {
     const [, digits, packed = '', checksum] = found;
     const version = Number(digits);
     if (version > LATEST_LINK_VERSION) return failWithLinkProblem('newer');
-    if (version >= LINK_VERSION && checksum === computeChecksum(packed)) return ok({ version, packed });
+    if (version >= FIRST_LINK_VERSION && checksum === computeChecksum(packed)) return ok(packed);
     likeliest ??= { version, checksum };
   }
   if (likeliest === null) return failWithLinkProblem(/^v?\d*$/.test(received) ? 'cutOff' : 'foreign');
-  if (likeliest.version < LINK_VERSION) return failWithLinkProblem('foreign');
+  if (likeliest.version < FIRST_LINK_VERSION) return failWithLinkProblem('foreign');
   // Programs that abbreviate a long URL put dots in place of the omitted part.
   const isShortened = /(?:…|\.\.)[\w-]/.test(received);
   return failWithLinkProblem(likeliest.checksum === undefined || isShortened ? 'cutOff' : 'changed');
@@ -483,7 +420,7 @@ const listPayloadSchema = objectSchema({
 async function parseListLink(received: string, compression: Compression): Promise<Result<PageLink, LinkProblem>> {
   const inflated = await inflatePayload(received, compression);
   if (!inflated.ok) return inflated;
-  const payload = v.safeParse(listPayloadSchema, inflated.value.json);
+  const payload = v.safeParse(listPayloadSchema, inflated.value);
   if (!payload.success) return failWithLinkProblem('foreign');
   const listed = await readListPart(payload.output);
   if (!listed.ok) return listed;
@@ -526,13 +463,11 @@ const payloadSchema = objectSchema({
   view: v.exactOptional(linkViewSchema),
 });
 
-async function* parsePayload(json: unknown, version: number): AsyncWork<Result<RunLink, LinkProblem>, number> {
+async function* parsePayload(json: unknown): AsyncWork<Result<RunLink, LinkProblem>, number> {
   if (json === null) return failWithLinkProblem('foreign');
   const payload = v.safeParse(payloadSchema, json);
   if (!payload.success) return failWithLinkProblem('foreign');
   const { step, offsetUs = 0, engine, fingerprint, branch = null, view = {}, choices } = payload.output;
-  const excludedVersion = choices === undefined ? LINK_VERSION_WITH_CHOICES : LINK_VERSION;
-  if (version === excludedVersion) return failWithLinkProblem('foreign');
   const read = toLinkedScenario(await prepareScenario(validateScenario(payload.output.scenario)));
   const restored = read.ok && choices !== undefined ? yield* restoreChoices(read.value, choices) : read;
   if (!restored.ok) return fail({ kind: 'scenario', message: restored.error });

@@ -19,7 +19,7 @@ function isObject(value: unknown): value is JsonObject {
 }
 
 /** Finds the scenarios and their patches in JSON that may not be validated yet. */
-export function findScenarios(part: unknown): JsonObject[] {
+function findScenarios(part: unknown): JsonObject[] {
   return SCENARIO_PATHS.flatMap((path) => {
     let values = [part];
     for (const key of path.split('.'))
@@ -33,12 +33,8 @@ function findCodeHolders(part: unknown): JsonObject[] {
   return findScenarios(part).filter(({ code }) => code !== undefined && code !== null);
 }
 
-export function hasCode(part: object): boolean {
-  return findCodeHolders(part).length > 0;
-}
-
 export async function withPackedCode(part: object): Promise<object> {
-  if (!hasCode(part)) return part;
+  if (findCodeHolders(part).length === 0) return part;
   await interpreterPort.load();
 
   const copy = JSON.parse(JSON.stringify(part)) as object;

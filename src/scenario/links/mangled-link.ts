@@ -147,6 +147,10 @@ const MESSAGES = {
   stopped: 'Loading this link was cancelled. To see it, open it again.',
 } as const;
 
+export function createLinkProblem(kind: keyof typeof MESSAGES): LinkProblem {
+  return { kind, message: MESSAGES[kind] };
+}
+
 export function failWithLinkProblem(kind: keyof typeof MESSAGES): Result<never, LinkProblem> {
-  return fail({ kind, message: MESSAGES[kind] });
+  return fail(createLinkProblem(kind));
 }

@@ -11,8 +11,8 @@ import { HeadlineActions, WhatIfActions } from '#page/headline/headline-actions.
 import * as scrolling from '#page/input/scrolling.ts';
 import { askWhyNot, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
-import { getSharedScreen } from '#page/sharing/link-screen.ts';
-import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { compareWith, getComparedBranches } from '#page/store/branches/comparison.ts';
 import { openVariant, showVariantBeside, withRaftRules } from '#page/store/branches/variants.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
@@ -136,7 +136,7 @@ describe('a link', () => {
 
   it('has no new part if the screen has nothing to say', async () => {
     openDefaultRun({}, 100);
-    expect(await buildLinkHash()).toMatch(/^#\/run\/v1\.[\w-]+\.[0-9a-f]{8}$/);
+    expect(await buildLinkHash()).toMatch(/^#\/run\/v7\.[\w-]+\.[0-9a-f]{8}$/);
   });
 
   it('carries a comparison, and the command line takes its first run', async () => {
@@ -204,9 +204,9 @@ describe('a link', () => {
 
   it('carries the panes', async () => {
     act(() => openPane('list-whatIfs'));
-    const view = getSharedScreen(app(), {});
+    const { panes, tabs } = app();
     await reopen(await buildLinkHash());
-    expect(getSharedScreen(app(), {})).toEqual(view);
+    expect(app()).toMatchObject({ panes, tabs });
   });
 });
 

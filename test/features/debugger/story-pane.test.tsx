@@ -5,7 +5,7 @@ import StoryPane from '#features/debugger/story/story-pane.tsx';
 import { switchWorkspace } from '#page/commands/workspace.ts';
 import { showStoryAbout, toggleDebugger } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { appStore, currentBranch } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';

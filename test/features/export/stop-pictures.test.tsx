@@ -2,7 +2,7 @@ import { SCENES } from 'virtual:scenes';
 import { expect, it } from 'vitest';
 import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { startFrameLoop } from '#page/shell/frame-loop.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { currentTimeline } from '#page/store/store.ts';

@@ -5,9 +5,8 @@ import { figures } from '#features/export/texts/en/figures.ts';
 import { labels } from '#features/export/texts/en/labels.ts';
 import { addStopAtCursor } from '#features/lecture/editing.ts';
 import { loadScriptStops } from '#page/scene/script-stops.ts';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
-import { showLinkedRemarks } from '#page/store/view/view-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, openSceneAt, renderDialog } from '../../page/page.tsx';
 
@@ -47,7 +46,7 @@ it('gives students the scene that a what-if has left', async () => {
 
 it('leaves the notes of a conversation out of the link for students', async () => {
   await openSceneAt('split-vote', null, 100);
-  showLinkedRemarks({ notes: [{ text: 'Ask Kim.', cursor: app().cursor, fingerprint: '' }] });
+  app().editRemarks({ notes: [{ text: 'Ask Kim.', cursor: app().cursor, fingerprint: '' }] });
 
   expect(await getStudentsHash()).toBe('#/scene/split-vote');
   expect(app().notes).toHaveLength(1);

@@ -8,7 +8,7 @@ import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { startPresenting } from '#page/scene/presenting.ts';
 import { advanceWhatIf } from '#page/scene/row-stepping.ts';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { app, applyActions, getRaftState, openSceneAt, playUntilPaused, seekStep, timeline } from '../../page/page.tsx';
 

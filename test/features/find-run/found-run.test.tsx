@@ -4,7 +4,7 @@ import { searchJob } from '#features/find-run/state/search-job.ts';
 import { createSearchTask } from '#features/find-run/state/search-store.ts';
 import type { FoundScenario, SearchTask } from '#features/find-run/state/task.ts';
 import { describeNonDefaultSettings, openFoundRun } from '#features/find-run/view/found-run.tsx';
-import { buildScenarioFile } from '#page/sharing/share.ts';
+import { buildScenarioFile } from '#page/sharing/save-file.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { emptyClusterScenario } from '#scenario/defaults.ts';

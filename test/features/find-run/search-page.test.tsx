@@ -11,7 +11,7 @@ import {
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { currentBranch } from '#page/store/store.ts';
 import {

@@ -13,7 +13,9 @@ import { computeCorrectAnswer, getDisplayedQuestion } from '#page/scene/quiz.ts'
 import { loadScriptStops } from '#page/scene/script-stops.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { startScriptFromLogs } from '#page/script/open.ts';
-import { buildLinkHash, buildScenarioFile, openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildScenarioFile } from '#page/sharing/save-file.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';

@@ -3,7 +3,6 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { US_PER_SECOND } from '#base/time.ts';
 import { isClient } from '#engine/simulation/types.ts';
-import { practiseFeature } from '#features/practise/feature.tsx';
 import { createTaskScenarioWithMoves, judgeTaskAttempt } from '#features/practise/model/judge.ts';
 import {
   createTaskStartScenario,
@@ -13,17 +12,20 @@ import {
   TASK_DIFFICULTIES,
 } from '#features/practise/model/tasks.ts';
 import { bestMoveCountByTask } from '#features/practise/state/solved-tasks.ts';
-import { getCurrentTaskAttempt, openTask, openTaskLink } from '#features/practise/state/task-attempt.ts';
+import { getCurrentTaskAttempt, openTask } from '#features/practise/state/task-attempt.ts';
 import { createTaskLocalizer, getPractiseTexts } from '#features/practise/texts/index.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { Headline } from '#page/headline/headline.tsx';
 import { ActionBar } from '#page/menus/action-bar.tsx';
-import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { countStoredEntries } from '#picture/logs/log-counts.ts';
 import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
+import { encodeStartLink } from '#scenario/links/link.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { listLanguages, loadTexts } from '#texts/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { app, applyActions, playUntilPaused, seekStep, seekToMs, timeline, world } from '../../page/page.tsx';
@@ -130,10 +132,10 @@ describe('the judge', () => {
   });
 });
 
-async function follow(hash: string): Promise<string | null | undefined> {
-  const opening = await act(() => openUrlHash(hash));
-  const request = opening.kind === 'written' ? opening.request : null;
-  return act(async () => practiseFeature.openLink?.(app().view, request));
+/** Returns what the feature says about the link. */
+async function follow(hash: string): Promise<string | null> {
+  const { remarks } = await act(() => openUrlHash(hash));
+  return remarks?.join(' ') ?? null;
 }
 
 describe('a task on the page', () => {
@@ -167,7 +169,7 @@ describe('a task on the page', () => {
     expect(hash).toBe('#/task/two-leaders?do=time-out-S3@e0,freeze-S3@100.5ms');
 
     bestMoveCountByTask.update(() => ({}));
-    expect(await follow(hash)).toBe('');
+    expect(await follow(hash)).toBeNull();
     playUntilPaused();
     expect(app().cursor.step).toBe(step);
     expect(screen.getByText(words.shown(2))).toBeInTheDocument();
@@ -181,7 +183,7 @@ describe('a task on the page', () => {
     seekToMs(57);
     const { cursor } = app();
     const hash = await buildLinkHash();
-    expect(hash).toMatch(/^#\/run\/v1\./);
+    expect(hash).toMatch(/^#\/run\/v7\./);
     await follow(hash);
     expect(getCurrentTaskAttempt(app())).toMatchObject({ task: { name: 'two-leaders' }, given: 1 });
     expect(app().cursor).toEqual(cursor);
@@ -292,10 +294,10 @@ describe('a task on the page', () => {
   });
 
   it('says when a link was made with other settings than its task has', async () => {
-    const view = { task: 'three-are-enough' };
-    act(() => openTask(task('one-command')));
-    expect(await openTaskLink(view, null)).toBe(words.otherSettings);
-    expect(await openTaskLink(view, null)).toBeNull();
+    const linkAs = (name: string) =>
+      encodeStartLink(createTaskStartScenario(task(name)), { task: 'three-are-enough' }, deflateCompression);
+    expect(await follow(await linkAs('one-command'))).toBe(words.otherSettings);
+    expect(await follow(await linkAs('three-are-enough'))).toBeNull();
   });
 
   it('reports the parts of its link that it does not recognize', async () => {

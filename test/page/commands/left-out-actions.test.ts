@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { performActions } from '#page/commands/action-command.ts';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { en } from '#texts/en/index.ts';
 import { app, openSceneAt, seekToMs, timeline } from '../page.tsx';
 

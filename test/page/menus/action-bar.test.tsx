@@ -3,11 +3,11 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
-import { practiseFeature } from '#features/practise/feature.tsx';
 import { PRACTISE_TASKS } from '#features/practise/model/tasks.ts';
 import { selectAndOpenMenu } from '#page/input/pointing.ts';
 import { ActionBar } from '#page/menus/action-bar.tsx';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { appStore } from '#page/store/store.ts';
 import { getScenarioTitle, useScenarioTitle } from '#page/store/texts.ts';
 import { showInLanguage } from '#page/store/view/page-actions.ts';
@@ -201,7 +201,7 @@ it('offers Send command in a leader’s first menu, and no menu on empty ground'
 
 it('disables what a task forbids, and gives the reason', async () => {
   const name = PRACTISE_TASKS.find(({ without }) => without?.join() === 'cut')?.name ?? '';
-  await practiseFeature.openLink?.({}, { kind: 'task', name, acts: '', moment: null });
+  await openUrlHash(`#/task/${name}`);
   renderBar();
   expect(button(en.actionBar.partition)).toHaveAttribute('aria-disabled', 'true');
   expect(button(en.actionBar.send)).toHaveAttribute('aria-disabled', 'false');

@@ -11,7 +11,7 @@ import { app } from '../page.tsx';
  * until it is excused here. The list does not come from the page's table of fields, because it checks that table.
  */
 const OUTSIDE_PLACE = new Set(
-  `editId linkEditId revision playing speed hasStepped progress playUntil undoStack redoStack hasForgottenUndo language
+  `editId revision playing speed hasStepped progress playUntil undoStack redoStack hasForgottenUndo language
   languageOfLink breakpoints watches claims commandDraft route resultLinks preferences savedPanes viewport discLines
   isOpeningLink dialog menu isLegendOpen isCodeEditorOpen areActionsUnfolded jumpCount notice hover overlay clickedCard
   isChoosing storySubject insertionPoint glide firstDifferenceUs requestedRule requestedField scriptSearch

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { openFirstVisitRun } from '#page/scene/first-run.ts';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { app, getRaftState, timeline, world } from '../page.tsx';
 
 /** Version 0.11.0 wrote this address at event 91 of its first run, where a heartbeat sends x=7 again. */

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import { openRun } from '../page.tsx';

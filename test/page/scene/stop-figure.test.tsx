@@ -5,8 +5,7 @@ import { advanceScene, isAtSceneEnd, rewindToPreviousStop } from '#page/scene/pr
 import LivePicture from '#page/shell/live-picture.tsx';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { appendLinkOriginal, encodeRunLink, parseLink } from '#scenario/links/link.ts';
-import { createScenarioPatch } from '#scenario/links/link-screen.ts';
+import { encodeStartLink, parseLink } from '#scenario/links/link.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -84,20 +83,8 @@ it.each([
   expect(parsed.ok ? [] : parsed.error.map(formatScenarioProblem)).toEqual([expect.stringContaining(path)]);
 });
 
-it('gives a new version only to a link that has a figure in one of its parts', async () => {
-  const stops = createStops([START, ELECTED]);
-  const common = { position: { step: 0, offsetUs: 0 }, fingerprint: '0'.repeat(16), branch: null, view: {} };
-  const encode = (beats: readonly StopJson[]): Promise<string> =>
-    encodeRunLink({ ...common, scenario: { ...defaultScenario, beats } }, deflateCompression);
-
-  const withFigure = await encode(stops);
-  expect(withFigure).toMatch(/^#\/run\/v5\./);
-  expect(await parseLink(withFigure, deflateCompression)).toMatchObject({ value: { scenario: { beats: stops } } });
-
-  const plain = await encode(stops.slice(0, 1));
-  expect(plain).toMatch(/^#\/run\/v1\./);
-
-  const original = { forkStep: 0, cursor: { step: 0, atUs: 0 }, fingerprint: common.fingerprint };
-  const patch = createScenarioPatch(defaultScenario, { ...defaultScenario, beats: stops });
-  expect(await appendLinkOriginal(plain, { ...original, run: patch }, deflateCompression)).toMatch(/^#\/run\/v5\./);
+it('keeps the figures in a link', async () => {
+  const scenario = { ...defaultScenario, beats: createStops([START, ELECTED]) };
+  const hash = await encodeStartLink(scenario, {}, deflateCompression);
+  expect(await parseLink(hash, deflateCompression)).toMatchObject({ value: { scenario: { beats: scenario.beats } } });
 });

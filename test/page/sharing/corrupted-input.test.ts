@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import type { OpenLinkResult } from '#page/sharing/link-result.ts';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
-import { buildLinkHash, type OpenLinkResult, openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { sampleSize } from '../../level.ts';
 import { openRun } from '../page.tsx';

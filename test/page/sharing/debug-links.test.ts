@@ -9,7 +9,6 @@ import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { startPresenting } from '#page/scene/presenting.ts';
 import { restoreTab } from '#page/sharing/history-entry.ts';
 import { toLinkDebug } from '#page/sharing/link-debug.ts';
-import { getSharedScreen, showScreen } from '#page/sharing/link-screen.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { lineBreakpointsPort } from '#page/store/ports.ts';
 import { resizeViewport } from '#page/store/view/page-actions.ts';
@@ -149,14 +148,14 @@ it('shows a phone the fields of the message that was shared from the debugger', 
   const [envelope] = messagesInFlight(world());
   assert(envelope !== undefined);
   app().select({ kind: 'message', ref: toMessageRef(envelope) });
-  const screen = getSharedScreen(app(), {});
+  const { url } = await buildShareUrl('');
 
   const { viewport } = app();
   resizeViewport({ ...viewport, screen: 'phone' });
-  showScreen(screen);
+  await tab.visit(url);
   expect(isPaneInView(app(), 'details')).toBe(true);
 
   resizeViewport(viewport);
-  showScreen(screen);
+  await tab.visit(url);
   expect(isPaneInView(app(), 'story')).toBe(true);
 });

@@ -9,7 +9,8 @@ import { saveScriptToPlaylist } from '#features/lecture/editing.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { discloseScenario } from '#page/sharing/disclosure.ts';
-import { buildPlaylistHash, buildScenarioFile, buildShareUrl } from '#page/sharing/share.ts';
+import { buildScenarioFile } from '#page/sharing/save-file.ts';
+import { buildPlaylistHash, buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
 import { withSentDraft } from '#page/sharing/share-draft.ts';
 import { compareWith } from '#page/store/branches/comparison.ts';
@@ -191,7 +192,7 @@ it.each(['#/scene/old-term-trap?stop=2', '#/run?servers=3'])('offers no tick for
 
 /** The files of the page that turn a scenario into a link, each with the way out that stands for it above. */
 const LINK_BUILDERS: Record<string, string> = {
-  'src/page/sharing/share.ts': 'share',
+  'src/page/sharing/write-link.ts': 'share',
   'src/features/export/quiz/quiz-items.ts': 'quizAndTakeHome',
   'src/features/find-run/view/found-run.tsx': 'addressBar',
   'plugins/class/src/state/server-sync.ts': 'quizAndTakeHome',
@@ -210,7 +211,7 @@ it('knows every file that builds a link from a scenario, and each of them asks t
 
   for (const file of builders) {
     expect(WAYS_OUT, file).toHaveProperty(LINK_BUILDERS[file] ?? 'a way out');
-    expect(readFileSync(file, 'utf8'), file).toMatch(/\bdisclose(Scenario|Playlist)?\(/);
+    expect(readFileSync(file, 'utf8'), file).toMatch(/\bdisclose(Scenario|Playlist)?\(|content: Disclosed\b/);
   }
-  expect(builders).toContain('src/page/sharing/share.ts');
+  expect(builders).toContain('src/page/sharing/write-link.ts');
 });

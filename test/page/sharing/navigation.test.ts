@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { openPlaylist } from '#page/scene/playlist.ts';
-import { openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
 import { appStore } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { app, openRun } from '../page.tsx';

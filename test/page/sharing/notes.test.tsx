@@ -7,7 +7,8 @@ import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { startPresenting } from '#page/scene/presenting.ts';
 import { toLinkDebug } from '#page/sharing/link-debug.ts';
 import NoteStrip from '#page/sharing/note-strip.tsx';
-import { buildScenarioFile, buildShareUrl } from '#page/sharing/share.ts';
+import { buildScenarioFile } from '#page/sharing/save-file.ts';
+import { buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
 import { AppShell } from '#page/shell/shell.tsx';
 import { findReceivedOriginal } from '#page/store/current-run.ts';
@@ -264,7 +265,7 @@ it('keeps the sender’s stop, the change and the breakpoint in a reply that is 
   addStopAtCursor(false);
   const reply = await send('See my stop.');
   // Released versions skip what follows the run, but only before the parts that they know.
-  expect(reply).toMatch(/^#\/run\/v1\.[\w.-]+\?(moment=[\w-]+&)?notes=[\w-]+&debug=[\w-]+&original=[\w-]+$/);
+  expect(reply).toMatch(/^#\/run\/v7\.[\w.-]+\?(moment=[\w-]+&)?notes=[\w-]+&debug=[\w-]+&original=[\w-]+$/);
   await receive(reply);
 
   expect(getStops(app().scenario)).toMatchObject([stop, { afterStep: 31 }]);

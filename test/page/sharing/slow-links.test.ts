@@ -1,7 +1,9 @@
 import { deflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { hash64 } from '#base/hash.ts';
-import { buildLinkHash, type OpenLinkResult, openUrlHash } from '#page/sharing/share.ts';
+import type { OpenLinkResult } from '#page/sharing/link-result.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { toBase64url } from '#scenario/links/link.ts';
 import { openRun } from '../page.tsx';
@@ -77,6 +79,6 @@ describe('a link that is slow to open', () => {
     const timeline = currentTimeline(appStore.getState());
     expect(timeline.isFull).toBe(true);
     expect(appStore.getState().cursor.step).toBe(timeline.steps);
-    expect(await buildLinkHash()).toMatch(/^#\/run\/v1\./);
+    expect(await buildLinkHash()).toMatch(/^#\/run\/v7\./);
   });
 });

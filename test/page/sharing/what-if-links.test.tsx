@@ -3,7 +3,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { Headline } from '#page/headline/headline.tsx';
-import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { editActions } from '#page/store/branches/action-edit.ts';
 import { openVariant } from '#page/store/branches/variants.ts';
 import { findReceivedOriginal, getCurrentRun } from '#page/store/current-run.ts';
@@ -95,7 +96,7 @@ it('leaves the way back out of QR codes and frames, and keeps the screen', async
   await moveCrash();
   app().select({ kind: 'server', id: 1 });
   const hash = await buildLinkHash();
-  expect(hash).toMatch(/^#\/run\/v1\.[\w.-]+\?original=[\w-]+&show=[\w-]+$/);
+  expect(hash).toMatch(/^#\/run\/v7\.[\w.-]+\?original=[\w-]+&show=[\w-]+$/);
   expect(await buildLinkHash({ mode: 'embed' })).not.toContain('original=');
   expect(withoutLinkPart(hash, 'original')).toBe(hash.replace(/original=.*&/, ''));
 

@@ -1,11 +1,15 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { openPane, toggleDebugger } from '#page/layout/panes.ts';
-import { showScreen } from '#page/sharing/link-screen.ts';
+import { openPane, showListInStrip, toggleDebugger } from '#page/layout/panes.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { appStore } from '#page/store/store.ts';
 import { reloadStoredView } from '#page/store/view/page-actions.ts';
+import { appendLinkScreen } from '#scenario/links/link.ts';
+import type { LinkScreen } from '#scenario/links/link-screen.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
 import { openDefaultRun, openSceneAt, seekToFirstEvent, select } from '../page.tsx';
 
@@ -44,9 +48,13 @@ it.each(['details', 'spaceTime', 'code'] as const)(
   },
 );
 
+async function reopenWithScreen(linked: LinkScreen): Promise<void> {
+  await openUrlHash(await appendLinkScreen(await buildLinkHash(), linked, deflateCompression));
+}
+
 it('keeps the panes of a link beside the picture, until they are closed or another scene opens', async () => {
   openDefaultRun();
-  showScreen({
+  await reopenWithScreen({
     panes: { isOpen: false, tabs: ['spaceTime', 'details'], maximised: null },
     whyNot: { kind: 'anyLeader' },
   });
@@ -142,10 +150,11 @@ it('tells the current event below the details, and returns to the tab that they 
   expect(shown()).toEqual([spaceTime, cluster, logs]);
 });
 
-it("opens a link's list at the foot, where it stays while the tabs change", async () => {
+it('opens a list at the foot, where it stays while the tabs change', async () => {
   const { breakpoints, watches } = en.shell;
   openDefaultRun();
-  showScreen({ panes: { isOpen: true, tabs: ['list-breakpoints', 'logs'], maximised: null } });
+  await reopenWithScreen({ panes: { isOpen: true, tabs: ['logs'] } });
+  showListInStrip('list-breakpoints');
   render(<LivePicture />);
 
   await userEvent.click(await screen.findByRole('tab', { name: code }));

@@ -3,11 +3,12 @@ import { expect, it, onTestFinished } from 'vitest';
 import { adoptAsExercise } from '#features/find-run/state/example-run.ts';
 import { applyEdit } from '#languages/script/page/editing.ts';
 import { switchWorkspace, type Workspace } from '#page/commands/workspace.ts';
-import { toggleDebugger } from '#page/layout/panes.ts';
+import { openPane, toggleDebugger } from '#page/layout/panes.ts';
 import { openFirstVisitRun } from '#page/scene/first-run.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { WorkspaceSwitch } from '#page/shell/workspace-switch.tsx';
 import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
+import { applyPlace, capturePlace } from '#page/store/store.ts';
 import { parseQuery } from '#scenario/conditions/compile.ts';
 import { en } from '#texts/en/index.ts';
 import { app, openSceneAt } from '../page.tsx';
@@ -102,7 +103,8 @@ it('keeps an edited script as the run, and its half-typed line', async () => {
 
 async function openLab(): Promise<void> {
   await loadTab('#/run?servers=3');
-  adoptAsExercise({ title: 'Lab', excused: [] } as never);
+  applyPlace(adoptAsExercise(capturePlace(), { title: 'Lab', excused: [] } as never));
+  openPane('code');
 }
 
 it.each([

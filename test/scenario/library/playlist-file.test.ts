@@ -78,7 +78,7 @@ describe('a playlist with ranges, slides and repetitions', () => {
     expect(restorePlaylist(formatPlaylist(arranged))).toEqual(arranged);
 
     const hash = await encodeListLink({ list: arranged, index: 2, position: null, view: {} }, deflateCompression);
-    expect(hash).toMatch(/^#\/list\/v6\./);
+    expect(hash).toMatch(/^#\/list\/v7\./);
     expect(await parseLink(hash, deflateCompression)).toMatchObject({
       value: { scene: 'old-term-trap', view: { list: formatPlaylist(arranged), item: 2 } },
     });

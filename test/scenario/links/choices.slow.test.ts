@@ -84,7 +84,7 @@ describe('a run with manually chosen steps', () => {
         expect(again.ok && endOf(again.value, run.steps)).toBe(run.hash);
 
         const link = await encodeRunLink(momentOf(run), deflateCompression);
-        expect(link).toMatch(/^#\/run\/v2\./);
+        expect(readPayload(link)).toHaveProperty('choices');
         const opened = await parseLink(link, deflateCompression);
         expect(opened).toEqual({ ok: true, value: { kind: 'run', engine: 4, ...momentOf(run) } });
 
@@ -123,10 +123,14 @@ describe('a run with manually chosen steps', () => {
   });
 });
 
+function readPayload(link: string): unknown {
+  const bytes = fromBase64url(link.split('.')[1] ?? '');
+  return JSON.parse(inflateRawSync(bytes.ok ? bytes.value : new Uint8Array()).toString());
+}
+
 /** Returns the link with a modified payload and a valid checksum. */
 function changed(link: string, change: (payload: { choices: { runs: unknown[][]; after: string } }) => void): string {
-  const bytes = fromBase64url(link.split('.')[1] ?? '');
-  const payload = JSON.parse(inflateRawSync(bytes.ok ? bytes.value : new Uint8Array()).toString()) as never;
+  const payload = readPayload(link) as never;
   change(payload);
   const packed = toBase64url(deflateRawSync(JSON.stringify(payload)));
   return `#/run/v2.${packed}.${hash64(packed).slice(0, 8)}`;
@@ -161,7 +165,6 @@ describe('a link whose choices do not fit', () => {
       /cannot be read/,
     ],
     ['no list', ({ choices }) => (choices.runs = 7 as never), /not a Raftlight link/],
-    ['nothing', (payload) => delete (payload as { choices?: unknown }).choices, /not a Raftlight link/],
   ])('reports the mismatch: %s', async (_, change, sentence) => {
     expect(await sentenceOf(change)).toMatch(sentence);
   });
@@ -178,7 +181,7 @@ describe('a link whose choices do not fit', () => {
     const wrong: ScheduledActionJson = { afterStep: run.steps, do: 'takeWrite', server: 'S1', write: 99 };
     const scenario = { ...run.scenario, actions: [...(run.scenario.actions ?? []), wrong] };
     const link = await encodeRunLink({ ...momentOf(run), scenario }, deflateCompression);
-    expect(link).toMatch(/^#\/run\/v1\./);
+    expect(readPayload(link)).not.toHaveProperty('choices');
     expect(await parseLink(link, deflateCompression)).toMatchObject({ ok: true, value: { scenario } });
   });
 });

@@ -60,7 +60,7 @@ describe('run links', () => {
     await fc.assert(
       fc.property(anyScenario, fc.nat(1_000_000), async (scenario, step) => {
         const hash = await encodeRunLink({ ...moment, scenario, position: { step, offsetUs: 0 } }, deflateCompression);
-        expect(hash).toMatch(/^#\/run\/v1\.[A-Za-z0-9_-]+\.[0-9a-f]{8}$/);
+        expect(hash).toMatch(/^#\/run\/v7\.[A-Za-z0-9_-]+\.[0-9a-f]{8}$/);
         const expected = { ...moment, kind: 'run', engine: 4, position: { step, offsetUs: 0 } };
         expect(await parseLink(hash, deflateCompression)).toEqual({
           ok: true,
@@ -117,7 +117,7 @@ describe('run links', () => {
     ['#/elsewhere', 'foreign'],
     ['#x', 'foreign'],
     ['#/run/', 'cutOff'],
-    ['#/run/v7.AAAA.00000000', 'newer'],
+    ['#/run/v8.AAAA.00000000', 'newer'],
     ['#/run/v0.AAAA.00000000', 'foreign'],
     ['#/run/v1.AAAA.00000000', 'changed'],
     ['#/run/v1.AAAA', 'cutOff'],

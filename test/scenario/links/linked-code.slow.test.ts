@@ -89,9 +89,9 @@ it.each([
     async () => appendLinkScreen(await encode(PLAIN), { beside }, deflateCompression),
     { screen: { beside } },
   ],
-])('keeps code in %s, briefly and in version 4', async (_, create, value) => {
+])('keeps code in %s, briefly', async (_, create, value) => {
   const link = await create();
-  expect(link).toMatch(/^#\/\w+\/v4\..{1,800}$/);
+  expect(link).toMatch(/^#\/\w+\/v7\..{1,800}$/);
   expect(await parseLink(link, deflateCompression)).toMatchObject({ value });
 });
 

@@ -96,7 +96,7 @@ describe('a link that cannot be opened', () => {
   it.each([
     ['one letter less', run.replace(/(.{50})./, '$1'), 'changed'],
     ['all letters small', run.toLowerCase(), 'changed'],
-    ['a later version', '#/run/v7.AAAA.00000000', 'newer'],
+    ['a later version', '#/run/v8.AAAA.00000000', 'newer'],
     ['a later version, with something behind it', '#/run/v12.AAAA.00000000).', 'newer'],
     ['a number that cannot be', '#/scene/figure-3-8?s=-1', 'changed'],
     ['another page', '#/elsewhere/42', 'foreign'],

@@ -77,8 +77,8 @@ export function useDueStep(): number {
   return useAssignedStep() ?? LAST_STEP;
 }
 
-export function getProgramTitle(step: number): string {
-  return getBuildLabels(appStore.getState().language).programTitle(step);
+export function getProgramTitle(step: number, language = appStore.getState().language): string {
+  return getBuildLabels(language).programTitle(step);
 }
 
 /** Moves the code of an older release into the program's record. A tab of that release may have written it since the last move. */

@@ -12,22 +12,24 @@ import { cancelPendingRun } from '#features/debugger/code/editing/run-code.ts';
 import { getProgramText } from '#features/debugger/model/text-edits.ts';
 import { isFlawless, type Judgement } from '#features/find-run/model/code/judge.ts';
 import { createTestRun } from '#features/find-run/model/code/tests.ts';
-import { adoptAsExercise, type Example, openExample } from '#features/find-run/state/example-run.ts';
+import { adoptAsExercise, createExampleRun, type Example } from '#features/find-run/state/example-run.ts';
 import { findDeviationLine } from '#languages/code/model/paths/deviation-line.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
 import { switchWorkspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';
+import type { LinkContext } from '#page/store/link-types.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
+import { createToolPlace, type ToolRun } from '#page/store/new-place.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
-import { appStore, currentTimeline, waitForSeekToFinish } from '#page/store/store.ts';
-import type { CodeExercise } from '#page/store/types.ts';
-import { applyLinkView } from '#page/store/view/page-actions.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState, CodeExercise, Place } from '#page/store/types.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
 import { runWork } from '#scheduler/run-work.ts';
+import type { Language } from '#texts/index.ts';
 import { findFailingStep } from '../model/score.ts';
 import { getSolution } from '../model/solution.ts';
 import { LAST_STEP, parseStepNumber } from '../model/step-numbers.ts';
@@ -35,11 +37,11 @@ import { getBuildStep, getStepSuite, runStepTests } from '../model/steps.ts';
 import { getBuildTexts } from '../texts/index.ts';
 import { getBuildLabels } from '../texts/labels.ts';
 import { buildProgress, getProgramTitle, markAsEdited, saveProgress } from './progress.ts';
-import { expectSuccess, playSuccess } from './success.ts';
+import { expectSuccess, getSuccessExample, glideToSuccess } from './success.ts';
 
-function createExercise(step: number, isReceived: boolean): CodeExercise {
-  const { title } = getBuildLabels(appStore.getState().language);
-  return { ...getStepSuite(step), title, programTitle: getProgramTitle(step), step, isReceived };
+function createExercise(step: number, isReceived: boolean, language: Language): CodeExercise {
+  const { title } = getBuildLabels(language);
+  return { ...getStepSuite(step), title, programTitle: getProgramTitle(step, language), step, isReceived };
 }
 
 /** Returns the texts that a step may run, the latest first. Received code is that of the current run. */
@@ -55,9 +57,30 @@ interface ReceivedProgram {
   readonly dueStep: number;
 }
 
+interface PreparedStep {
+  readonly run: ToolRun;
+  /** Moves to the moment, and opens the program. */
+  readonly onOpened: () => void;
+}
+
 /** Opens a step on the run in which the code fails it, with the editor at the cause, or else on its success. */
 export async function openStep(step: number, isReceived: boolean, received?: ReceivedProgram): Promise<void> {
   const navigation = beginNavigation();
+  const { run, onOpened } = await prepareStep(step, isReceived, appStore.getState().language, received);
+  if (navigation.isSuperseded()) return;
+
+  appStore.playhead.withoutFrames(() => {
+    openTool('lab', run);
+    onOpened();
+  });
+}
+
+async function prepareStep(
+  step: number,
+  isReceived: boolean,
+  language: Language,
+  received?: ReceivedProgram,
+): Promise<PreparedStep> {
   await withLoadError('rest', interpreterPort.load());
 
   const code =
@@ -68,30 +91,32 @@ export async function openStep(step: number, isReceived: boolean, received?: Rec
   const programId = isReceived ? (receivedId ?? createProgramId()) : EXERCISE_PROGRAM_ID;
   const untouchedCode = isReceived || hasWorkedOn(step) ? undefined : code;
   const dueStep = isReceived ? (received ?? getCodeExercise(appStore.getState()))?.dueStep : undefined;
-  const exercise = { ...createExercise(step, isReceived), untouchedCode, dueStep };
+  const exercise = { ...createExercise(step, isReceived, language), untouchedCode, dueStep };
   // The fixed tests are enough to choose a run. The verdict then tries the rest.
   const judgement = await withProgressBar(runWork(runStepTests(step, code)));
-  if (navigation.isSuperseded()) return;
 
-  cancelPendingRun();
+  const failure = isFlawless(judgement) ? null : chooseExample(step, judgement);
+  const example = failure ?? getSuccessExample(step, judgement);
+  // An untouched step blames nothing.
+  const shown = untouchedCode === undefined ? example : { ...example, finding: null, cause: null };
 
-  let row = 1;
-  if (isFlawless(judgement)) {
-    playSuccess(step, judgement, exercise);
+  const onOpened = (): void => {
+    cancelPendingRun();
+    if (failure === null) glideToSuccess(step, judgement);
+    else expectSuccess(step);
+    const row = failure === null ? 1 : showFailure(failure, untouchedCode !== undefined);
     openPane('code');
-  } else {
-    row = openFailure(chooseExample(step, judgement), exercise);
-    expectSuccess(step);
-  }
 
-  const running = getProgramText(currentTimeline(appStore.getState()).spec);
-  setOpenProgram({ programId, running, row, isOpen: !isReceived });
-  if (isReceived) return;
+    const running = getProgramText(currentTimeline(appStore.getState()).spec);
+    setOpenProgram({ programId, running, row, isOpen: !isReceived });
+    if (isReceived) return;
 
-  setWantsFocus(true);
-  saveProgress({ step });
-  // The program may have changed while the tests ran.
-  followProgram();
+    setWantsFocus(true);
+    saveProgress({ step });
+    // The program may have changed while the tests ran.
+    followProgram();
+  };
+  return { run: createExampleRun(shown, exercise, language), onOpened };
 }
 
 function hasWorkedOn(step: number): boolean {
@@ -99,18 +124,17 @@ function hasWorkedOn(step: number): boolean {
   return step <= passedStep || editedSteps.includes(step);
 }
 
-/** Returns the row of the cause. An untouched step opens at that moment too, but blames nothing and stops short of the harm. */
-function openFailure(example: Example, exercise: CodeExercise): number {
-  const { scenario, finding, cause } = example;
-  const isUntouched = exercise.untouchedCode !== undefined;
-  openExample(isUntouched ? { scenario, finding: null, cause: null } : example, exercise);
+/** Returns the row of the cause. An untouched step opens at that moment too, but stops short of the harm. */
+function showFailure({ finding, cause }: Example, isUntouched: boolean): number {
+  const { cursor, seekStep } = appStore.getState();
+  seekStep(cursor.step);
   if (cause === null) return 1;
 
   const timeline = currentTimeline(appStore.getState());
   timeline.extendTo({ steps: cause.step });
   if (isUntouched) {
     const isHarmful = finding?.kind !== 'stuck' && finding?.step === cause.step;
-    appStore.getState().seekStep(isHarmful ? cause.step - 1 : cause.step);
+    seekStep(isHarmful ? cause.step - 1 : cause.step);
   }
   return findDeviationLine(timeline, cause)?.origin?.firstRow ?? 1;
 }
@@ -173,41 +197,49 @@ export function runOwnRaft(code: string): void {
   play();
 }
 
-function describeUnknownStep(written: string): string {
-  return getBuildTexts(appStore.getState().language).build.noStep(written, LAST_STEP);
+function describeUnknownStep(written: string, { language }: AppState): string {
+  return getBuildTexts(language).build.noStep(written, LAST_STEP);
 }
 
-/** Opens `#/build`, `#/build/7` or `#/build?due=5`. Returns a message if there is no such step. */
-export async function openStepLink(request: Extract<LinkFeatureRequest, { kind: 'build' }>): Promise<string | null> {
-  const dueStep = parseStepNumber(request.dueStep ?? '');
-  if (dueStep !== undefined) saveProgress({ dueStep });
-  await openOwnWork(parseStepNumber(request.step));
+async function readOwnWork(step: number, { page, afterOpen }: LinkContext): Promise<Place> {
+  const { run, onOpened } = await prepareStep(step, false, page.language);
+  afterOpen(onOpened);
+  return createToolPlace({ ...page, view: omit(page.view, 'build') }, 'lab', run);
+}
 
+/** Returns the place of `#/build`, `#/build/7` or `#/build?due=5`. */
+export function readStepLink(
+  request: Extract<LinkFeatureRequest, { kind: 'build' }>,
+  context: LinkContext,
+): Promise<Place> {
   const unknown = [request.step, request.dueStep ?? ''].find(
     (each) => each !== '' && parseStepNumber(each) === undefined,
   );
-  return unknown === undefined ? null : describeUnknownStep(unknown);
+  if (unknown !== undefined) context.remark(describeUnknownStep(unknown, context.page));
+
+  const dueStep = parseStepNumber(request.dueStep ?? '');
+  if (dueStep !== undefined) saveProgress({ dueStep });
+  return readOwnWork(parseStepNumber(request.step) ?? getLastOpenedStep(), context);
 }
 
-/** Puts the run that a link has opened into its step. Code other than the user's own goes into the first one that it fails. */
-export async function openHandedInLink(written: string): Promise<string | null> {
-  await waitForSeekToFinish();
-  applyLinkView(omit(appStore.getState().view, 'build'));
-
+/** Puts a link's run into its step. Code other than the user's own goes into the first one that it fails. */
+export async function readHandedInLink(linked: Place, written: string, context: LinkContext): Promise<Place> {
+  const { page, remark, afterOpen } = context;
+  const place = { ...linked, view: omit(linked.view, 'build') };
   const step = parseStepNumber(written);
-  if (step === undefined) return describeUnknownStep(written);
+  if (step === undefined) {
+    remark(describeUnknownStep(written, page));
+    return place;
+  }
 
-  const { code } = appStore.getState().scenario;
+  const { code } = place.scenario;
   // A lecturer's link to a step has the empty handlers, and leads each student to their own code.
-  if (code === undefined || code === getSolution(0)) await openOwnWork(step);
-  else if (code === findProgram(EXERCISE_PROGRAM_ID)?.text) adoptAsExercise(createExercise(step, false));
-  else await adoptReceivedRun({ code, dueStep: step });
-  return null;
-}
+  if (code === undefined || code === getSolution(0)) return readOwnWork(step, context);
 
-async function adoptReceivedRun({ code, dueStep }: ReceivedProgram): Promise<void> {
-  const { source } = appStore.getState();
-  const step = await withProgressBar(runWork(findFailingStep(code, dueStep)));
-  // The user may have opened another run meanwhile.
-  if (appStore.getState().source === source) adoptAsExercise({ ...createExercise(step, true), dueStep });
+  afterOpen(() => openPane('code'));
+  if (code === findProgram(EXERCISE_PROGRAM_ID)?.text)
+    return adoptAsExercise(place, createExercise(step, false, page.language));
+
+  const failingStep = await withProgressBar(runWork(findFailingStep(code, step)));
+  return adoptAsExercise(place, { ...createExercise(failingStep, true, page.language), dueStep: step });
 }

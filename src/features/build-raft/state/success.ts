@@ -2,10 +2,9 @@ import { at } from '#base/assert.ts';
 import { US_PER_MS } from '#base/time.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { isFlawless, type Judgement } from '#features/find-run/model/code/judge.ts';
-import { replaceRunByExample } from '#features/find-run/state/example-run.ts';
+import { type Example, replaceRunByExample } from '#features/find-run/state/example-run.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
-import type { CodeExercise } from '#page/store/types.ts';
 import { reorderTabs } from '#page/store/view/view-actions.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -18,28 +17,40 @@ const SUCCESS_DURATION_MS = 6000;
 /** The step that has failed last, until it passes. Further edits of passing code must not interrupt the user. */
 const latest = pageState<{ failingStep: number | null }>(() => ({ failingStep: null }));
 
+/** A program that saves variables of its own does not get the tests that start from given logs. */
+function findSuccessTest(step: number, { tests }: Judgement): Judgement['tests'][number] {
+  return tests.find(({ name }) => name === getBuildStep(step).success.test) ?? at(tests, tests.length - 1);
+}
+
+export function getSuccessExample(step: number, judgement: Judgement): Example {
+  return { scenario: findSuccessTest(step, judgement).scenario, finding: null, cause: null };
+}
+
 /**
- * Opens the run at its end, and lets the picture play the way there. Unlike playback, that leaves the editor as it is,
- * and any key or click completes it.
+ * Moves to the end of the open `getSuccessExample`, and lets the picture play the way there. Unlike playback, that leaves
+ * the editor as it is, and any key or click completes it.
  */
-export function playSuccess(step: number, { tests }: Judgement, exercise?: CodeExercise): void {
+export function glideToSuccess(step: number, judgement: Judgement): void {
   const clip: SuccessClip = getBuildStep(step).success;
-  // A program that saves variables of its own does not get the tests that start from given logs.
-  const { scenario, settledStep } = tests.find(({ name }) => name === clip.test) ?? at(tests, tests.length - 1);
-  const { tabs } = appStore.getState();
   latest().failingStep = null;
 
   appStore.playhead.withoutFrames(() => {
-    replaceRunByExample({ scenario, finding: null, cause: null }, exercise);
-    // Another run opens on its first tab, which on a phone would close the editor.
-    reorderTabs(tabs);
-
     const timeline = currentTimeline(appStore.getState());
-    const endUs = findEndUs(clip, timeline, settledStep);
+    const endUs = findEndUs(clip, timeline, findSuccessTest(step, judgement).settledStep);
     appStore.getState().seekTime(endUs);
 
     const fromUs = Math.min(clip.fromMs * US_PER_MS, endUs);
     appStore.playhead.glideFrom({ step: timeline.index.stepAt(fromUs), atUs: fromUs }, SUCCESS_DURATION_MS);
+  });
+}
+
+export function playSuccess(step: number, judgement: Judgement): void {
+  const { tabs } = appStore.getState();
+  appStore.playhead.withoutFrames(() => {
+    replaceRunByExample(getSuccessExample(step, judgement));
+    // Another run opens on its first tab, which on a phone would close the editor.
+    reorderTabs(tabs);
+    glideToSuccess(step, judgement);
   });
 }
 

@@ -2,8 +2,9 @@ import { type HTMLAttributes, type PointerEvent, useCallback, useEffect, useRef,
 import { usToMs } from '#base/time.ts';
 import { describeMove } from '#page/commands/edit-commands.ts';
 import { ActionEdit } from '#page/store/branches/action-edit.ts';
+import { MAX_SYNC_SEEK_STEPS } from '#page/store/playback/look-ahead.ts';
 import { findMovableLine } from '#page/store/script/script.ts';
-import { appStore, MAX_SYNC_SEEK_STEPS } from '#page/store/store.ts';
+import { appStore } from '#page/store/store.ts';
 import { useTextContext } from '#page/store/texts.ts';
 import { findMovable, type Movable, planMove } from '#timeline/editing/move.ts';
 import type { Timeline } from '#timeline/timeline.ts';

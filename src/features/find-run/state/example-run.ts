@@ -3,11 +3,15 @@ import { openPane } from '#page/layout/panes.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { getNextBranchId, withDetour } from '#page/store/branches/branching.ts';
 import { getCodeExercise, getSnapshotBranch } from '#page/store/current-run.ts';
-import { appStore, createInitialSnapshot, isPresentationMode } from '#page/store/store.ts';
-import type { CodeExercise, ScenarioOrigin } from '#page/store/types.ts';
+import { createInitialSnapshot, createTimeline, type ToolRun } from '#page/store/new-place.ts';
+import { EMPTY_PLACE } from '#page/store/place.ts';
+import { appStore, isPresentationMode } from '#page/store/store.ts';
+import type { CodeExercise, Place, ScenarioOrigin } from '#page/store/types.ts';
 import { createWayBack } from '#page/store/ways-back.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { Deviation } from '#story/deviation-kinds.ts';
+import type { Language } from '#texts/index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import type { CodeFinding } from '../model/code/finding.ts';
 import type { ObservedDeviation } from '../model/code/observations.ts';
 import type { CodeTestResult } from '../model/code/run-test.ts';
@@ -48,61 +52,66 @@ export function showTest({ name, scenario, finding }: CodeTestResult): void {
   openExample({ scenario, test: name, finding, cause: finding?.cause ?? null });
 }
 
-/** Opens a run in place of the user's own, beside its code. An exercise that is open stays so, unless another is given. */
-export function openExample(example: Example, exercise?: CodeExercise): void {
-  replaceRunByExample(example, exercise);
+/** Opens a run in place of the user's own, beside its code. An exercise that is open stays so. */
+export function openExample(example: Example): void {
+  replaceRunByExample(example);
   openPane('code');
+}
+
+interface ExampleToolRun extends ToolRun {
+  readonly timeline: Timeline;
+  readonly fields: Pick<Place, 'cursor'>;
+}
+
+/** Returns an example's run at its cause, or else at the harm. `branchId` is the branch that it will be. */
+export function createExampleRun(
+  { scenario, test, finding, cause }: Example,
+  exercise: CodeExercise | undefined,
+  language: Language,
+  branchId = EMPTY_PLACE.branchId,
+): ExampleToolRun {
+  const { codeVerdict } = getSearchTexts(language);
+  const name = test === undefined ? codeVerdict.counterexample : codeVerdict.testTitle(codeVerdict.tests[test]);
+  const titled = { ...omit(scenario, 'beats', 'about'), title: exercise?.title ?? name };
+
+  const timeline = createTimeline(titled);
+  const step = cause?.step ?? finding?.step ?? 0;
+  timeline.extendTo({ steps: Math.max(step, finding?.step ?? 0) });
+
+  const actionCount = timeline.spec.actions.length;
+  const example = { finding, cause, branchId, actionCount, code: scenario.code, exercise };
+  const cursor = { step, atUs: timeline.index.atUs(step) };
+  return { scenario: titled, source: { kind: 'custom', example }, timeline, fields: { cursor } };
 }
 
 /** Like `openExample`, but leaves the panes as they are. */
-export function replaceRunByExample(
-  { scenario, test, finding, cause }: Example,
-  exercise = getCodeExercise(appStore.getState()),
-): void {
+export function replaceRunByExample(example: Example): void {
   const state = appStore.getState();
-  const { codeVerdict, shell } = getSearchTexts(state.language);
-  const name = test === undefined ? codeVerdict.counterexample : codeVerdict.testTitle(codeVerdict.tests[test]);
-  const title = exercise?.title ?? name;
+  const exercise = getCodeExercise(state);
+  const isDetour = isPresentationMode(state);
+  const run = createExampleRun(example, exercise, state.language, isDetour ? getNextBranchId(state) : undefined);
+  const { scenario, source, timeline } = run;
+  const { cursor } = run.fields;
 
-  const opened = createInitialSnapshot({ ...omit(scenario, 'beats', 'about'), title }, { kind: 'custom' }, shell);
-  const { timeline } = getSnapshotBranch(opened);
-  const step = cause?.step ?? finding?.step ?? 0;
-  timeline.extendTo({ steps: finding?.step ?? step });
-
-  const entersExercise = exercise !== getCodeExercise(state);
-  const isDetour = isPresentationMode(state) && !entersExercise;
-  const branchId = isDetour ? getNextBranchId(state) : opened.branchId;
-  const actionCount = timeline.spec.actions.length;
-  const source: ScenarioOrigin = {
-    kind: 'custom',
-    example: { finding, cause, branchId, actionCount, code: scenario.code, exercise },
-  };
-  const cursor = { step, atUs: timeline.index.atUs(step) };
-
-  if (isDetour) state.reviseRun((_, now) => withDetour(now, { ...opened, source, cursor }, title), false);
-  else if (entersExercise) openTool('lab', { scenario: opened.scenario, source, timeline, fields: { cursor } });
-  else {
+  if (isDetour) {
+    const opened = createInitialSnapshot(scenario, source, getSearchTexts(state.language).shell, timeline);
+    state.reviseRun((_, now) => withDetour(now, { ...opened, cursor }, scenario.title ?? ''), false);
+  } else {
     // All runs of an exercise are examples, so it has no run of the user's to return to.
     const wayBack = exercise === undefined ? createWayBack('example') : null;
     const fields = { cursor, wayBack, notes: state.notes, noteDraft: state.noteDraft };
-    openTool('result', { scenario: opened.scenario, source, timeline, fields });
+    openTool('result', { ...run, fields });
   }
-  state.seekStep(step);
+  state.seekStep(cursor.step);
 }
 
-/** Makes the current run, at its current moment, a run of an exercise. */
-export function adoptAsExercise(exercise: CodeExercise): void {
-  appStore.getState().reviseRun((_, now) => {
-    const { actions, code } = getSnapshotBranch(now).timeline.spec;
-    const run = { branchId: now.branchId, actionCount: actions.length, code: code?.text };
-    const source: ScenarioOrigin = {
-      kind: 'custom',
-      example: { ...run, finding: null, cause: null, exercise },
-    };
-    const branches = now.branches.map((branch) =>
-      branch.setup ? { ...branch, setup: { ...branch.setup, source } } : branch,
-    );
-    return { ...now, source, branches };
-  }, true);
-  openPane('code');
+/** Returns the place with its current run, at its current moment, as a run of an exercise. */
+export function adoptAsExercise(place: Place, exercise: CodeExercise): Place {
+  const { actions, code } = getSnapshotBranch(place).timeline.spec;
+  const run = { branchId: place.branchId, actionCount: actions.length, code: code?.text };
+  const source: ScenarioOrigin = { kind: 'custom', example: { ...run, finding: null, cause: null, exercise } };
+  const branches = place.branches.map((branch) =>
+    branch.setup ? { ...branch, setup: { ...branch.setup, source } } : branch,
+  );
+  return { ...place, source, branches };
 }

@@ -1,18 +1,23 @@
-import { appStore } from '#page/store/store.ts';
-import { serverCount } from '#scenario/types.ts';
+import type { LinkContext } from '#page/store/link-types.ts';
+import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
+import { type Scenario, serverCount } from '#scenario/types.ts';
 import { describeLinkMistakes } from '#texts/describe/problems.ts';
 import { getTexts } from '#texts/index.ts';
 import { getLoneBrokenRule, parseLinkGoal } from './link-goal.ts';
 import { openSearchPage } from './search-store.ts';
 
 /**
- * Starts the search that a link requests, in the run that the link opened. If the link names only a broken rule, the
- * search picks a suitable cluster. Returns a message if the goal was not understood.
+ * Schedules the search that a link requests, in the link's run. If the link names only a broken rule, the search picks a
+ * suitable cluster.
  */
-export function openSearchLink(find: string, hasCluster: boolean): string | null {
-  const { scenario, language } = appStore.getState();
+export function scheduleLinkedSearch(
+  scenario: Scenario,
+  { find, hasCluster }: Extract<LinkFeatureRequest, { kind: 'search' }>,
+  { page, remark, afterOpen }: LinkContext,
+): void {
   const goal = parseLinkGoal(find, serverCount(scenario));
+  if (goal === null) remark(describeLinkMistakes([{ kind: 'find', written: `find=${find}` }], getTexts(page.language)));
+
   const aim = goal ?? { kind: 'anyRule' };
-  openSearchPage({ aim, breaking: getLoneBrokenRule(scenario, hasCluster, aim) ?? undefined });
-  return goal === null ? describeLinkMistakes([{ kind: 'find', written: `find=${find}` }], getTexts(language)) : null;
+  afterOpen(() => openSearchPage({ aim, breaking: getLoneBrokenRule(scenario, hasCluster, aim) ?? undefined }));
 }

@@ -1,18 +1,17 @@
-import { usToMs } from '#base/time.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
 import { openTool } from '#page/scene/tools.ts';
-import { findTitleAtCursor } from '#page/sharing/link-moment.ts';
-import { buildScenarioLinkHash, seekToLinkPosition } from '#page/sharing/share.ts';
+import { findNearbyCursor, type LinkGoal } from '#page/sharing/link-position.ts';
+import { seekToLinkGoal } from '#page/sharing/open-link.ts';
+import { getSnapshotBranch } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';
+import type { LinkContext } from '#page/store/link-types.ts';
+import { createToolPlace, type ToolRun } from '#page/store/new-place.ts';
 import { watchStore } from '#page/store/page-store.ts';
-import { appStore, currentTimeline, waitForSeekToFinish } from '#page/store/store.ts';
-import type { AppState, Disclosed } from '#page/store/types.ts';
+import { appStore, currentTimeline } from '#page/store/store.ts';
+import type { AppState, Place } from '#page/store/types.ts';
 import { openRoute } from '#page/store/view/route.ts';
-import { scheduledActionToJson } from '#scenario/json/action-json.ts';
-import { formatActionsShorthand } from '#scenario/links/action-shorthand.ts';
-import type { LinkFeatureRequest, LinkParamWarning } from '#scenario/links/handwritten-link.ts';
-import { type LinkViewOptions, toStoredView } from '#scenario/links/scene-link.ts';
+import type { LinkParamWarning } from '#scenario/links/handwritten-link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { describeLinkMistakes } from '#texts/describe/problems.ts';
@@ -25,7 +24,6 @@ import {
   isActionAllowedInTask,
   isGoalReachedByWaiting,
   judgeTaskAttempt,
-  sortActionsByTime,
   type TaskVerdict,
 } from '../model/judge.ts';
 import {
@@ -38,7 +36,7 @@ import {
 import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 import { bestMoveCountByTask } from './solved-tasks.ts';
 
-/** The state of the current task: opening it, judging the attempt, and building its links. */
+/** The state of the current task: opening it, and judging the attempt. */
 
 export interface TaskAttempt extends Omit<TaskVerdict, 'state'> {
   /** `usedUp`: no move is left, and waiting does not reach the goal. `deadEnd`: no moves can reach it. */
@@ -116,11 +114,15 @@ watchStore(appStore, (state, before) => {
   if (step !== null && before.cursor.step < step) state.seekStep(step);
 });
 
+function createTaskRun(task: PractiseTask, start: Scenario, page: AppState): ToolRun {
+  const { tasks } = getPractiseTexts(page.language);
+  const title = isCourseActive(page) ? tasks.yours : tasks.number(task.number, PRACTISE_TASKS.length);
+  return { scenario: { ...start, title }, source: { kind: 'task', name: task.name } };
+}
+
 /** Opens a task at its start. If the scenario includes moves, playback starts immediately. */
 export function openTask(task: PractiseTask, start: Scenario = createTaskStartScenario(task)): void {
-  const { tasks } = getPractiseTexts(appStore.getState().language);
-  const title = isCourseActive(appStore.getState()) ? tasks.yours : tasks.number(task.number, PRACTISE_TASKS.length);
-  openTool('exercise', { scenario: { ...start, title }, source: { kind: 'task', name: task.name } });
+  openTool('exercise', createTaskRun(task, start, appStore.getState()));
   if (start.actions !== undefined) appStore.getState().play();
 }
 
@@ -137,75 +139,50 @@ function hasTaskSettings(scenario: Scenario, { start }: PractiseTask): boolean {
   );
 }
 
-/** Opens the task named in a link. Returns a message about any parts that were not understood, or null. */
-export async function openTaskLink(view: LinkViewOptions, request: LinkFeatureRequest | null): Promise<string | null> {
-  const { scenario, language } = appStore.getState();
-  const texts = getPractiseTexts(language);
-  const { tasks } = texts;
-  const name = request?.kind === 'task' ? request.name : (view.task ?? '');
+/** Returns the place of the task that a link names. The link has its moves as shorthand, or else in its run. */
+export function readTaskLink(place: Place, context: LinkContext): Place {
+  const { page, request, remark, afterOpen } = context;
+  const texts = getPractiseTexts(page.language);
+  const name = request?.kind === 'task' ? request.name : (place.view.task ?? '');
   const task = findTaskByNameOrNumber(name);
   if (task === undefined) {
-    if (request !== null) openRoute('practise');
-    return name === '' ? null : tasks.noTask(name, suggestClosestTaskName(name));
+    if (request !== null) afterOpen(() => openRoute('practise'));
+    if (name !== '') remark(texts.tasks.noTask(name, suggestClosestTaskName(name)));
+    return place;
   }
 
-  if (request?.kind !== 'task') {
-    const { cursor } = appStore.getState();
-    const offsetUs = cursor.atUs - currentTimeline(appStore.getState()).index.atUs(cursor.step);
-    const read = createTaskScenarioWithActionsOf(task, scenario);
-    if (!read.ok)
-      return describeLinkMistakes(
-        [{ kind: 'refused', written: `task=${name}`, reason: read.error[0]?.message ?? '' }],
-        texts,
-      );
-    openTask(task, read.value);
-    if (cursor.step > 0 || offsetUs > 0) {
-      appStore.getState().openAt(cursor.step, offsetUs);
-      await waitForSeekToFinish();
-    }
-    return hasTaskSettings(scenario, task) ? null : tasks.otherSettings;
+  if (request?.kind === 'task') {
+    const slips: LinkParamWarning[] = [];
+    const start = createTaskScenarioWithMoves(task, request.acts, slips);
+    remark(describeLinkMistakes(slips, texts));
+    return createTaskPlace(task, start, request.moment, context);
   }
 
-  const slips: LinkParamWarning[] = [];
-  openTask(task, createTaskScenarioWithMoves(task, request.acts, slips));
-  if (request.moment !== null) await seekToLinkPosition(request.moment);
-  return describeLinkMistakes(slips, texts);
+  const read = createTaskScenarioWithActionsOf(task, place.scenario);
+  if (!read.ok) {
+    const reason = read.error[0]?.message ?? '';
+    remark(describeLinkMistakes([{ kind: 'refused', written: `task=${name}`, reason }], texts));
+    return place;
+  }
+  if (!hasTaskSettings(place.scenario, task)) remark(texts.tasks.otherSettings);
+
+  const { step, atUs } = place.cursor;
+  const offsetUs = atUs - getSnapshotBranch(place).timeline.index.atUs(step);
+  return createTaskPlace(task, read.value, step > 0 || offsetUs > 0 ? { step, offsetUs } : null, context);
 }
 
-/** Builds the human-readable URL fragment of an attempt. Null if one of its moves has no readable form. */
-export function buildReadableTaskHash(state: AppState, name: string, until?: number): string | null {
-  const timeline = currentTimeline(state);
-  const actions = until === undefined ? timeline.spec.actions : timeline.actionsUntil(until);
-  const acts = formatActionsShorthand(
-    sortActionsByTime(timeline, actions).map(scheduledActionToJson),
-    timeline.spec.servers,
-  );
-  return acts === null ? null : `#/task/${name}${acts === '' ? '' : `?do=${acts}`}`;
-}
-
-/** Builds the URL fragment for the current position of an attempt, for the address bar and for sharing. */
-export async function buildTaskAttemptHash(name: string, view: LinkViewOptions, content: Disclosed): Promise<string> {
-  const { state } = content;
-  const hash = buildReadableTaskHash(state, name);
-  const hasRemarks = state.notes.length > 0 || findTitleAtCursor(state) !== null;
-  if (hash === null || hasRemarks) return buildScenarioLinkHash({ ...view, task: name }, content);
-
-  const { step, atUs } = state.cursor;
-  const isAtEvent = atUs === currentTimeline(state).index.atUs(step);
-  const moment = isAtEvent ? `event=${step}` : `at=${usToMs(atUs)}ms`;
-  const isAtStart = step === 0 && isAtEvent;
-  const hasQuery = hash.includes('?');
-
-  const params: string[] = [];
-  if (hasQuery || !isAtStart) params.push(moment);
-
-  const storedView = toStoredView(view);
-  for (const setting of ['list', 'language', 'mode', 'theme'] as const) {
-    if (storedView[setting]) params.push(`${setting}=${storedView[setting]}`);
+/** Without a goal, a task with moves plays them. */
+function createTaskPlace(task: PractiseTask, start: Scenario, goal: LinkGoal | null, context: LinkContext): Place {
+  const { page, afterOpen } = context;
+  const place = createToolPlace(page, 'exercise', createTaskRun(task, start, page));
+  if (goal === null) {
+    if (start.actions !== undefined) afterOpen(appStore.getState().play);
+    return place;
   }
 
-  if (params.length === 0) return hash;
-  return `${hash}${hasQuery ? '&' : '?'}${params.join('&')}`;
+  const cursor = findNearbyCursor({ ...page, ...place }, goal);
+  if (cursor === null) afterOpen(() => seekToLinkGoal(goal));
+  return { ...place, cursor: cursor ?? place.cursor };
 }
 
 /** Shows the task's goal as the headline, with the default headline below it. */

@@ -1,8 +1,7 @@
 import { Button } from '#page/controls/button.tsx';
 import { SandboxWarning } from '#page/controls/modal-dialog.tsx';
 import { openPrintDialog, PrintOnlyContent } from '#page/controls/print-layout.tsx';
-import { downloadFile, getCsvSeparator } from '#page/sharing/save-file.ts';
-import { titleToFileName } from '#page/sharing/share.ts';
+import { downloadFile, getCsvSeparator, titleToFileName } from '#page/sharing/save-file.ts';
 import { useTexts } from '#page/store/texts.ts';
 import { PrintedAnswer, PrintedQuestion } from '../../export/quiz/printed-question.tsx';
 import { quizToCsv, quizToGift } from '../../export/quiz/quiz-files.ts';

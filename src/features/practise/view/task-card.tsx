@@ -21,7 +21,8 @@ import {
   type TaskMove,
 } from '../model/judge.ts';
 import { PRACTISE_TASKS } from '../model/tasks.ts';
-import { buildReadableTaskHash, getCurrentTaskAttempt, openTask, type TaskAttempt } from '../state/task-attempt.ts';
+import { getCurrentTaskAttempt, openTask, type TaskAttempt } from '../state/task-attempt.ts';
+import { buildReadableTaskHash } from '../state/task-hash.ts';
 import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 
 /** The card next to a task's cluster, with the moves so far and the available controls. */

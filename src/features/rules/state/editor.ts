@@ -11,6 +11,7 @@ import { isCourseActive } from '#page/scene/playlist.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { openVariant, showVariantBeside, withRaftRules } from '#page/store/branches/variants.ts';
 import { findSettingsRefusal } from '#page/store/code-refusals.ts';
+import type { LinkContext } from '#page/store/link-types.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
@@ -99,13 +100,18 @@ export function openSavedRule(text: string, id: string | undefined): void {
   update({ source: text });
 }
 
-/** Opens the editor for the rule that a link names, with its verdict. A link to a moment of a run keeps that in view. */
-export function openLinkedRule(written: string): void {
-  const name = CUSTOM_RULE_NAMES.find((ruleName) => ruleName === written);
-  if (name === undefined) return;
-  changeRule(name);
-  tryRule();
-  if (appStore.getState().cursor.step > 0) update({ layout: 'side' });
+/** Adds the editor for the rule that a link names, and schedules its verdict. A link to a moment keeps that in view. */
+export function withLinkedRule(place: Place, { page, afterOpen }: LinkContext): Place {
+  const name = CUSTOM_RULE_NAMES.find((ruleName) => ruleName === place.view.rule);
+  if (name === undefined) return place;
+
+  const source = place.scenario.rules?.[name] ?? CUSTOM_RULES[name].raft;
+  afterOpen(() => startSearch(name, createTrial(source)));
+  return {
+    ...place,
+    ruleEditor: { name, source, isExercise: false, layout: place.cursor.step > 0 ? 'side' : 'full' },
+    wayBack: isPresentationMode(page) ? { reason: 'rule', place } : null,
+  };
 }
 
 /** Closes the editor. A lecture goes on from the moment at which it was left, and an exercise returns to its list. */
@@ -156,30 +162,26 @@ export function tryRule(): void {
   const editor = getEditor();
   if (editor === undefined) return;
   const { name, source, isExercise } = editor;
-  const prediction = isPresentationMode(appStore.getState()) ? 'open' : null;
   if (isExercise) openPlainCluster(name, source);
-  startSearch(name, {
-    source,
-    seed: 1,
-    events: 0,
-    progress: 'running',
-    verdict: null,
-    script: null,
-    prediction,
-    offset: 0,
-  });
+  showFullEditor();
+  startSearch(name, createTrial(source));
+}
+
+function createTrial(source: string): RuleTrial {
+  const prediction = isPresentationMode(appStore.getState()) ? 'open' : null;
+  return { source, seed: 1, events: 0, progress: 'running', verdict: null, script: null, prediction, offset: 0 };
 }
 
 /** Goes on with other random runs, after a search that has found nothing. */
 export function searchOn(): void {
   const { name, trial } = getEditor() ?? {};
-  if (name !== undefined && trial) startSearch(name, { ...trial, seed: trial.seed + 1, progress: 'running' });
+  if (name === undefined || !trial) return;
+  showFullEditor();
+  startSearch(name, { ...trial, seed: trial.seed + 1, progress: 'running' });
 }
 
 function startSearch(name: CustomRuleName, trial: RuleTrial): void {
   background().job?.stop();
-  appStore.getState().pause();
-  update({ layout: 'full' });
   setTrial(trial);
 
   const controller = new AbortController();

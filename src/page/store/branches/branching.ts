@@ -6,7 +6,7 @@ import type { Variant } from '#timeline/editing/variant.ts';
 import { findScriptEnd, listScriptReleases } from '#timeline/source-map.ts';
 import { isWithinSteering, listSteeringReleases } from '#timeline/steering.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { getCurrentRun, getSnapshotBranch } from '../current-run.ts';
+import { getCurrentRun, getSnapshotBranch, type RunState } from '../current-run.ts';
 import { withStopsOrNone } from '../scene/stop-list.ts';
 import type { Branch, RunCursor, UndoSnapshot } from '../types.ts';
 import { getNextBranchName } from './branch-names.ts';
@@ -42,7 +42,7 @@ export function saveCurrentBranch({ branches, branchId, cursor, scenario, source
 }
 
 /** Returns the scenario of any branch. Its actions are not up to date; the branch's timeline has those. */
-export function getBranchScenario(snapshot: UndoSnapshot, { id, setup, stops }: Branch): Scenario {
+export function getBranchScenario(snapshot: RunState, { id, setup, stops }: Branch): Scenario {
   return id === snapshot.branchId ? snapshot.scenario : withBranchStops((setup ?? snapshot).scenario, stops);
 }
 
@@ -190,6 +190,14 @@ export function withDetour(snapshot: UndoSnapshot, detour: UndoSnapshot, name: s
     isDetour: true,
   };
   return { ...withNewBranch({ ...lecture, branches }, branch), ...setup };
+}
+
+/** Renames the current branch. An empty name changes nothing. */
+export function withBranchName<Snapshot extends UndoSnapshot>(snapshot: Snapshot, name: string): Snapshot {
+  if (name.trim() === '') return snapshot;
+  const rename = (branch: Branch): Branch =>
+    branch.id === snapshot.branchId ? { ...branch, name: name.trim() } : branch;
+  return { ...snapshot, branches: snapshot.branches.map(rename) };
 }
 
 /** Removes a branch. Its children are reattached to its parent, forking no later than it did. */

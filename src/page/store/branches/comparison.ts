@@ -1,14 +1,17 @@
-import { appStore, currentBranch, seekToCursor } from '../store.ts';
+import { getSnapshotBranch } from '../current-run.ts';
+import { appStore, seekToCursor } from '../store.ts';
 import type { AppState, Branch } from '../types.ts';
 
+type ComparedState = Pick<AppState, 'branches' | 'branchId' | 'besideId'>;
+
 /** Returns the branch that is shown beside the current one, or null if there is no comparison. */
-export function getBesideBranch({ branches, branchId, besideId }: AppState): Branch | null {
+export function getBesideBranch({ branches, branchId, besideId }: ComparedState): Branch | null {
   return besideId === branchId ? null : (branches.find(({ id }) => id === besideId) ?? null);
 }
 
 /** Returns the compared branches, the older one first, so that they keep their sides whichever is current. */
-export function getComparedBranches(state: AppState): readonly [Branch, Branch] | null {
-  const current = currentBranch(state);
+export function getComparedBranches(state: ComparedState): readonly [Branch, Branch] | null {
+  const current = getSnapshotBranch(state);
   const beside = getBesideBranch(state);
   if (beside === null) return null;
   return beside.id < current.id ? [beside, current] : [current, beside];

@@ -185,10 +185,14 @@ export class Playhead {
   }
 
   /** Like `runTask`, for work that may await its input. Resolves to undefined if the task is cancelled. */
-  async runAsyncTask<Result>(work: Work<Result, number> | AsyncWork<Result, number>): Promise<Result | undefined> {
+  async runAsyncTask<Result>(
+    work: Work<Result, number | undefined> | AsyncWork<Result, number | undefined>,
+  ): Promise<Result | undefined> {
     const controller = new AbortController();
     const task: Task = { controller };
-    const onProgress = (progress: number): void => {
+    const onProgress = (progress: number | undefined): void => {
+      // The work has only let the page render.
+      if (progress === undefined) return;
       if (this.task !== task) this.startTask(task);
       this.api.setState({ progress });
     };

@@ -56,6 +56,12 @@ export function findStopByIndex(finder: StopFinder, stopIndex: number): SceneSto
   return finder.all().find((stop) => stop.stopIndex === stopIndex) ?? null;
 }
 
+/** Returns a stop once its position is final. For a stop at a time, all steps at that time must have been simulated. */
+export function findSettledStop(state: AppState, stopIndex: number): SceneStop | null {
+  const stop = findStopByIndex(getStopFinder(state), stopIndex);
+  return stop !== null && stop.atUs < getSnapshotBranch(state).timeline.nextAtUs ? stop : null;
+}
+
 /** Returns the stop at the cursor. Null between stops and during playback. */
 export function getStopAtCursor(state: AppState): RunStop | null {
   const stops = getRunStops(state);

@@ -1,4 +1,3 @@
-import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { Language } from '#texts/index.ts';
 import { type FieldName, readInitialFields } from '../fields.ts';
 import { pickPlaylist, withoutPlaylist } from '../place.ts';
@@ -32,11 +31,12 @@ export function startOpeningLink(): void {
 }
 
 export function finishOpeningLink(): void {
-  appStore.setState({ isOpeningLink: false });
+  if (appStore.getState().isOpeningLink) appStore.setState({ isOpeningLink: false });
 }
 
-export function applyLinkView(view: LinkViewOptions): void {
-  appStore.setState({ view });
+/** Applies the options and the language of a link whose run cannot be opened, so that a frame stays a frame. */
+export function applyLinkSettings(settings: Partial<Pick<AppState, 'view' | 'language' | 'languageOfLink'>>): void {
+  appStore.setState(settings);
 }
 
 export function followUrlRoute(route: RouteLocation | null): void {

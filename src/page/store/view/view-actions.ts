@@ -3,7 +3,6 @@ import type { ColumnChoices } from '#picture/logs/table-types.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { appStore, currentTimeline } from '../store.ts';
-import type { Place } from '../types.ts';
 import type { PaneChoice } from './pane-choice.ts';
 import type { ViewState } from './view.ts';
 import type { JumpSubject, QueryKind } from './view-types.ts';
@@ -16,10 +15,6 @@ export type PaneContents = Pick<ViewState, 'tabs'> & Partial<Pick<ViewState, 'ta
 /** Shows the panes that the user has chosen, which ends the first visit. */
 export function choosePanes(panes: PaneChoice, contents: PaneContents): void {
   appStore.setState({ panes, firstVisit: false, ...contents });
-}
-
-export function showLinkedPanes(fields: PaneContents & Pick<ViewState, 'panes'>): void {
-  appStore.setState(fields);
 }
 
 export function showEveryEvent(everyEvent: boolean): void {
@@ -132,9 +127,4 @@ export function setLegendOpen(isLegendOpen: boolean): void {
 export function jumpToStep(step: number, subject: JumpSubject | null = null): void {
   appStore.setState(({ jumpCount }) => ({ jumpCount: jumpCount + 1, lastJump: { step, subject }, selection: null }));
   appStore.getState().seekStep(step);
-}
-
-/** Adds a link's notes or its title to the run that it has opened, without an undo step. */
-export function showLinkedRemarks(remarks: Partial<Pick<Place, 'notes' | 'sharedMoment'>>): void {
-  appStore.setState(remarks);
 }

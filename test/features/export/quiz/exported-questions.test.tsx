@@ -9,7 +9,7 @@ import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
 import { discloseScenario } from '#page/sharing/disclosure.ts';
-import { applyLinkLanguage, openUrlHash } from '#page/sharing/share.ts';
+import { applyLinkLanguage, openUrlHash } from '#page/sharing/open-link.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';

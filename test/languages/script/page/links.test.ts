@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
-import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { openRun } from '../../../page/page.tsx';

@@ -2,7 +2,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { moveToLine, openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { en } from '#languages/script/texts/english.ts';
-import { buildLinkHash, openUrlHash } from '#page/sharing/share.ts';
+import { openUrlHash } from '#page/sharing/open-link.ts';
+import { buildLinkHash } from '#page/sharing/share.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
@@ -40,13 +41,10 @@ it('keeps the stops after a line that is an error today', () => {
   expect(getRunStops(getState()).map(({ text }) => text.en)).toEqual(['S2 wins', 'S2 dances', 'The end.']);
 });
 
-it('links to a script with narration by a version that makes older pages update', async () => {
-  openText('S1 wins');
-  expect(await buildLinkHash()).toMatch(/^#\/run\/v[12]\./);
-
+it('links to a script by a version that makes older pages update', async () => {
   openText('say: Watch S1.\nS1 wins');
   const hash = await buildLinkHash();
-  expect(hash).toMatch(/^#\/run\/v3\./);
+  expect(hash).toMatch(/^#\/run\/v7\./);
   expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
-  expect(await openUrlHash('#/run?script=S1+wins&v=7')).toMatchObject({ problem: { kind: 'newer' } });
+  expect(await openUrlHash('#/run?script=S1+wins&v=8')).toMatchObject({ problem: { kind: 'newer' } });
 });

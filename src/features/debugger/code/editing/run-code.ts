@@ -6,16 +6,10 @@ import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
 import { getBranchScenario, withCurrentBranch } from '#page/store/branches/branching.ts';
 import { getCodeExercise, getExampleRun, getRunRules } from '#page/store/current-run.ts';
+import { MAX_SYNC_SEEK_STEPS } from '#page/store/playback/look-ahead.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
-import {
-  appStore,
-  currentBranch,
-  currentTimeline,
-  isPresentationMode,
-  keepEditedScene,
-  MAX_SYNC_SEEK_STEPS,
-} from '#page/store/store.ts';
+import { appStore, currentBranch, currentTimeline, isPresentationMode, keepEditedScene } from '#page/store/store.ts';
 import type { AppState, Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { interpreterPort } from '#scenario/code.ts';
