@@ -10,6 +10,7 @@ export const PAGE_API = /\/src\/page\/api\//;
 /** With their static imports, these files of `src` are what a link waits for after the first script. */
 export const LINK_ENTRIES: readonly string[] = [
   'page/shell/deferred.ts',
+  'page/reader/reader-words.tsx',
   'page/store/run-analysis-functions.ts',
   'features/list.ts',
 ];

@@ -6,72 +6,96 @@ import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { getStateHash, openPage } from './raftlight.ts';
 
-const { notes, link: linkLabel } = en.dialogs.share;
+const { share } = en.dialogs;
+const { notes } = share;
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 844 };
+const SMALL_PHONE = { width: 360, height: 640 };
+const LONG_NOTE = 'Why does S3 not learn of this entry, although the leader has sent it to everybody? '
+  .repeat(6)
+  .trim();
 
-/** Types a note into the open share dialog, and returns the hash of its link. */
-async function writeNote(page: Page, text: string): Promise<string> {
-  const dialog = page.getByRole('dialog');
-  const link = dialog.getByLabel(linkLabel, { exact: true });
-  await expect(link).toHaveValue(/#/);
-  const before = await link.inputValue();
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-  await dialog.getByPlaceholder(notes.example).fill(text);
-  await expect(link).not.toHaveValue(before);
-  return new URL(await link.inputValue()).hash;
+const getButton = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+
+/** Returns the hash of the link that *Share* puts on the clipboard, straight after the last input. */
+async function copyLink(page: Page): Promise<string> {
+  await page.getByRole('button', { name: share.copy }).click();
+  await expect(page.getByText(notes.copied)).toBeVisible();
+  return new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
 }
 
-async function receive(page: Page, hash: string, viewport: typeof PHONE): Promise<Locator> {
+async function receive(page: Page, hash: string, viewport: typeof PHONE): Promise<void> {
   await page.goto('about:blank');
   await page.setViewportSize(viewport);
   await openPage(page, hash);
-  await page.reload();
-
-  const strip = page.getByRole('complementary', { name: notes.region });
-  await expect(strip).toContainText(notes.latest);
   await waitUntilIdle(page);
-  return strip;
 }
 
-test('a question, an answer and a second question go between a laptop and a phone', { tag: '@release' }, async ({
-  page,
-}) => {
+test('three notes go from a docked Share to a phone, and a reply with a change comes back', async ({ page }) => {
+  const texts = ['Is k=7 <i>safe</i>?', LONG_NOTE, 'What would you do?'];
   await page.setViewportSize(LAPTOP);
-  await openPage(page, '#/run?do=set-k-7@400ms&at=420ms');
-  await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
-  const question = await writeNote(page, 'Is k=7 <i>safe</i>?');
-  const asked = await getStateHash(page);
+  await openPage(page, '#/run?do=set-k-7@400ms,crash-S3@450ms,set-k-8@500ms&at=420ms');
+  await getButton(page, en.topbar.debug).click();
+  await getButton(page, en.topbar.share).click();
 
-  let strip = await receive(page, question, PHONE);
-  await expect(strip.getByText('Is k=7 <i>safe</i>?')).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: en.actionBar.crash('S1'), exact: true }).click();
-  await strip.getByRole('button', { name: notes.reply }).click();
-  await expect(page.getByLabel(notes.addReply)).toBeFocused();
-  const answer = await writeNote(page, 'Crash S1 and see.');
+  const moments: string[] = [];
+  for (const text of texts) {
+    for (let count = 0; count < 6; count++) await getButton(page, en.transport.stepForward).click();
+    await page.getByPlaceholder(notes.example).fill(text);
+    moments.push(await getStateHash(page));
+  }
+  await page.locator('.region-cluster [data-server="2"]').click();
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await page.getByLabel(notes.marks.choose).selectOption(notes.marks.pointsAt(notes.marks.values.commitIndex('S2')));
   expect(await findAxeViolations(page)).toEqual([]);
+  const question = await copyLink(page);
+
+  await receive(page, question, SMALL_PHONE);
+  const picture = await page.locator('.frame-picture').boundingBox();
+  for (const [index, text] of texts.entries()) {
+    if (index > 0) await getButton(page, en.reader.next).click();
+    await expect(page.getByRole('blockquote').filter({ hasText: text })).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => getStateHash(page)).toBe(moments[index]);
+    expect(await page.locator('.frame-picture').boundingBox()).toEqual(picture);
+  }
+  await expect(page.locator('.pointed-value')).toBeInViewport({ ratio: 1 });
+  expect(await findAxeViolations(page)).toEqual([]);
+
+  await getButton(page, en.topbar.debug).click();
+  await expect(page.getByRole('tab', { name: en.shell.story })).toBeVisible();
+  await getButton(page, en.topbar.watch).click();
+  await page.reload();
+  await getButton(page, en.actionBar.unfold).click();
+  await getButton(page, en.actionBar.crash('S1')).click();
+  await getButton(page, en.reader.replyHere).click();
+  await expect(page.getByPlaceholder(notes.example)).toBeFocused();
+  await page.keyboard.type('Crash S1 and see.');
   const answered = await getStateHash(page);
 
-  strip = await receive(page, answer, LAPTOP);
-  await strip.getByRole('button', { name: notes.reply }).click();
-  const secondQuestion = await writeNote(page, 'Who leads next?');
-
-  strip = await receive(page, secondQuestion, PHONE);
+  await receive(page, await copyLink(page), LAPTOP);
   expect(await getStateHash(page)).toBe(answered);
-  await expect(page.locator('.headline-changes')).toContainText('crash S1');
-  await strip.getByRole('button', { name: en.dialogs.share.leadUp.show }).click();
-  await expect(strip.locator('.notes blockquote')).toHaveText([
-    'Who leads next?',
-    'Crash S1 and see.',
-    'Is k=7 <i>safe</i>?',
-  ]);
+  await expect(page.locator('.lead-up')).toContainText('crash S1');
+  await expect(page.locator('.note-column .note-text')).toHaveText([...texts, 'Crash S1 and see.']);
   expect(await findAxeViolations(page)).toEqual([]);
 
-  await strip
-    .getByRole('button', { name: notes.goTo(420) })
-    .last()
-    .click();
-  await expect.poll(() => getStateHash(page)).toBe(asked);
+  await getButton(page, en.reader.back).click();
+  await expect.poll(() => getStateHash(page)).toBe(moments[2]);
+});
+
+test('the keyboard points a note at a server, and Esc closes Share with its draft kept', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await openPage(page, '#/run?at=420ms');
+  await getButton(page, en.topbar.share).click();
+  await page.getByPlaceholder(notes.example).fill('Why?');
+  await page.locator('.region-cluster [data-server="1"]').press('Enter');
+  await expect(page.getByLabel(notes.marks.choose).locator(':checked')).toHaveText(notes.marks.pointsAt('S1'));
+
+  await page.getByPlaceholder(notes.example).press('Escape');
+  await expect(getButton(page, en.topbar.share)).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByPlaceholder(notes.example)).toHaveValue('Why?');
 });
 
 test('a long notice does not cover the headline of a phone', async ({ page }) => {

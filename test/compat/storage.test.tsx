@@ -9,7 +9,7 @@ import { isStepDone, listAnswerResults } from '#features/learn/step-result.ts';
 import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
 import { leaveEditor } from '#languages/script/page/leaving.ts';
-import { locateNotes } from '#page/scene/note-moments.ts';
+import { locateNote } from '#page/scene/note-moments.ts';
 import { openItem } from '#page/scene/playlist.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { serializeTab } from '#page/sharing/history-entry.ts';
@@ -174,12 +174,12 @@ it('keeps the lab’s code and its invalid draft when a tab of version 0.12.0 re
 it('keeps a received note, the reply and its what-if when a tab of version 0.13.0 reloads into this version', async () => {
   await reloadTabOfRelease(TAB_OF_0_13);
 
-  const { notes, branches } = app();
+  const { notes } = app();
   expect(notes.map(({ text, isOwn }) => [text, isOwn])).toEqual([
     ['Why is k=7 not committed yet?', undefined],
     ['It commits without S3.', true],
   ]);
-  expect(runToCompletion(locateNotes(notes, branches))).toEqual([1, 2]);
+  expect(notes.map((note) => runToCompletion(locateNote(app(), note))?.id)).toEqual([1, 2]);
 });
 
 it('keeps the programs, scripts and scenes of version 0.14.0, and its progress in the lab', async () => {

@@ -4,9 +4,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { ActionBar } from '#page/menus/action-bar.tsx';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
-// Imported here, so that no test waits while the lazy dialog is compiled.
-import '#page/sharing/share-dialog.tsx';
 import { openUrlHash } from '#page/sharing/open-link.ts';
+import { SharePane } from '#page/sharing/share-dialog.tsx';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
 import { TopBar } from '#page/shell/top-bar.tsx';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
@@ -76,6 +75,7 @@ it('shares a link that opens the same moment', async () => {
   const shared = { step: app().cursor.step, hash: stateHash(world()) };
 
   await press(en.topbar.share);
+  render(app().isShareDocked && <SharePane />);
   const link = await screen.findByDisplayValue<HTMLInputElement>(/^http.*#\/run\//);
   const { hash } = new URL(link.value);
 

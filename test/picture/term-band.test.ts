@@ -22,5 +22,5 @@ it.each([
   [50, 35, { text: '4', x: 5 }],
   [20, 10, null],
 ])('keeps the label of a band of %i px clear of the thumb at %i', (right, thumbX, label) => {
-  expect(placeTermLabel(['term 4', '4'], 0, right, thumbX)).toEqual(label);
+  expect(placeTermLabel(['term 4', '4'], 0, right, [thumbX])).toEqual(label);
 });

@@ -142,7 +142,7 @@ function Footer() {
         <Button variant="quiet" onClick={checkAndPlay}>
           {author.check}
         </Button>
-        <Button variant="quiet" onClick={downloadScenario}>
+        <Button variant="quiet" onClick={() => downloadScenario()}>
           {author.save}
         </Button>
       </div>

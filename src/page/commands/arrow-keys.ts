@@ -1,5 +1,7 @@
 import { lazyModule } from '#base/lazy-module.ts';
 import { getTexts } from '#texts/index.ts';
+import { getLayout } from '../layout/use-layout.ts';
+import { findAdjacentNote, goToNote } from '../scene/note-navigation.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findStopAtOrBeforeCursor, isAtSceneEnd, stepByStop } from '../scene/presenting.ts';
 import { withScriptRuntime } from '../script/open.ts';
@@ -36,6 +38,9 @@ function getArrowUnit(): 'rows' | 'lines' | 'stops' {
 export function navigateByArrowKey(direction: 1 | -1): void {
   if (appStore.getState().overlay.blank) return updateOverlay({ blank: false });
   if (getFeatures().some((feature) => feature.onArrowKey?.(direction))) return;
+
+  const note = getLayout(appStore.getState()).isReader ? findAdjacentNote(appStore.getState(), direction) : null;
+  if (note !== null) return goToNote(note);
 
   const unit = getArrowUnit();
   if (unit === 'rows' && isFollowing(appStore.getState())) stepByEvent(direction);

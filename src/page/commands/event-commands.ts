@@ -5,13 +5,13 @@ import { parseCondition } from '#scenario/conditions/compile.ts';
 import { type QueryServers, renameServer } from '#scenario/conditions/server-names.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { showStoryAbout } from '../layout/panes.ts';
+import { openShare } from '../sharing/open-share.ts';
 import { createBreakpoint } from '../store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '../store/breakpoints/condition-trigger.ts';
 import { getQueryServers } from '../store/breakpoints/query-servers.ts';
 import { type CommandContext, type UiCommand, withOptions } from '../store/command.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { currentTimeline, isPresentationMode } from '../store/store.ts';
-import { openDialog } from '../store/view/open-dialog.ts';
 import { listEditCommands } from './edit-commands.ts';
 
 /** Returns the commands for an event. Those that change it make a what-if that keeps the later actions. */
@@ -32,7 +32,7 @@ export function listEventCommands(step: number, i: number, context: CommandConte
   };
   const share = (): void => {
     go();
-    openDialog({ kind: 'share' });
+    openShare();
   };
 
   const commands: UiCommand[] = [];

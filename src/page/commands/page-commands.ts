@@ -30,6 +30,7 @@ import { isAtSceneEnd, togglePresentationMode } from '../scene/presenting.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { canReplay, replayWayToStop } from '../scene/replay.ts';
 import { startScriptFromLogs, toggleScriptEditor } from '../script/open.ts';
+import { openShare } from '../sharing/open-share.ts';
 import { findOtherVersion } from '../store/branches/branching.ts';
 import {
   type CommandContext,
@@ -48,7 +49,7 @@ import { openDialog } from '../store/view/open-dialog.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';
 import { toggleAnnotationTool, toggleBlank, updateOverlay } from '../store/view/presentation-overlay.ts';
 import { closeRoute } from '../store/view/route.ts';
-import { chooseTimestamps } from '../store/view/view-actions.ts';
+import { chooseTimestamps, setLegendOpen } from '../store/view/view-actions.ts';
 import type { QueryKind } from '../store/view/view-types.ts';
 import { advanceByKey, navigateByArrowKey, returnToOriginal } from './arrow-keys.ts';
 import { createHealAllCommand, createPartitionCommand } from './bar-commands.ts';
@@ -168,16 +169,20 @@ function historyCommands(context: CommandContext): readonly UiCommand[] {
   ]);
 }
 
-function appCommands({ item, store }: CommandContext): readonly UiCommand[] {
+function appCommands({ item, store, texts }: CommandContext): readonly UiCommand[] {
   // All that one can write is about Raft, and a small protocol's menu is long enough.
   const listsWork = !isSmallProtocol(store.scenario) || store.route !== null;
+  const { shell, hasLegendButton } = getLayout(store);
+  const legendPlace: Partial<UiCommand> =
+    shell === 'app' && !hasLegendButton ? { mainMenu: ['run', 3] } : { palette: 'hidden' };
 
   return [
     item('present', () => openDialog({ kind: 'present' }), { mainMenu: ['run', 1] }),
     item('togglePresentation', togglePresentationMode, { keys: ['F'], palette: 'hidden' }),
     item('blank', toggleBlank, { keys: ['B', '.'], palette: 'hidden' }),
     ...withOptions({ keepsRoute: true }, [
-      item('share', () => openDialog({ kind: 'share' }), { mainMenu: ['run', 3] }),
+      item('share', openShare, { mainMenu: ['run', 3] }),
+      createCommand('legend', texts.marks.legend, () => setLegendOpen(!store.isLegendOpen), legendPlace),
       item('work', () => openDialog({ kind: 'work' }), listsWork ? { mainMenu: ['app', 0] } : {}),
       item('palette', () => openDialog({ kind: 'palette' }), { keys: ['Ctrl K'], mainMenu: ['app', 1] }),
       item('theme', toggleTheme, { mainMenu: ['app', 2] }),
@@ -209,7 +214,7 @@ function paneCommands({ store, texts, item }: CommandContext): readonly UiComman
   const queries = isSmallProtocol(store.scenario) ? [] : (['watches', 'properties'] as const);
 
   return [
-    item('debugger', toggleDebugger, { keys: ['P'], palette: 'hidden' }),
+    item('debugger', toggleDebugger, { keys: ['P'] }),
     isPaneInView(store, 'code')
       ? createCommand('code', shell.closePane(shell.code), () => closePane('code'), { keys: ['S'] })
       : item('code', () => openPane('code'), { keys: ['S'] }),

@@ -4,7 +4,9 @@ import { Button } from '../controls/button.tsx';
 import { ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { openScriptEditor } from '../script/open.ts';
 import { OpenFileButton } from '../sharing/open-file-button.tsx';
+import { openShareAtNote } from '../sharing/open-share.ts';
 import { downloadFile } from '../sharing/save-file.ts';
+import { resumeDraft } from '../sharing/share-draft.ts';
 import { openKeptLink } from '../sharing/url-sync.ts';
 import { downloadWorkFile } from '../sharing/work-file.ts';
 import { getFeatures } from '../store/feature.ts';
@@ -24,9 +26,8 @@ import {
   savedScripts,
 } from '../store/saved-work.ts';
 import { useTexts } from '../store/texts.ts';
-import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeRoute } from '../store/view/route.ts';
-import { editShareDraft } from '../store/view/view-actions.ts';
 
 const FILE_NAMES = {
   programs: 'raft.py',
@@ -50,19 +51,19 @@ type ListedPiece = Pick<SavedPiece, 'text' | 'title'> & Partial<SavedPiece>;
 /** Deletes a piece, and returns the function that brings it back. */
 type Remove = (piece: ListedPiece) => () => void;
 
-/** Reopens the note's moment, with the note as its draft. A draft that it replaces stays in the list. */
-async function resumeNote(noteDraft: string, link = location.hash): Promise<void> {
+/** Reopens the run that a draft is about, with the draft in *Share*. */
+async function resumeNotes({ link = location.hash, ...piece }: ListedPiece): Promise<void> {
   closeRoute();
   if (link !== location.hash && !(await openKeptLink(link))) return;
-  editShareDraft({ noteDraft });
-  openDialog({ kind: 'share', isReply: true });
+  resumeDraft(piece);
+  openShareAtNote();
 }
 
-function openPiece(kind: WorkKind, { id, link }: ListedPiece, text: string): void {
+function openPiece(kind: WorkKind, piece: ListedPiece, text: string): void {
   closeDialog();
   if (kind === 'scripts') void openScriptEditor({ kind: 'text', text });
-  else if (kind === 'notes') void resumeNote(text, link);
-  else for (const { openWork } of getFeatures()) openWork?.[kind]?.(text, id);
+  else if (kind === 'notes') void resumeNotes(piece);
+  else for (const { openWork } of getFeatures()) openWork?.[kind]?.(text, piece.id);
 }
 
 const removeScript: Remove = ({ text }) => {

@@ -63,9 +63,10 @@ export function Headline() {
     growFromClickedCard,
   );
   const original = useAppState(findReceivedOriginal);
-  const changes = original !== null && <ReceivedChanges original={original} />;
   // Beside the story, the headline is only for screen readers.
-  const isVisible = useLayout().hasHeadline;
+  const { hasHeadline: isVisible, column } = useLayout();
+  // The notes of a reply say what it has changed.
+  const changes = original !== null && column !== 'notes' && <ReceivedChanges original={original} />;
   useStopEffects();
   useOutcomeNarrator();
 

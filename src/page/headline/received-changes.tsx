@@ -2,6 +2,7 @@ import { diffArrays } from 'diff';
 import { describeInheritedCuts } from '#texts/describe/inherited-cuts.ts';
 import type { Texts } from '#texts/texts.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
 import { useTextContext } from '../store/texts.ts';
@@ -25,16 +26,26 @@ function describeLineChanges(before: string, after: string, { branches }: Texts)
   return sentences;
 }
 
-/** Says how a what-if from a link differs from its original, since its recipient has not seen the change being made. */
-export default function ReceivedChanges({ original }: { readonly original: Branch }) {
+/** Says how the current what-if from a link differs from its original. Its recipient has not seen the change being made. */
+export function useReceivedChanges(original: Branch): string {
   const context = useTextContext();
-  const { branches, betweenSentences } = context.texts;
   const changed = useAppState(currentBranch);
   const runChanges = useBranchChanges(original, changed);
   const textBefore = useBranchSetup(original).script?.text ?? '';
   const textAfter = useBranchSetup(changed).script?.text ?? '';
   const isVersion = changed.parent === null;
   const sentences = isVersion ? describeLineChanges(textBefore, textAfter, context.texts) : runChanges;
+  return sentences.join(context.texts.betweenSentences);
+}
+
+/** The changes of a received what-if as a line of the headline, with the cuts that it has inherited. */
+export default function ReceivedChanges({ original }: { readonly original: Branch }) {
+  const context = useTextContext();
+  const { branches, betweenSentences } = context.texts;
+  const changed = useAppState(currentBranch);
+  const isVersion = changed.parent === null;
+  const sentences = [useReceivedChanges(original)];
+  const { isReader } = useLayout();
 
   const { timeline, step } = useDisplayedStep();
   const cuts = isVersion ? null : describeInheritedCuts(timeline, changed.forkStep, step, context);
@@ -42,7 +53,8 @@ export default function ReceivedChanges({ original }: { readonly original: Branc
 
   return (
     <p className="headline-above headline-changes">
-      <b>{isVersion ? branches.received.scriptTag : branches.received.tag}</b> {sentences.join(betweenSentences)}
+      {!isReader && <b>{isVersion ? branches.received.scriptTag : branches.received.tag}</b>}{' '}
+      {sentences.join(betweenSentences)}
     </p>
   );
 }

@@ -41,15 +41,27 @@ export function getElementCentre(element: Element): { x: number; y: number } {
   return { x: left + width / 2, y: top + height / 2 };
 }
 
+/** An item of the picture, or a mark that cannot be selected, such as a value in the table. */
+export type ClickTarget = Selection | Extract<MenuTarget, { readonly kind: 'mark' }>;
+
 /** Returns true if it handled the click. */
-type ClickInterceptor = (item: Selection) => boolean;
+type ClickInterceptor = (target: ClickTarget) => boolean;
 
 const interceptors = new Set<ClickInterceptor>();
 
-/** Lets an open question handle clicks on items before a menu opens. Returns a cleanup function. */
+/** Lets an open question or a note that is being written handle clicks before a menu opens. Returns a cleanup function. */
 export function interceptSelectionClicks(interceptor: ClickInterceptor): () => void {
   interceptors.add(interceptor);
   return () => void interceptors.delete(interceptor);
+}
+
+function isIntercepted(target: ClickTarget): boolean {
+  return [...interceptors].some((intercept) => intercept(target));
+}
+
+/** Handles a click on a value in the table. The selection stays, because some columns depend on it. */
+export function openValueCard(mark: PointedMark): void {
+  if (!isIntercepted({ kind: 'mark', mark })) openMarkCard(mark);
 }
 
 /**
@@ -86,7 +98,7 @@ export function selectAndOpenMenu(
   mark: PointedMark | null = null,
 ): void {
   const selection = item !== null && isSelection(item) ? item : null;
-  if (selection !== null && [...interceptors].some((intercept) => intercept(selection))) return;
+  if (selection !== null && isIntercepted(selection)) return;
   appStore.getState().select(selection);
   if (item === null) {
     if (mark !== null) openMarkCard(mark);

@@ -2,6 +2,7 @@ import type { PanelQuestion } from '#analysis/preconditions/question.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { PictureName } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
+import { hasReceivedNotes, isPlainRun } from '../store/current-run.ts';
 import { appStore, isPresentationMode, updateStoredField } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
@@ -13,6 +14,7 @@ import {
   chooseDiagram,
   choosePanes,
   chooseStorySubject,
+  coverPanes,
   hideWhyNotAnswer,
   type PaneContents,
   reorderTabs,
@@ -92,10 +94,13 @@ export function isPaneInView(state: AppState, pane: PaneId): boolean {
   return [main, ...beside, tabs].some((slot) => slot?.active === pane);
 }
 
-/** Closing the debugger closes its panes too, except for those that the scene shows. */
+/** Closing the debugger closes its panes too, except for those that the scene shows. The reader only covers them. */
 export function toggleDebugger(): void {
   const state = appStore.getState();
   const { isDebugging, screen } = getLayout(state);
+  if (isDebugging && hasReceivedNotes(state) && isPlainRun(state)) return coverPanes(true);
+  if (state.arePanesCovered && getPaneChoice(state, false).isDebuggerOpen) return coverPanes(false);
+
   const isDebuggerOpen = !isDebugging;
   // A phone shows one pane at a time. Elsewhere the story is in front unless the scene has a diagram of its own.
   const first = screen === 'phone' || screen === 'sideways' ? 'story' : 'logs';

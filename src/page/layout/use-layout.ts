@@ -12,7 +12,7 @@ import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
 import type { SceneSurvey } from '../scene/survey-scene.ts';
 import { getBesideBranch } from '../store/branches/comparison.ts';
-import { hasRemarks, hasStops, isStandaloneRun } from '../store/current-run.ts';
+import { getOpenSlide, hasReceivedNotes, hasStops, isPlainRun, isStandaloneRun } from '../store/current-run.ts';
 import { getFeatures, type LayoutNeeds } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
@@ -93,7 +93,9 @@ function getSceneFacts(state: AppState): SceneFacts {
     isFreePlay: !hasStops(state) && isStandaloneRun(state),
     isExercise: ['task', 'lab'].includes(state.source.kind),
     isFirstVisit: state.firstVisit,
-    hasNote: hasRemarks(state),
+    hasReceivedNotes: hasReceivedNotes(state),
+    isPlainRun: isPlainRun(state),
+    isSlide: getOpenSlide(state) !== null,
     isScriptOpen: state.scriptDraft !== null,
     isAwaitingAnswer: isAwaitingAnswer(state),
     showsVerdicts: scriptRuntimePort.peek()?.showsLogAnswer(state) === true,

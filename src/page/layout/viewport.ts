@@ -20,7 +20,6 @@ export function readViewport(): Viewport {
   return {
     screen: measureScreen(),
     isTall,
-    fitsNote: matches('(min-height: 720px)'),
     isVeryTall,
     isSpacious,
     fitsThreePanes: matches('(min-width: 1400px)'),
@@ -29,4 +28,8 @@ export function readViewport(): Viewport {
 
 export function isSmallScreen(screen: ScreenSize): boolean {
   return screen === 'phone' || screen === 'sideways';
+}
+
+export function isLargeScreen(screen: ScreenSize): boolean {
+  return screen === 'laptop' || screen === 'wide';
 }

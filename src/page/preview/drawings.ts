@@ -20,7 +20,8 @@ export function drawPreviewRing(input: FigureInput, region: Size, idleClients?: 
 }
 
 interface TableOptions extends Pick<Layout, 'screen' | 'stage'> {
-  readonly ringRegion: Size;
+  /** Null if the table stands alone. */
+  readonly ringRegion: Size | null;
   readonly omits?: Parameters<typeof omitColumns>[0];
   /** The moment for which a scene's table reserves its columns. */
   readonly fullestWorld?: World;
@@ -29,13 +30,15 @@ interface TableOptions extends Pick<Layout, 'screen' | 'stage'> {
 export function drawPreviewTable(input: FigureInput, region: Size, options: TableOptions): string {
   const { screen, stage, ringRegion, omits, fullestWorld } = options;
   const world = input.timeline.worldAt(input.step);
-  const zoom = getTableZoom(region, listLogRows(world).length, { stage, screen, isBesideRing: true });
+  const zoom = getTableZoom(region, listLogRows(world).length, { stage, screen, isBesideRing: ringRegion !== null });
   const size = shrink(region, zoom);
 
   // The table leaves out what the discs say.
   const addresses = world.hosts.map(({ address }) => address);
-  const { ring } = layOutCluster(addresses, world.links, shrink(ringRegion, getClusterZoom(ringRegion)), true);
-  const columns = { role: false, term: ring.detail.discLines < 3, votedFor: false, ...omitColumns(omits) };
+  const ringSize = ringRegion && shrink(ringRegion, getClusterZoom(ringRegion));
+  const ring = ringSize && layOutCluster(addresses, world.links, ringSize, true).ring;
+  const besideRing = ring === null ? {} : { role: false, term: ring.detail.discLines < 3, votedFor: false };
+  const columns = { ...besideRing, ...omitColumns(omits) };
   const drawing = drawLogs({ ...input, world, fullestWorld, columns }, size);
   return toSvg(flattenLogsDrawing(drawing), { width: size.width, height: drawing.grid.height });
 }

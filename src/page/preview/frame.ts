@@ -1,9 +1,10 @@
 import { escapeHtml } from '#base/escape-html.ts';
 import type { Size } from '#picture/layout/point.ts';
 import { SVG_PATTERN_DEFS } from '#picture/svg/page-paint.ts';
-import { splitPicture } from '../layout/picture-split.ts';
+import type { NoteMark } from '#scenario/links/link-screen.ts';
+import { choosePaneForMark, splitPicture, splitReaderPicture } from '../layout/picture-split.ts';
 import type { Stage } from '../layout/stage.ts';
-import { isSmallScreen, readViewport } from '../layout/viewport.ts';
+import { isLargeScreen, isSmallScreen, readViewport } from '../layout/viewport.ts';
 import type { ScreenSize, Viewport } from '../store/view/view-types.ts';
 
 /**
@@ -11,13 +12,21 @@ import type { ScreenSize, Viewport } from '../store/view/view-types.ts';
  * each part where the page will have it. test/browser/preview.spec.ts compares the two.
  */
 
+export interface PreviewNotes {
+  readonly texts: readonly string[];
+  /** The index of the note at which the reader opens, and what that note points at. */
+  readonly opening: number;
+  readonly mark: NoteMark | undefined;
+}
+
 export interface PreviewContent {
   readonly language: string;
   readonly title: string;
   /** The line below the headline. */
   readonly summary: string;
-  /** The sender's note, or else the title that the sender has given the moment. */
-  readonly remark: { readonly kind: 'note' | 'title'; readonly text: string } | null;
+  /** The notes of a link that opens in the reader. */
+  readonly notes: PreviewNotes | null;
+  readonly isReader: boolean;
   readonly rows: number;
   /** How a scene divides the screen. Null in free play. */
   readonly stage: Stage | null;
@@ -25,7 +34,7 @@ export interface PreviewContent {
   readonly preferredSizes: readonly [ring: Size, table: Size] | null;
   /** These return SVG text. */
   readonly drawRing: (region: Size) => string;
-  readonly drawTable: ((region: Size, ringRegion: Size) => string) | null;
+  readonly drawTable: ((region: Size, ringRegion: Size | null) => string) | null;
 }
 
 /** Shows the preview in place of the opening notice, unless the page has got there first. */
@@ -34,10 +43,9 @@ export function showPreview(content: PreviewContent): void {
   if (notice === null) return;
 
   const viewport = readViewport();
-  const { screen, isTall, fitsNote } = viewport;
-  const givesWayToNote = isSmallScreen(screen) && content.remark !== null && !fitsNote;
+  const { screen, isTall } = viewport;
   const hasSpace = screen === 'phone' ? isTall : screen !== 'sideways' || content.stage === null;
-  const hasTable = content.drawTable !== null && hasSpace && !givesWayToNote;
+  const hasTable = content.drawTable !== null && (hasSpace || content.notes !== null);
 
   const preview = document.createElement('div');
   preview.id = 'preview';
@@ -66,22 +74,25 @@ function measure(element: Element): Size {
   return { width: element.clientWidth, height: element.clientHeight };
 }
 
-function dividePicture(preview: HTMLElement, { preferredSizes }: PreviewContent): void {
+function dividePicture(preview: HTMLElement, { preferredSizes, notes, rows }: PreviewContent): void {
   const picture = preview.querySelector<HTMLElement>('.frame-picture');
-  if (picture === null || preferredSizes === null) return;
+  if (picture === null) return;
 
-  const { direction, share } = splitPicture(measure(picture), ...preferredSizes);
-  picture.dataset['direction'] = direction;
-  picture.style.setProperty('--share', `${100 * share}%`);
+  const space = measure(picture);
+  const split = preferredSizes === null ? splitReaderPicture(space, rows) : splitPicture(space, ...preferredSizes);
+  if (split === null) return picture.querySelector(`.region:not(.region-${choosePaneForMark(notes?.mark)})`)?.remove();
+
+  picture.dataset['direction'] = split.direction;
+  picture.style.setProperty('--share', `${100 * split.share}%`);
 }
 
 function fillRegions(preview: HTMLElement, { drawRing, drawTable }: PreviewContent): void {
-  const [ring, table] = preview.querySelectorAll('.region-content');
-  if (ring === undefined) return;
+  const ring = preview.querySelector('.region-cluster > .region-content');
+  const table = preview.querySelector('.region-logs > .region-content');
 
-  const ringRegion = measure(ring);
-  if (table !== undefined && drawTable !== null) table.innerHTML = drawTable(measure(table), ringRegion);
-  ring.innerHTML = drawRing(ringRegion);
+  const ringRegion = ring && measure(ring);
+  if (table !== null && drawTable !== null) table.innerHTML = drawTable(measure(table), ringRegion);
+  if (ring !== null && ringRegion !== null) ring.innerHTML = drawRing(ringRegion);
 }
 
 function renderFrame(content: PreviewContent, headline: string, viewport: Viewport, hasTable: boolean): string {
@@ -92,12 +103,13 @@ function renderFrame(content: PreviewContent, headline: string, viewport: Viewpo
     <p class="headline-below">${escapeHtml(content.summary)}</p>
   </div></div>`;
   const parts = { head, ring: renderRegion('cluster'), table: hasTable ? renderRegion('logs') : '', screen };
+  const withoutNotes = isFramed ? renderFramed(parts) : renderStacked(content, parts);
+  const hasReaderBar = content.isReader && !isLargeScreen(screen);
 
   return `<div class="shell shell-app">
-    <div class="topbar"><b class="topbar-title" dir="auto">${escapeHtml(content.title)}</b></div>
-    ${renderRemark(content.remark)}
-    <div class="work">${isFramed ? renderFramed(parts) : renderStacked(content, parts)}</div>
-    <div class="transport"></div>
+    <div class="topbar" data-link-title><b class="topbar-title" dir="auto">${escapeHtml(content.title)}</b></div>
+    <div class="work">${content.notes === null ? withoutNotes : renderReader(content.notes, content.rows, parts)}</div>
+    <div class="transport ${hasReaderBar ? 'transport-reader' : ''}"></div>
     <svg width="0" height="0">${SVG_PATTERN_DEFS}</svg>
   </div>`;
 }
@@ -142,13 +154,38 @@ function renderFramed({ head, ring, table, screen }: FrameParts): string {
   </div>`;
 }
 
-function renderRemark(remark: PreviewContent['remark']): string {
-  if (remark === null) return '';
+/** Mirrors `ReaderWords` and `ReaderPicture`. */
+function renderReader(notes: PreviewNotes, rows: number, { ring, table, screen }: FrameParts): string {
+  const words = isLargeScreen(screen) ? renderNoteColumn(notes) : renderNoteStack(notes);
+  return `<div class="live live-${screen} frame" data-column="notes" style="--rows: ${rows}">
+    <div class="pane picture-pane"></div>
+    ${words}
+    <div class="frame-picture">${ring}${table}</div>
+    <div class="live-foot"></div>
+  </div>`;
+}
 
-  const text = escapeHtml(remark.text);
-  if (remark.kind === 'title')
-    return `<div class="note-strip"><div class="moment-title"><b dir="auto">${text}</b></div></div>`;
+function renderNoteText(text: string): string {
+  return `<span class="note-text" dir="auto">${escapeHtml(text)}</span>`;
+}
 
-  const note = `<div class="note-text"><blockquote dir="auto">${text}</blockquote></div><div class="note-actions"></div>`;
-  return `<div class="note-strip"><ol class="notes"><li>${note}</li></ol></div>`;
+function renderNoteColumn({ texts, opening }: PreviewNotes): string {
+  const rows = texts.map(
+    (text, index) => `<li aria-current="${index === opening}" ${index === 0 || index === opening ? 'data-heading' : ''}>
+      <span class="note-number">${index + 1}</span>
+      <div class="note-open">${renderNoteText(text)}<small class="note-caption">&nbsp;</small></div>
+    </li>`,
+  );
+  return `<div class="pane note-column"><ol class="notes">${rows.join('')}</ol></div><div class="reader-line"></div>`;
+}
+
+function renderNoteStack({ texts, opening }: PreviewNotes): string {
+  const cards = texts.map(
+    (text, index) => `<div class="note-card" ${index === opening ? '' : 'aria-hidden="true"'}>
+      <p class="note-heading">&nbsp;</p>${renderNoteText(text)}
+    </div>`,
+  );
+  return `<div class="reader-words">
+    <div class="note-stack" data-at-note="true">${cards.join('')}</div><div class="reader-line"></div>
+  </div>`;
 }

@@ -3,6 +3,7 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import type { RunPosition } from '#picture/figure-input.ts';
 import type { HandwrittenLink } from '#scenario/links/handwritten-link.ts';
 import type { PageLink, RunLink } from '#scenario/links/link.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -15,17 +16,24 @@ export interface LinkedMoment extends RunPosition {
   readonly timeline: Timeline;
 }
 
-/** Simulates a link's moment. Null unless the page is sure to open it in free play, with nothing hidden. */
-export function findLinkedMoment(link: PageLink): LinkedMoment | null {
+/**
+ * Simulates the moment at which a link opens, which is that of `note` if it has one. Null unless the page is sure to open
+ * it in free play, with nothing hidden. The reader covers the sender's panes.
+ */
+export function findLinkedMoment(link: PageLink, note: LinkNote | undefined, isReader: boolean): LinkedMoment | null {
   if (link.kind !== 'run' && link.kind !== 'written') return null;
-  if (!hasPlainScreen(link)) return null;
-  return link.kind === 'run' ? simulateRunLink(link) : simulateHandwrittenLink(link);
+  if (!hasPlainScreen(link, isReader)) return null;
+  return link.kind === 'run' ? simulateRunLink(link, note) : simulateHandwrittenLink(link);
 }
 
-function hasPlainScreen({ view, screen = {} }: Extract<PageLink, RunLink | HandwrittenLink>): boolean {
+function hasPlainScreen(
+  { view, screen = {} }: Extract<PageLink, RunLink | HandwrittenLink>,
+  isReader: boolean,
+): boolean {
   const hasOnly = (value: object, ...names: string[]): boolean =>
     Object.keys(value).every((name) => names.includes(name));
-  return hasOnly(view, 'language') && screen !== 'damaged' && hasOnly(screen, 'selection', 'columns');
+  const covered = isReader ? ['panes', 'whyNot'] : [];
+  return hasOnly(view, 'language') && screen !== 'damaged' && hasOnly(screen, 'selection', 'columns', ...covered);
 }
 
 /** Stops can hide values, and the rest have another layout or another picture. */
@@ -44,16 +52,17 @@ function hasFreePlayOriginal({ original }: RunLink): boolean {
   return ['beats', 'script', 'secret'].every((name) => !(name in members));
 }
 
-function simulateRunLink(link: RunLink): LinkedMoment | null {
-  const { scenario, fingerprint } = link;
-  const { step, offsetUs } = link.position;
+function simulateRunLink(link: RunLink, note: LinkNote | undefined): LinkedMoment | null {
+  const { scenario, position } = link;
+  const { fingerprint } = note ?? link;
+  const { step } = note?.cursor ?? position;
   if (!isFreePlay(scenario) || !hasFreePlayOriginal(link) || step > MAX_STEPS) return null;
 
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });
   // The page warns of a state that is not the sender's, which a preview cannot.
   if (timeline.steps < step || !stateHash(timeline.worldAt(step)).startsWith(fingerprint)) return null;
-  return { scenario, timeline, step, atUs: timeline.index.atUs(step) + offsetUs };
+  return { scenario, timeline, step, atUs: note?.cursor.atUs ?? timeline.index.atUs(step) + position.offsetUs };
 }
 
 /** Without a time, such a link plays from the start. */

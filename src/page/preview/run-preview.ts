@@ -4,34 +4,44 @@ import { createFigureInput } from '#picture/figure-input.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
 import { formatNotRaftWarning } from '#picture/not-raft.ts';
 import { type PageLink, parseLink } from '#scenario/links/link.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { getTexts, loadTexts, matchLanguageTag } from '#texts/index.ts';
-import { readViewport } from '../layout/viewport.ts';
+import { isSmallScreen, readViewport } from '../layout/viewport.ts';
 import { persistedPanes } from '../store/view/pane-choice.ts';
 import { drawPreviewRing, drawPreviewTable } from './drawings.ts';
-import { type PreviewContent, showPreview } from './frame.ts';
+import { type PreviewNotes, showPreview } from './frame.ts';
 import { findLinkedMoment } from './linked-moment.ts';
 
 function findMomentTitle({ details }: PageLink): string | undefined {
   return details === 'damaged' ? undefined : details?.title;
 }
 
-function findRemark(link: PageLink, step: number): PreviewContent['remark'] {
-  const note = link.notes === 'damaged' ? undefined : link.notes?.at(-1);
-  if (note !== undefined) return { kind: 'note', text: note.text };
+function findNotes({ notes = [], details }: PageLink): { opening: LinkNote | undefined; preview: PreviewNotes } | null {
+  if (notes === 'damaged') return null;
 
-  // The page gives a title a strip only to offer the way to its moment.
-  const title = findMomentTitle(link);
-  return title === undefined || step === 0 ? null : { kind: 'title', text: title };
+  // A link that names no note opens at its own moment, where its last note usually is.
+  const named = details === 'damaged' ? undefined : details?.openingNote;
+  const index = named ?? notes.length - 1;
+  const shown = notes[index];
+  if (shown === undefined) return null;
+
+  const preview = { texts: notes.map(({ text }) => text), opening: index, mark: shown.mark };
+  return { opening: named === undefined ? undefined : shown, preview };
 }
 
 async function previewRunLink(): Promise<void> {
   const { hash } = location;
-  if (persistedPanes.get().isDebuggerOpen) return;
-
   const link = await parseLink(hash, deflateCompression);
-  const moment = link.ok ? findLinkedMoment(link.value) : null;
-  if (!link.ok || moment === null) return;
+  if (!link.ok) return;
+
+  const { screen } = readViewport();
+  const notes = findNotes(link.value);
+  const isReader = notes !== null || isSmallScreen(screen);
+  if (!isReader && persistedPanes.get().isDebuggerOpen) return;
+
+  const moment = findLinkedMoment(link.value, notes?.opening, isReader);
+  if (moment === null) return;
 
   // The early script has chosen the visitor's language, but cannot read the one that a packed link names.
   const linkedTag = 'view' in link.value ? link.value.view.language : undefined;
@@ -47,13 +57,13 @@ async function previewRunLink(): Promise<void> {
     language,
     title: findMomentTitle(link.value) ?? texts.sayings[title] ?? title,
     summary: input.notRaft.length > 0 ? formatNotRaftWarning(input) : '',
-    remark: findRemark(link.value, step),
+    notes: notes?.preview ?? null,
+    isReader,
     rows: listLogRows(timeline.worldAt(step)).length,
     stage: null,
     preferredSizes: null,
     drawRing: (region) => drawPreviewRing(input, region),
-    drawTable: (region, ringRegion) =>
-      drawPreviewTable(input, region, { screen: readViewport().screen, stage: null, ringRegion }),
+    drawTable: (region, ringRegion) => drawPreviewTable(input, region, { screen, stage: null, ringRegion }),
   });
 }
 

@@ -32,7 +32,8 @@ async function showCover(): Promise<void> {
   showPreview({
     ...cover,
     language,
-    remark: null,
+    notes: null,
+    isReader: false,
     drawRing: (region) => findBestFit(rings, region),
     drawTable: tables === null ? null : (region) => findBestFit(tables, region),
   });

@@ -8,6 +8,7 @@ import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
+import { isDebuggerShown } from '../store/view/pane-choice.ts';
 import { FIRST_MOMENT_US } from './first-run.ts';
 import { getStopFocus, parseFocus, type StopFocus } from './focus.ts';
 import { isAtSceneEnd } from './presenting.ts';
@@ -49,7 +50,7 @@ export function getTopic(state: AppState): Topic {
 
   const pointed = narrator.peek()?.findPointedStop(state);
   if (pointed !== undefined) return { kind: 'stop', stop: pointed, keepsMessages: true };
-  if ((state.panes ?? state.savedPanes).isDebuggerOpen) return { kind: 'event' };
+  if (isDebuggerShown(state)) return { kind: 'event' };
 
   const { headline } = getRunRules(state);
   if (headline === 'stop') {

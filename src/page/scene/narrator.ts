@@ -1,6 +1,7 @@
 import { listLogs } from '#analysis/logs/entry-name.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
+import { MAX_TITLE_LENGTH } from '#scenario/links/link-screen.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { findNarratedFact } from '#story/narrated-fact.ts';
 import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
@@ -15,6 +16,7 @@ import type { TimelineStep } from '../hooks/displayed-step.ts';
 export { describeCodeAtStart } from '#texts/describe/story/differences.ts';
 export { describeViolationDetails } from '#texts/describe/violations.ts';
 export { countSceneTallyColumns, getRingLayer, getTableLayers } from './moment-view.ts';
+export { describeLeadUp } from './note-lead-up.ts';
 export { findPointedMark } from './note-moments.ts';
 export { findPointedStop } from './pointed-stop.ts';
 export { describeWhatIf } from './what-if-changes.ts';
@@ -47,4 +49,14 @@ export function describeCurrentFact(
     ...describeHeadline(headline.fact, { timeline, name, texts, logsInSight }),
     kind: headline.fact.kind,
   }));
+}
+
+const cacheTitle = createWeakCache<Timeline, string>();
+
+/** Returns a moment's headline as the title of its link. Empty if it has none. */
+export function suggestTitle(moment: TimelineStep, texts: Texts, name: HostNamer): string {
+  return cacheTitle(moment.timeline, [moment.step, texts, name], () => {
+    const sentence = describeCurrentFact(moment, texts, name, -1)?.main ?? '';
+    return sentence.replace(/[.。]$/, '').slice(0, MAX_TITLE_LENGTH);
+  });
 }

@@ -1,5 +1,5 @@
 import { omit } from '#base/omit.ts';
-import type { LinkDebug, LinkScreen } from '#scenario/links/link-screen.ts';
+import { type LinkDebug, type LinkScreen, NOTE_COLUMNS, type NoteMark } from '#scenario/links/link-screen.ts';
 import { fromStoredMode } from '#scenario/links/scene-link.ts';
 import type { StopJson } from '#scenario/types.ts';
 import type { StoredBranch, StoredPlace, StoredWayBack } from '../store/stored-place.ts';
@@ -11,7 +11,7 @@ import { toPaneFields } from './link-screen.ts';
 /** Reads a history entry of any version. No other code knows the shape of an older one. */
 
 /** The migration at index N - 1 turns version N into the next. */
-const MIGRATIONS: readonly ((entry: never) => object)[] = [migrateVersion1];
+const MIGRATIONS: readonly ((entry: never) => object)[] = [migrateVersion1, migrateVersion2];
 
 /** Entries are JSON text, which browsers clone ten times faster than objects. Null for an entry of a newer version. */
 export function readHistoryEntry(data: unknown): HistoryEntry | null {
@@ -22,6 +22,43 @@ export function readHistoryEntry(data: unknown): HistoryEntry | null {
   let entry: object = stored;
   for (const migrate of MIGRATIONS.slice(version - 1)) entry = migrate(entry as never);
   return entry as HistoryEntry;
+}
+
+/** Version 2, up to release 0.15.0, has one draft of a note, which is about the place's moment. */
+interface Entry2 extends Omit<HistoryEntry, 'version' | 'place'> {
+  readonly version: 2;
+  readonly place?: Place2 | undefined;
+}
+
+interface Place2 extends StoredPlace {
+  readonly noteDraft?: string | null;
+  /** The mark's kind and values, separated by spaces. */
+  readonly markDraft?: string | null;
+}
+
+function migrateVersion2({ place, ...entry }: Entry2): HistoryEntry {
+  return { ...entry, version: 3, place: place && migratePlace2(place) };
+}
+
+function migratePlace2({ noteDraft, markDraft, wayBack, ...unchanged }: Place2): StoredPlace {
+  const place = { ...unchanged, wayBack: wayBack && { ...wayBack, place: migratePlace2(wayBack.place) } };
+  if (typeof noteDraft !== 'string') return place;
+
+  const mark = migrateMarkKey2(markDraft ?? '');
+  // An empty fingerprint fits any run that has the moment.
+  const draft = { text: noteDraft, cursor: place.cursor ?? { step: 0, atUs: 0 }, fingerprint: '' };
+  return { ...place, noteDrafts: [mark === null ? draft : { ...draft, mark }] };
+}
+
+function migrateMarkKey2(key: string): NoteMark | null {
+  const [kind, ...values] = key.split(' ');
+  const [first = 0, second = 0, ordinal = 0, copy = 0] = values.map(Number);
+  if (kind === 'server') return { kind, id: first };
+  if (kind === 'entry') return { kind, index: first, term: second };
+  if (kind === 'message') return { kind, ref: { from: first, to: second, ordinal, copy } };
+
+  const column = NOTE_COLUMNS.find((name) => name === values[1]);
+  return column === undefined ? null : { kind: 'value', server: first, column };
 }
 
 /** Version 1, up to release 0.14.0, has no `version`. It spreads a place over four members. */
@@ -54,7 +91,7 @@ type Origin1 = ScenarioOrigin & {
   readonly exercise?: string;
 };
 
-function migrateVersion1({ raftlight, tools, questions, language, ...surroundings }: Entry1): HistoryEntry {
+function migrateVersion1({ raftlight, tools, questions, language, ...surroundings }: Entry1): Entry2 {
   const place = raftlight?.session === 1 ? { ...migrateSession1(raftlight, surroundings), ...tools } : undefined;
   return { version: 2, place, tab: questions, language };
 }

@@ -98,7 +98,7 @@ export const LINK_FIELDS = {
   chosenLine: SCRIPT_LINE,
   notes: { write: writeNotes, read: readNotes },
   sharedMoment: { write: writeTitle, read: readTitle },
-  reader: { write: writeOpeningNote, read: readOpeningNote },
+  openNote: { write: writeOpeningNote, read: readOpeningNote },
 
   guesses: ANSWERS,
   firstGuesses: ANSWERS,

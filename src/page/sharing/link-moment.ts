@@ -1,10 +1,9 @@
 import { omit } from '#base/omit.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
-import { findPointedMark } from '../scene/note-moments.ts';
 import { getCurrentRun, getSnapshotBranch } from '../store/current-run.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
-import type { AppState, Place } from '../store/types.ts';
+import type { Place } from '../store/types.ts';
 import { enterReader } from './enter-reader.ts';
 import type { FieldReader, FieldWriter } from './link-parts.ts';
 import { isPhone } from './link-screen.ts';
@@ -16,9 +15,11 @@ const MAX_STEPS_AHEAD = 20_000;
 /** Any more of them are simulated once the picture is there. */
 const MAX_STEPS_BEFORE_OPENING = 200;
 
-/** A title is true of its moment only, so no other moment's link carries it. */
-export function findTitleAtCursor(state: Pick<Place, 'sharedMoment' | 'branchId' | 'cursor'>): string | null {
-  const { sharedMoment, branchId, cursor } = state;
+/** A title is true of its moment only, so no other moment's link carries it. With notes, it names their conversation. */
+export function findTitleAtCursor(state: Pick<Place, 'sharedMoment' | 'branchId' | 'cursor' | 'notes'>): string | null {
+  const { sharedMoment, branchId, cursor, notes } = state;
+  if (notes.length > 0) return sharedMoment?.title ?? null;
+
   const isThere = sharedMoment?.branchId === branchId && compareCursors(sharedMoment.cursor, cursor) === 0;
   return isThere ? sharedMoment.title : null;
 }
@@ -59,28 +60,16 @@ export const readLastStep: FieldReader = (place, { details }, { afterOpen }) => 
 export const writeNotes: FieldWriter = ({ state: { notes } }) =>
   notes.length === 0 ? {} : { notes: notes.map((note) => omit(note, 'isOwn')) };
 
-export const readNotes: FieldReader = (place, { notes }, { page }) =>
-  notes === undefined ? place : revealPointedMark({ ...place, notes }, page);
-
-/** Brings the ring or the table into sight if a note points into it. A phone shows only one pane at a time. */
-function revealPointedMark(place: Place, page: AppState): Place {
-  const mark = findPointedMark({ ...page, ...place, playing: false });
-  if (mark === undefined) return place;
-
-  const isInTable = mark.kind === 'entry' || mark.kind === 'value';
-  const unfolded: Place = isInTable ? { ...place, table: 'unfolded' } : place;
-  if (!isPhone(page)) return unfolded;
-
-  // Where the table is no tab of its own, it stands below the cluster.
-  const front = isInTable ? ['logs', 'cluster'] : ['cluster'];
-  return { ...unfolded, tabs: [...new Set([...front, ...place.tabs])] };
-}
+export const readNotes: FieldReader = (place, { notes = place.notes }) => ({ ...place, notes });
 
 /** The reader opens at the first note that the sender has added, or else at the one that they are reading. */
-export const writeOpeningNote: FieldWriter = ({ state: { notes, reader } }) => {
+export const writeOpeningNote: FieldWriter = ({ state: { notes, openNote, cursor } }) => {
   const firstOwn = notes.findIndex(({ isOwn }) => isOwn === true);
-  const openingNote = firstOwn >= 0 ? firstOwn : (reader?.note ?? null);
-  return openingNote !== null && openingNote < notes.length ? { details: { openingNote } } : {};
+  if (firstOwn >= 0) return { details: { openingNote: firstOwn } };
+
+  const open = notes[openNote ?? -1];
+  const isReading = openNote !== null && open !== undefined && compareCursors(open.cursor, cursor) === 0;
+  return isReading ? { details: { openingNote: openNote } } : {};
 };
 
 export const readOpeningNote: FieldReader = (place, { details }, { page }) =>

@@ -1,72 +1,55 @@
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
-import { listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
-import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
 import { NOTE_COLUMNS, type NoteMark } from '#scenario/links/link-screen.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { TextContext } from '#texts/types.ts';
-import { getHiddenValues } from '../scene/focus.ts';
+import type { ClickTarget } from '../input/pointing.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import type { AppState } from '../store/types.ts';
-import type { Selection } from '../store/view/view-types.ts';
 
 /** What a note can point at, and what the page calls it. */
 
-/** The list offers this many messages, and this many of each log's latest entries, besides the selected one. */
-const MAX_LISTED = 30;
+type NoteColumn = (typeof NOTE_COLUMNS)[number];
 
-/** Identifies a mark in the list. Empty for none. */
-export function toMarkKey(mark: NoteMark | Selection | null | undefined): string {
-  if (mark?.kind === 'server') return `server ${mark.id}`;
-  if (mark?.kind === 'entry') return `entry ${mark.index} ${mark.term}`;
-  if (mark?.kind === 'value') return `value ${mark.server} ${mark.column}`;
-  if (mark?.kind !== 'message') return '';
+/** The marks of the server table that a note can point at, by the kind of their meaning. */
+const COLUMNS_BY_KIND = new Map<string, NoteColumn>(
+  NOTE_COLUMNS.map((column) => [column === 'term' ? 'currentTerm' : column, column]),
+);
 
-  const { from, to, ordinal, copy } = mark.ref;
-  return `message ${from} ${to} ${ordinal} ${copy}`;
+/** Returns the mark for what was selected or clicked. Undefined if a note cannot point at that. */
+export function toNoteMark(target: ClickTarget | null, state: AppState): NoteMark | undefined {
+  if (target === null || isSmallProtocol(state.scenario)) return undefined;
+
+  switch (target.kind) {
+    case 'server':
+    case 'entry':
+      return target;
+    case 'message': {
+      const isInFlight = messagesInFlight(getWorldAtCursor(state)).some((other) => isSameMessage(other, target.ref));
+      return isInFlight ? target : undefined;
+    }
+    case 'mark': {
+      // The table shows a follower's progress in that follower's row.
+      const { kind, server, to = server } = target.mark.meaning;
+      const column = COLUMNS_BY_KIND.get(kind);
+      return column === undefined || to === undefined ? undefined : { kind: 'value', server: to, column };
+    }
+    default:
+      return undefined;
+  }
 }
 
-/** Lists the marks of the current moment, without those that an open question hides. */
-export function listNoteMarks(state: AppState): readonly NoteMark[] {
-  if (isSmallProtocol(state.scenario)) return [];
-
-  const { selection } = state;
-  const world = getWorldAtCursor(state);
-  const servers = listServerHosts(world).map((host) => host.state.raft);
-  const hiddenLogs = getHiddenValues(state).log;
-
-  const isListed = (mark: NoteMark, position: number): boolean =>
-    position < MAX_LISTED || toMarkKey(mark) === toMarkKey(selection);
-  const messages = messagesInFlight(world).map(
-    (envelope): NoteMark => ({ kind: 'message', ref: toMessageRef(envelope) }),
-  );
-
-  const entries = new Map<string, Extract<NoteMark, { kind: 'entry' }>>();
-  for (const { id, log } of servers) {
-    if (hiddenLogs.includes(id)) continue;
-    const latest = Array.from({ length: Math.min(MAX_LISTED, log.lastIndex) }, (_, back) => log.lastIndex - back);
-    for (const index of selection?.kind === 'entry' ? [selection.index, ...latest] : latest) {
-      const term = log.entryAt(index)?.term;
-      if (term !== undefined) entries.set(`${index} ${term}`, { kind: 'entry', index, term });
-    }
-  }
-
-  // The table shows a follower's progress in that follower's row.
-  const hasLeader = servers.some(({ role }) => role === 'leader');
-  const values = servers.flatMap(({ id, role }) => {
-    const hasProgress = hasLeader && role !== 'leader';
-    const columns = NOTE_COLUMNS.filter((column) => hasProgress || (column !== 'nextIndex' && column !== 'matchIndex'));
-    return columns.map((column): NoteMark => ({ kind: 'value', server: id, column }));
-  });
-
-  return [
-    ...servers.map(({ id }): NoteMark => ({ kind: 'server', id })),
-    ...messages.filter(isListed),
-    ...[...entries.values()].sort((a, b) => a.index - b.index || a.term - b.term),
-    ...values,
-  ];
+/** Returns a server and its values in the table. Those are no controls, so a keyboard or a finger chooses from these. */
+export function listServerMarks(server: Address, world: World): readonly NoteMark[] {
+  const leaders = listRaftStates(world).filter(({ role }) => role === 'leader');
+  const hasProgress = leaders.length > 0 && leaders.every(({ id }) => id !== server);
+  const columns = NOTE_COLUMNS.filter((column) => hasProgress || (column !== 'nextIndex' && column !== 'matchIndex'));
+  return [{ kind: 'server', id: server }, ...columns.map((column): NoteMark => ({ kind: 'value', server, column }))];
 }
 
 /** `world` is the state at the note's moment. Without it, a message lacks its kind, and an entry its command. */

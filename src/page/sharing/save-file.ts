@@ -18,9 +18,9 @@ export function downloadFile(name: string, content: string | Blob, type = 'text/
   setPageTimeout(() => URL.revokeObjectURL(link.href), REVOKE_URL_DELAY_MS);
 }
 
-/** Downloads the current branch as a scenario file. */
-export function downloadScenario(): void {
-  const { name, text } = buildScenarioFile();
+/** Downloads the current branch as a scenario file. `title` replaces the scenario's own. */
+export function downloadScenario(title: string | null = null): void {
+  const { name, text } = buildScenarioFile(title);
   downloadFile(name, text, 'application/json');
 }
 
@@ -30,9 +30,10 @@ export function getCsvSeparator(): ',' | ';' {
 }
 
 /** Returns the file name and contents for saving the current branch's scenario. */
-export function buildScenarioFile(): { name: string; text: string } {
+export function buildScenarioFile(title: string | null = null): { name: string; text: string } {
   const state = appStore.getState();
-  const scenario = toScenarioWithActions(state.scenario, currentBranch(state).timeline);
+  const run = toScenarioWithActions(state.scenario, currentBranch(state).timeline);
+  const scenario = title === null || title.trim() === '' ? run : { ...run, title: title.trim() };
   const name = titleToFileName(scenario.title ?? '') || 'cluster';
   return { name: `${name}.raftlight.json`, text: formatScenario(scenario) };
 }

@@ -1,4 +1,5 @@
 import { focusInSight } from '../input/scrolling.ts';
+import { listNotesWithDrafts } from '../scene/note-moments.ts';
 import { getActivePlaylist, getPlaylistPosition } from '../scene/playlist.ts';
 import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
@@ -6,29 +7,76 @@ import type { AppState } from '../store/types.ts';
 import { useRoute } from '../store/view/route.ts';
 import { copyText } from './copy-text.ts';
 import { type Audience, hasSpeakerNotes } from './disclosure.ts';
-import { getTitleText, markDraftAsSent, withSentDraft } from './share-draft.ts';
+import { getChosenTitle, getTitleText, markDraftAsSent, withSentDraft } from './share-draft.ts';
 import './share-dialog.css';
-import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
+import {
+  type FocusEvent,
+  type KeyboardEvent,
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useId,
+  useMemo,
+  useState,
+} from 'react';
+import { MAX_NOTES } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField } from '../controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '../controls/modal-dialog.tsx';
+import { PaneHeader } from '../controls/pane-header.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { getFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
+import { PLACE_FIELDS } from '../store/place.ts';
 import { appStore } from '../store/store.ts';
 import { useScenarioTitle, useTexts } from '../store/texts.ts';
 import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
+import { restoreFocusTo } from '../store/view/open-menu.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../store/view/page-url.ts';
-import type { DialogParams } from '../store/view/view-types.ts';
+import { dockShare } from '../store/view/view-actions.ts';
 import { NoteEditor } from './note-editor.tsx';
 import { OpenFileButton } from './open-file-button.tsx';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 import { downloadScenario } from './save-file.ts';
 import { buildShareUrl, type ShareUrl, sharesPlaylist } from './share.ts';
 
-/** Dialog for sharing what is on the screen. A page has a link and a QR code, and a run also an iframe and a file. */
-export default function ShareDialog({ request }: { readonly request: DialogParams['share'] }) {
+/** *Share* over the screen: for a page, a presentation, and a screen that has no room to dock it. */
+export default function ShareDialog() {
+  const labels = useTexts().dialogs.share;
+  const isPage = useRoute() !== null;
+  return (
+    <ModalDialog title={isPage ? labels.page.title : labels.title}>
+      <ShareForm isDocked={false} />
+    </ModalDialog>
+  );
+}
+
+/** *Share* beside the run. It stays open while the user moves in time and writes one note after another. */
+export function SharePane() {
+  const { title } = useTexts().dialogs.share;
+  return (
+    <section className="pane side-pane share-pane" aria-label={title} onKeyDown={closeOnEscape}>
+      <PaneHeader title={title} onClose={closeSharePane} />
+      <ShareForm isDocked />
+    </section>
+  );
+}
+
+function closeSharePane(): void {
+  dockShare(false);
+  restoreFocusTo(document.querySelector('.topbar-share'));
+}
+
+function closeOnEscape(event: KeyboardEvent): void {
+  if (event.key !== 'Escape' || event.nativeEvent.isComposing) return;
+  event.stopPropagation();
+  closeSharePane();
+}
+
+/** The ways to share what is on the screen. A page has a link and a QR code, and a run also an iframe and a file. */
+function ShareForm({ isDocked }: { readonly isDocked: boolean }) {
   const { dialogs, embed } = useTexts();
   const labels = dialogs.share;
   const isPage = useRoute() !== null;
@@ -40,21 +88,22 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
   const view = inLanguage ? { language: appStore.getState().language } : {};
   const { shareUrl, pending } = useShareUrl(view, withSpeakerNotes ? 'speaker' : 'recipient', reportProblem);
   const offersSpeakerNotes = useOffersSpeakerNotes();
-  const { title, copied, tooLong } = isPage ? labels.page : labels;
+  const { copied, tooLong } = isPage ? labels.page : labels;
   const takesNotes = useAppState(canWriteDraft);
-  const hasNotes = useHasSharedNotes();
+  const noteCount = useSharedNoteCount();
+  const hasNotes = noteCount > 0;
 
   return (
-    <ModalDialog title={title}>
+    <div className="share-form" onFocusCapture={pauseRun}>
       {!isPage && <FeatureSlot at="aboveShareLink" />}
-      {takesNotes && <NoteEditor takesFocus={request.isReply === true} />}
+      {takesNotes && <NoteEditor isDocked={isDocked} />}
       <CopyField
         label={labels.link}
         pendingText={pending && (async () => getBestAddress((await pending).url))}
         text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
         isReady={shareUrl !== null}
-        button={labels.copy}
-        copied={copied}
+        button={noteCount > 1 ? labels.notes.copy(noteCount) : labels.copy}
+        copied={hasNotes ? labels.notes.copied : copied}
         onCopy={sendDraft}
         onProblem={reportProblem}
       >
@@ -77,7 +126,7 @@ export default function ShareDialog({ request }: { readonly request: DialogParam
           <QrSection view={view} onProblem={reportProblem} />
         </ShareOption>
       )}
-    </ModalDialog>
+    </div>
   );
 }
 
@@ -85,12 +134,17 @@ function canWriteDraft(state: AppState): boolean {
   return state.route === null && getCurrentRun(state).base !== 'recording' && !isShownToOthers(state);
 }
 
+/** What is copied or typed is about one moment. */
+function pauseRun(): void {
+  appStore.getState().pause();
+}
+
 function sendDraft(): void {
   if (canWriteDraft(appStore.getState())) markDraftAsSent();
 }
 
-function useHasSharedNotes(): boolean {
-  return useAppState((state) => canWriteDraft(state) && (state.notes.length > 0 || state.noteDraft !== null));
+function useSharedNoteCount(): number {
+  return useAppState((state) => (canWriteDraft(state) ? Math.min(listNotesWithDrafts(state).length, MAX_NOTES) : 0));
 }
 
 /** The place may have notes that its link does not carry, such as those of other scenes in the playlist. */
@@ -143,7 +197,8 @@ interface RunOptionsProps {
 function RunOptions({ shareUrl, hasScenario, onProblem }: RunOptionsProps) {
   const labels = useTexts().dialogs.share;
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
-  const hasNotes = useHasSharedNotes();
+  const hasNotes = useSharedNoteCount() > 0;
+  const savesSpeakerNotes = useAppState(({ scenario }) => hasSpeakerNotesInFile(scenario));
   return (
     <>
       <FeatureSlot at="share" />
@@ -152,8 +207,13 @@ function RunOptions({ shareUrl, hasScenario, onProblem }: RunOptionsProps) {
         <SandboxWarning />
         <p className="window-note">{labels.aboutFile}</p>
         {hasNotes && <p className="window-note">{labels.notes.notInFile}</p>}
+        {savesSpeakerNotes && <p className="window-note">{labels.fileHasSpeakerNotes}</p>}
         <div className="share-row">
-          <Button variant="secondary" disabled={!hasScenario} onClick={downloadScenario}>
+          <Button
+            variant="secondary"
+            disabled={!hasScenario}
+            onClick={() => downloadScenario(getChosenTitle(appStore.getState()))}
+          >
             {labels.save}
           </Button>
           <OpenFileButton className="button" onProblem={onProblem} />
@@ -163,6 +223,13 @@ function RunOptions({ shareUrl, hasScenario, onProblem }: RunOptionsProps) {
       </ShareOption>
     </>
   );
+}
+
+/** A file is a complete copy, unlike a link. */
+function hasSpeakerNotesInFile(scenario: Scenario): boolean {
+  const inScript = scenario.script !== undefined && scriptRuntimePort.peek()?.withoutNoteLines(scenario.script.text);
+  const hasNoteLines = typeof inScript === 'string' && inScript !== scenario.script?.text;
+  return hasNoteLines || getStops(scenario).some(({ notes }) => notes !== undefined);
 }
 
 /** A row that expands to another way of sharing. */
@@ -189,8 +256,8 @@ interface ShareUrlState {
   readonly pending?: Promise<ShareUrl>;
 }
 
-/** A search goes on behind the dialog, and code that was typed just before it opened has yet to run. */
-const LINKED_FIELDS = ['resultLinks', 'scenario', 'playing', 'notes', 'noteDraft', 'markDraft', 'titleDraft'] as const;
+/** What a link depends on. A search goes on behind the dialog, and everything else can change beside the pane. */
+const LINKED_FIELDS = [...PLACE_FIELDS, 'resultLinks', 'playing', 'breakpoints', 'watches'] as const;
 
 /** Returns the URL of the screen with the given view options, and with as much of the draft as the audience may see. */
 function useShareUrl(
@@ -221,7 +288,8 @@ function useShareUrl(
 
     build();
     const unsubscribe = appStore.subscribe((now, before) => {
-      if (LINKED_FIELDS.some((name) => now[name] !== before[name])) build();
+      // A link is to a paused moment, and is built when playback stops.
+      if (!now.playing && LINKED_FIELDS.some((name) => now[name] !== before[name])) build();
     });
     return () => {
       latest = null;
@@ -325,7 +393,7 @@ function ScriptSection({ shareUrl, onProblem }: Omit<RunOptionsProps, 'hasScenar
 function QrSection({ view, onProblem }: { readonly view: LinkViewOptions; readonly onProblem: ProblemHandler }) {
   const { embed, dialogs } = useTexts();
   const runTitle = useScenarioTitle();
-  const hasNotes = useHasSharedNotes();
+  const hasNotes = useSharedNoteCount() > 0;
   const url = useShareUrl(view, 'qrCode', onProblem).shareUrl?.url;
   if (url === undefined) return null;
 

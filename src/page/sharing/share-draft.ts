@@ -1,83 +1,134 @@
+import { omit } from '#base/omit.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { MAX_NOTES, MAX_TITLE_LENGTH, type NoteMark } from '#scenario/links/link-screen.ts';
+import { type LinkNote, MAX_NOTES, type NoteMark, parseNotes } from '#scenario/links/link-screen.ts';
 import { getTexts } from '#texts/index.ts';
 import { isNarrated, narrator } from '../scene/narration.ts';
-import { createNoteAtCursor, findEditableNote } from '../scene/note-moments.ts';
-import { savedNotes, savePiece } from '../store/saved-work.ts';
+import { findEditedNote, getMomentAtCursor, isAtNote, listNotesWithDrafts } from '../scene/note-moments.ts';
+import { type SavedPiece, savedNotes, savePiece } from '../store/saved-work.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { getCurrentNamer, getScenarioTitle } from '../store/texts.ts';
 import type { AppState, RunNote } from '../store/types.ts';
 import { editShareDraft } from '../store/view/view-actions.ts';
 import { findTitleAtCursor } from './link-moment.ts';
-import { listNoteMarks, toMarkKey } from './note-marks.ts';
+import { toNoteMark } from './note-marks.ts';
 
-/** What the user types in *Share* is a draft. It is in no link but the dialog's own, until they copy that. */
+/**
+ * What the user types in *Share* is a draft: a title, and one note for each moment. It is in no link but that of *Share*,
+ * until they copy that. A draft about the moment of a note that they have sent is an edit of that note.
+ */
 
-export function getNoteText(state: AppState): string {
-  return state.noteDraft ?? findEditableNote(state)?.text ?? '';
+type ShareDraft = Pick<AppState, 'noteDrafts' | 'titleDraft'>;
+
+/** Returns the user's own note about the current moment, sent or not. */
+export function findOwnNoteAtCursor(state: AppState): LinkNote | undefined {
+  const sent = state.notes.filter(({ isOwn }) => isOwn);
+  return [...state.noteDrafts, ...sent].find((note) => isAtNote(state, note));
 }
 
-function forgetSavedNote(text: string | null): void {
-  savedNotes.update((notes) => notes.filter((note) => note.text !== text));
+function joinTexts(notes: readonly LinkNote[]): string {
+  return notes.map(({ text }) => text).join('\n\n');
 }
 
-/** "Your work" has the draft too, since a history entry can be dropped, and ends with its tab. */
-export function writeNoteDraft(text: string): void {
-  const { noteDraft: before } = appStore.getState();
-  if (text.trim() === '') forgetSavedNote(before);
-  else savePiece(savedNotes, { text, title: text, link: location.hash }, before ?? '');
-  editShareDraft({ noteDraft: text === '' ? null : text });
+function forgetSavedDraft(notes: readonly LinkNote[]): void {
+  savedNotes.update((pieces) => pieces.filter(({ text }) => text !== joinTexts(notes)));
 }
 
-/** Returns the mark that the note points at: the chosen one if this moment has it, or else what is selected. */
-export function findNoteMark(state: AppState): NoteMark | undefined {
-  const earlier = findEditableNote(state);
-  const key = state.markDraft ?? toMarkKey(earlier === null ? state.selection : earlier.mark);
-  return listNoteMarks(state).find((mark) => toMarkKey(mark) === key);
+/** *Your work* has the draft too, since a history entry can be dropped, and ends with its tab. */
+function changeDraft(change: Partial<ShareDraft>): void {
+  const before = appStore.getState().noteDrafts;
+  editShareDraft(change);
+
+  const { noteDrafts: notes, titleDraft: title } = appStore.getState();
+  const text = joinTexts(notes);
+  if (text.trim() === '') return forgetSavedDraft(before);
+
+  const name = [title ?? '', text].join(' ').trim();
+  savePiece(savedNotes, { text, title: name, link: location.hash, draft: { notes, title } }, joinTexts(before));
 }
 
-/** Returns the notes that were written before the one in the field. */
-export function listOtherNotes(state: AppState): readonly RunNote[] {
-  return findEditableNote(state) === null ? state.notes : state.notes.slice(0, -1);
+/** Makes a draft from *Your work* that of the open run. One that it replaces stays in that list. */
+export function resumeDraft({ text, draft }: Pick<SavedPiece, 'text' | 'draft'>): void {
+  const noteDrafts = parseNotes(draft?.notes) ?? [{ text, ...getMomentAtCursor(appStore.getState()) }];
+  editShareDraft({ noteDrafts, titleDraft: typeof draft?.title === 'string' ? draft.title : null });
 }
 
-/** A run with a title of its own needs no other. */
+export function writeTitle(titleDraft: string): void {
+  changeDraft({ titleDraft });
+}
+
+/** Removes a draft, and the note that it edits. Removing a note that has been sent is an undo step. */
+export function removeNote(removed: LinkNote): void {
+  const { notes, noteDrafts, editRemarks } = appStore.getState();
+  const sent = notes.includes(removed) ? removed : findEditedNote(notes, removed);
+  if (sent !== undefined) editRemarks({ notes: notes.filter((note) => note !== sent) });
+  if (noteDrafts.includes(removed)) changeDraft({ noteDrafts: noteDrafts.filter((draft) => draft !== removed) });
+}
+
+function replaceOwnNote(earlier: LinkNote | undefined, note: LinkNote): void {
+  const { noteDrafts } = appStore.getState();
+  const index = earlier === undefined ? -1 : noteDrafts.indexOf(earlier);
+  changeDraft({ noteDrafts: index < 0 ? [...noteDrafts, note] : noteDrafts.with(index, note) });
+}
+
+/** Writes the note about the current moment. A new one points at what is selected, and an empty one is removed. */
+export function writeNote(text: string): void {
+  appStore.getState().pause();
+  const state = appStore.getState();
+  const earlier = findOwnNoteAtCursor(state);
+  if (text === '') return earlier && removeNote(earlier);
+
+  const mark = earlier === undefined ? toNoteMark(state.selection, state) : earlier.mark;
+  replaceOwnNote(earlier, { text, ...getMomentAtCursor(state), ...(mark && { mark }) });
+}
+
+/** Lets the note about the current moment point at a mark, or at nothing. */
+export function pointNoteAt(mark: NoteMark | undefined): void {
+  const state = appStore.getState();
+  const earlier = findOwnNoteAtCursor(state);
+  if (earlier !== undefined)
+    replaceOwnNote(earlier, { text: earlier.text, ...getMomentAtCursor(state), ...(mark && { mark }) });
+}
+
+/** A run with a title of its own needs no other. Notes at several moments are not about what happens at one. */
 function suggestTitle(state: AppState): string {
   const title = getScenarioTitle(state);
   if ((title !== undefined && title !== defaultScenario.title) || !isNarrated(state)) return '';
+  if (listNotesWithDrafts(state).some((note) => !isAtNote(state, note))) return '';
 
   const moment = { timeline: currentTimeline(state), step: state.cursor.step };
-  const fact = narrator.peek()?.describeCurrentFact(moment, getTexts(state.language), getCurrentNamer(state), -1);
-  return fact?.main.replace(/[.。]$/, '').slice(0, MAX_TITLE_LENGTH) ?? '';
+  return narrator.peek()?.suggestTitle(moment, getTexts(state.language), getCurrentNamer(state)) ?? '';
+}
+
+/** Returns the title that the user has typed or received, or null. */
+export function getChosenTitle(state: AppState): string | null {
+  return state.titleDraft ?? findTitleAtCursor(state);
 }
 
 export function getTitleText(state: AppState): string {
-  return state.titleDraft ?? findTitleAtCursor(state) ?? suggestTitle(state);
+  return getChosenTitle(state) ?? suggestTitle(state);
 }
 
 /** Returns the notes and the title as they will be once the link has been copied. */
 export function withSentDraft(state: AppState): Pick<AppState, 'notes' | 'sharedMoment'> {
-  const { branchId, cursor } = state;
-  const others = listOtherNotes(state);
-  const text = getNoteText(state).trim();
-  const hasNote = text !== '' && others.length < MAX_NOTES;
+  const { branchId, cursor, noteDrafts, sharedMoment } = state;
+  const notes = listNotesWithDrafts(state)
+    .slice(0, MAX_NOTES)
+    .map((note): RunNote => (noteDrafts.includes(note) ? { ...note, text: note.text.trim(), isOwn: true } : note))
+    .filter(({ text }) => text !== '');
 
-  return {
-    notes: hasNote ? [...others, createNoteAtCursor(state, text, findNoteMark(state))] : others,
-    sharedMoment: { title: getTitleText(state).trim() || null, branchId, cursor },
-  };
+  const title = getTitleText(state).trim() || null;
+  return { notes, sharedMoment: { ...(sharedMoment && omit(sharedMoment, 'isReceived')), title, branchId, cursor } };
 }
 
 /** Adds the draft to the run, as one undo step. A title that was only suggested stays in the link. */
 export function markDraftAsSent(): void {
   const state = appStore.getState();
-  const { noteDraft, markDraft, titleDraft } = state;
-  if (noteDraft === null && markDraft === null && titleDraft === null) return;
+  const { noteDrafts, titleDraft } = state;
+  if (noteDrafts.length === 0 && titleDraft === null) return;
 
   const { notes, sharedMoment } = withSentDraft(state);
-  // At the limit, the link has no room for the note.
-  const isKept = listOtherNotes(state).length >= MAX_NOTES;
-  state.editRemarks({ notes, ...(titleDraft !== null && { sharedMoment }) });
-  if (!isKept) forgetSavedNote(noteDraft);
-  editShareDraft({ noteDraft: isKept ? noteDraft : null, markDraft: null, titleDraft: null });
+  const withoutRoom = listNotesWithDrafts(state).slice(MAX_NOTES);
+  state.editRemarks(titleDraft === null ? { notes } : { notes, sharedMoment });
+  forgetSavedDraft(noteDrafts);
+  changeDraft({ noteDrafts: withoutRoom, titleDraft: null });
 }

@@ -402,8 +402,8 @@ function loadUnloadState(): HistoryEntry | null {
  */
 function hasUserProgress(saved: HistoryEntry | null): boolean {
   if (saved?.place === undefined) return false;
-  const { firstVisit, notes = [], noteDraft = null, titleDraft = null } = saved.place;
-  if (firstVisit !== true || notes.length > 0 || noteDraft !== null || titleDraft !== null) return true;
+  const { firstVisit, notes = [], noteDrafts = [], titleDraft = null } = saved.place;
+  if (firstVisit !== true || notes.length > 0 || noteDrafts.length > 0 || titleDraft !== null) return true;
 
   const { branches = [] } = restorePlace(saved.place) ?? {};
   return !branches.every(({ timeline }) => isFirstRunUnchanged(timeline));

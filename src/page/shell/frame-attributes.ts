@@ -44,6 +44,7 @@ export function useFrameAttributes(layout: Layout, isFramed: boolean) {
       ...shared,
       className: `live live-${screen} frame`,
       'data-column': layout.column,
+      'data-acting': (layout.column === 'notes' && !layout.foldsActions) || undefined,
       'data-one-frame': layout.isOneFrame || undefined,
       'data-one-pane': tabs?.panes.includes('cluster') === true || undefined,
     };

@@ -1,18 +1,19 @@
-import { getOpenSlide, hasRemarks } from '../store/current-run.ts';
+import { getOpenSlide, hasReceivedNotes, isPlainRun } from '../store/current-run.ts';
 import './shell.css';
 // A link's preview needs these before any script has loaded them.
 import '../preview/preview.css';
-import '../sharing/notes.css';
+import '../reader/reader.css';
 import type { MouseEvent } from 'react';
 import { Button } from '../controls/button.tsx';
 import { FirstSteps } from '../headline/first-steps.tsx';
-import { useLayout } from '../layout/use-layout.ts';
+import { getLayout, useLayout } from '../layout/use-layout.ts';
 import { ErrorBoundary, LoadingPlaceholder } from '../loading/error-boundary.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
+import type { AppState } from '../store/types.ts';
 import { rememberClickedCard } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';
@@ -29,8 +30,13 @@ const ContextMenu = lazyComponent(
 const Dialogs = lazyComponent(async () => ({ default: (await import('./dialog-host.tsx')).DialogHost }), 'dialog');
 const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const Legend = lazyComponent(() => import('../legend/legend.tsx'));
-const NoteStrip = lazyComponent(
-  () => import('../sharing/note-strip.tsx'),
+const SharePane = lazyComponent(
+  async () => ({ default: (await import('../sharing/share-dialog.tsx')).SharePane }),
+  'rest',
+  () => null,
+);
+const MomentNote = lazyComponent(
+  () => import('../reader/moment-note.tsx'),
   'rest',
   () => null,
 );
@@ -41,9 +47,9 @@ const PresentationView = lazyComponent(() => import('./presentation/presentation
 /** Root component. Shows the picture in desktop, presentation or embedded mode, or a route page. */
 export function AppShell() {
   useDocumentTitle();
-  const { shell: kind, side, verdicts, isScriptDominant, screen } = useLayout();
+  const { shell: kind, side, verdicts, isScriptDominant, screen, hasDockedShare } = useLayout();
   const isFirstVisit = useAppState((state) => state.firstVisit);
-  const hasNotes = useAppState(hasRemarks);
+  const hasMomentNotes = useAppState(showsNotesAtMoments);
   const isLegendOpen = useAppState((state) => state.isLegendOpen);
   const slide = useAppState(getOpenSlide);
   const isForReader = kind === 'app' || kind === 'embed';
@@ -52,6 +58,7 @@ export function AppShell() {
     <div
       className={kind === 'place' ? 'shell-place' : `shell shell-${kind}`}
       data-side={side}
+      data-share={hasDockedShare || undefined}
       onClickCapture={kind === 'place' ? rememberCard : undefined}
     >
       {kind === 'app' && <SkipLink />}
@@ -63,7 +70,7 @@ export function AppShell() {
           <FirstSteps />
         </ErrorBoundary>
       )}
-      {kind === 'app' && hasNotes && <NoteStrip />}
+      {hasMomentNotes && <MomentNote />}
       <NoticeArea at={['page']} />
       {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}
@@ -76,6 +83,7 @@ export function AppShell() {
             <SidePanes />
             <NoticeArea at={['script']} />
             <LivePicture />
+            {hasDockedShare && <SharePane />}
           </main>
           <ErrorBoundary>
             <PlaybackBar />
@@ -87,6 +95,14 @@ export function AppShell() {
       <MenusAndDialogs />
     </div>
   );
+}
+
+/** Whether a link's notes show above the screen of their run, each at its moment. */
+function showsNotesAtMoments(state: AppState): boolean {
+  const { shell, isReader, isDebugging } = getLayout(state);
+  // A note that came and went would move the debugger's rows, and *Watch* leads back to the reader.
+  const hasReader = isReader || (isDebugging && isPlainRun(state));
+  return shell === 'app' && hasReceivedNotes(state) && !hasReader;
 }
 
 /** The first tab stop. It is a button, because the address's hash belongs to the run. */

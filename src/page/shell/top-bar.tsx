@@ -2,25 +2,28 @@ import './topbar.css';
 import type { ComponentProps, MouseEvent } from 'react';
 import { Icon, Logo } from '#picture/svg/icons.tsx';
 import { isSmallProtocol } from '#scenario/types.ts';
+import { getTexts } from '#texts/index.ts';
 import { Button } from '../controls/button.tsx';
-import { useLayout } from '../layout/use-layout.ts';
+import { getLayout, useLayout } from '../layout/use-layout.ts';
 import { LegendButton } from '../legend/legend-button.tsx';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { reopenBet } from '../scene/bet.ts';
 import { openFirstVisitRun } from '../scene/first-run.ts';
+import { narrator } from '../scene/narration.ts';
 import { getActivePlaylist, getPlaylistPosition, isCourseActive } from '../scene/playlist.ts';
+import { openShare } from '../sharing/open-share.ts';
 import { useFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { usePageTitle, useTexts } from '../store/texts.ts';
+import { getCurrentNamer, usePageTitle, useScenarioTitle, useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
-import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';
 import { closeRoute, formatRouteHash, isLibraryRoute, LIBRARY_PART, openRoute, useRoute } from '../store/view/route.ts';
+import { dockShare } from '../store/view/view-actions.ts';
 import type { MenuTarget, RouteName } from '../store/view/view-types.ts';
 import { NotRaftWarning, useRaftWarning } from './not-raft.tsx';
-import { WorkspaceSwitch } from './workspace-switch.tsx';
+import { DebugButton, WorkspaceSwitch } from './workspace-switch.tsx';
 
 const HOME_HASH = '#/';
 
@@ -57,6 +60,18 @@ function needsIntroduction({ source, scenario, view }: AppState): boolean {
     : getActivePlaylist({ view }).length === 1;
 }
 
+/** Whether a link's title is the one that *Share* has suggested, which only repeats the headline of its moment. */
+function isTitleInHeadline(state: AppState): boolean {
+  const { sharedMoment, branches, language } = state;
+  const timeline = branches.find(({ id }) => id === sharedMoment?.branchId)?.timeline;
+  if (sharedMoment === null || timeline === undefined || sharedMoment.cursor.step > timeline.steps) return false;
+
+  const { hasHeadline, column } = getLayout(state);
+  if (!hasHeadline || column === 'notes' || sharedMoment.title === null) return false;
+  const moment = { timeline, step: sharedMoment.cursor.step };
+  return narrator.peek()?.suggestTitle(moment, getTexts(language), getCurrentNamer(state)) === sharedMoment.title;
+}
+
 /** What a playlist or the course adds to the title. */
 function getListControls(state: AppState): 'position' | 'arrows' | null {
   if (isCourseActive(state)) return 'position';
@@ -69,11 +84,15 @@ function getListControls(state: AppState): 'position' | 'arrows' | null {
 /** Shows the current title, the switch, the navigation links, the menu of tools, the share button and the main menu. */
 export function TopBar() {
   const { topbar } = useTexts();
-  const title = usePageTitle();
+  const pageTitle = usePageTitle();
+  const runTitle = useScenarioTitle();
+  const isTitleTold = useAppState(isTitleInHeadline);
+  const title = isTitleTold ? runTitle : pageTitle;
+  const hasLinkTitle = title !== runTitle;
   const isFirstVisit = useAppState((state) => state.firstVisit);
-  const subtitle = useAppState(needsIntroduction) ? topbar.subtitle : undefined;
+  const subtitle = useAppState(needsIntroduction) && !hasLinkTitle ? topbar.subtitle : undefined;
   const currentRoute = useRoute()?.place;
-  const { screen, hasSwitch } = useLayout();
+  const { screen, hasSwitch, column, side } = useLayout();
   const isPhone = screen === 'phone';
 
   // The style sheet folds the links to other pages according to what stands beside the title.
@@ -81,6 +100,8 @@ export function TopBar() {
   const list = useAppState(getListControls);
   const runContents = {
     'data-run': true,
+    'data-notes': column === 'notes' || undefined,
+    'data-link-title': hasLinkTitle || undefined,
     'data-list': list,
     'data-not-raft': warning?.kind === 'notRaft' || undefined,
   };
@@ -127,17 +148,30 @@ export function TopBar() {
         >
           {topbar.tools} <Icon name="down" size={14} />
         </Button>
-        <LegendButton />
-        <Button className="topbar-share" data-command="share" onClick={() => openDialog({ kind: 'share' })}>
-          <span>
-            <Icon name="share" size={15} /> {topbar.share}
-          </span>
-        </Button>
+        {(currentRoute !== undefined || side === 'cover') && <LegendButton />}
+        {currentRoute === undefined && !hasSwitch && <DebugButton />}
+        <ShareButton />
         <Button aria-haspopup="menu" onClick={(event) => openMenuBelow({ kind: 'page' }, event)}>
           {topbar.more}
         </Button>
       </nav>
     </header>
+  );
+}
+
+function ShareButton() {
+  const { canDockShare, hasDockedShare } = useLayout();
+  return (
+    <Button
+      className="topbar-share"
+      data-command="share"
+      aria-expanded={canDockShare ? hasDockedShare : undefined}
+      onClick={hasDockedShare ? () => dockShare(false) : openShare}
+    >
+      <span>
+        <Icon name="share" size={15} /> {useTexts().topbar.share}
+      </span>
+    </Button>
   );
 }
 

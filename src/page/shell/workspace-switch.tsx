@@ -2,7 +2,7 @@ import { getOpenSlide } from '../store/current-run.ts';
 import './workspace-switch.css';
 import { findScriptBlockedReason, getWorkspace, switchWorkspace, type Workspace } from '../commands/workspace.ts';
 import { Button } from '../controls/button.tsx';
-import { isPaneProvided, useFeatures } from '../store/feature.ts';
+import { isPaneProvided, useFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
@@ -55,5 +55,22 @@ export function WorkspaceSwitch() {
         </Button>
       )}
     </fieldset>
+  );
+}
+
+/** A phone's part of the switch: one button that leads to the debugger, and back from it. */
+export function DebugButton() {
+  const { topbar } = useTexts();
+  const hasStarted = useHasStarted();
+  const hasDebugger = isPaneProvided('story', useFeatures());
+  const isSlide = useAppState(getOpenSlide) !== null;
+  const target = useAppState(getWorkspace) === 'watch' ? 'debug' : 'watch';
+  // It shows until the features have loaded, to avoid a layout shift.
+  if (isSlide || (hasStarted && !hasDebugger)) return null;
+
+  return (
+    <Button className="topbar-debug" data-command={target} onClick={() => switchWorkspace(target)}>
+      <span>{topbar[target]}</span>
+    </Button>
   );
 }

@@ -1,5 +1,6 @@
 import { at } from '#base/assert.ts';
 import type { Slide } from '#scenario/library/playlist.ts';
+import { isSmallProtocol } from '#scenario/types.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { hasStopList } from './scene/stop-list.ts';
@@ -92,20 +93,24 @@ export function findReceivedOriginal(state: RunState): Branch | null {
 
 /** Returns the run that a link has brought for discussion, which a reply answers. Null if there is none. */
 export function findReceivedBranch({ branches, notes, source }: RunState & Pick<UndoSnapshot, 'notes'>): Branch | null {
-  const isDiscussed =
-    notes.some(({ isOwn }) => isOwn !== true) || (source.kind === 'custom' && source.isReply === true);
+  const isDiscussed = hasReceivedNotes({ notes }) || (source.kind === 'custom' && source.isReply === true);
   return branches.find(({ isReceived }) => isReceived) ?? (isDiscussed ? at(branches, 0) : null);
 }
 
 /** Whether the run has come with notes. A change then starts a what-if, so that the reply can say what was changed. */
 export function isRunUnderDiscussion(state: UndoSnapshot): boolean {
   const { parent, isReceived = false } = getSnapshotBranch(state);
-  return (parent === null || isReceived) && !isSceneDraft(state) && state.notes.some(({ isOwn }) => isOwn !== true);
+  return (parent === null || isReceived) && !isSceneDraft(state) && hasReceivedNotes(state);
 }
 
-/** Whether there are notes or a received moment to show above the picture. */
-export function hasRemarks({ notes, sharedMoment }: UndoSnapshot): boolean {
-  return notes.length > 0 || sharedMoment?.isReceived === true;
+export function hasReceivedNotes({ notes }: Pick<UndoSnapshot, 'notes'>): boolean {
+  return notes.some(({ isOwn }) => isOwn !== true);
+}
+
+/** Whether the run is free play or a what-if of it. No scene, script, playlist or tool then has a screen of its own. */
+export function isPlainRun(state: ShownRunState): boolean {
+  const isFree = getCurrentRun(state).base === 'free' && isStandaloneRun(state) && getExampleRun(state) === undefined;
+  return isFree && !isSmallProtocol(state.scenario) && state.scriptDraft === null && state.view.list === undefined;
 }
 
 export function getExampleRun({ source }: Pick<RunState, 'source'>): ExampleRun | undefined {

@@ -75,7 +75,7 @@ export const FIELDS = {
   columns: row('view', 'recipient', {}),
   followedServers: row('view', 'recipient', []),
   linkedQueries: row('view', 'recipient', { breakpoints: [], watches: [] }),
-  reader: row('view', 'recipient', null),
+  openNote: row('view', 'recipient', null),
   firstVisit: row('view', 'owner', false),
   bet: row('view', 'owner', { after: 0, server: null }),
   table: row('view', 'owner', null),
@@ -83,8 +83,9 @@ export const FIELDS = {
   timestamps: row('view', 'owner', null),
   everyEvent: row('view', 'owner', null),
   lastJump: row('view', 'owner', null),
-  noteDraft: row('view', 'owner', null),
-  markDraft: row('view', 'owner', null),
+  arePanesCovered: row('view', 'owner', false),
+  isShareDocked: row('view', 'owner', false),
+  noteDrafts: row('view', 'owner', []),
   titleDraft: row('view', 'owner', null),
 
   breakpoints: row('tab', 'recipient', []),
@@ -123,7 +124,6 @@ export const FIELDS = {
   viewport: row('transient', 'owner', {
     screen: 'wide',
     isTall: true,
-    fitsNote: true,
     isVeryTall: true,
     isSpacious: true,
     fitsThreePanes: true,

@@ -20,6 +20,8 @@ export interface SavedPiece {
   readonly id?: string;
   /** For a note, the URL hash of the moment that it is about. */
   readonly link?: string;
+  /** For notes, the whole draft: each note with its moment and mark, and the title. Older releases saved one text. */
+  readonly draft?: { readonly notes: unknown; readonly title: unknown };
   /** A program's earlier versions, the latest first. */
   readonly earlier?: readonly SavedPiece[];
 }
@@ -90,7 +92,7 @@ export const savedRules = persistedWork('typedRules', PIECES);
 /** Those that a copy has replaced, or that were cleared. The text of one is its file. */
 export const savedPlaylists = persistedWork('formerPlaylists', PIECES);
 
-/** Drafts of notes. Each is saved on every keystroke, and removed when its link is copied. */
+/** Drafts of links, each with all its notes. One is saved on every keystroke, and removed when its link is copied. */
 export const savedNotes = persistedWork('unsentNotes', PIECES);
 
 export const savedScripts = persistedWork<readonly string[]>('scripts', {

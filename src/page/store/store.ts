@@ -46,6 +46,7 @@ import { clampCursorToRun, Playhead } from './playback/playhead.ts';
 import { runAnalysis } from './run-analysis.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
 import type { AppActions, AppState, AppStore, Branch, Place, RunCursor, UndoSnapshot, UndoStep } from './types.ts';
+import { isDebuggerShown } from './view/pane-choice.ts';
 import { getInitialLanguage } from './view/preferences.ts';
 import type { Selection } from './view/view-types.ts';
 
@@ -155,8 +156,7 @@ export function findVisibleStep(state: AppState, step: number, direction: 1 | -1
 
 /** Following applies only while its control is in sight. */
 export function isFollowing(state: AppState): boolean {
-  const { isDebuggerOpen } = state.panes ?? state.savedPanes;
-  return state.followedServers.length > 0 && isDebuggerOpen && !isPresentationMode(state);
+  return state.followedServers.length > 0 && isDebuggerShown(state) && !isPresentationMode(state);
 }
 
 /** Stepping skips at most this many events of servers that are not followed. */

@@ -217,6 +217,8 @@ interface SharedMoment {
   readonly branchId: number;
   readonly cursor: RunCursor;
   readonly isReceived?: true;
+  /** The index of the first note that the link's sender has added. Those before it come from earlier links. */
+  readonly firstNote?: number;
 }
 
 /** The work in a place, which an edit changes. References suffice, because navigating never modifies a timeline. */

@@ -15,6 +15,7 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useElementSize } from '../hooks/use-size.ts';
 import { useWork } from '../hooks/use-work.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
+import { goToNote } from '../scene/note-navigation.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
 import { findOriginalSceneBranch, hasStops, listLineage } from '../store/current-run.ts';
 import { useHasStarted } from '../store/feature.ts';
@@ -25,6 +26,7 @@ import { getRunStops } from '../store/scene/scene-stops.ts';
 import { getStopSelection, selectStops } from '../store/scene/stop-selection.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor } from '../store/store.ts';
 import { formatStepPosition, useHostNamer, useTexts } from '../store/texts.ts';
+import { findCurrentPin, type NotePin, useNotePins } from './note-pins.ts';
 import { usePins } from './pin-list.ts';
 import './pins.css';
 
@@ -41,6 +43,7 @@ const TERMS_Y = 30;
 /** Below the event counter, which lies over the scrubber on a phone. */
 const VIOLATION_TOP = 17;
 const STOP_WIDTH = 16;
+const NOTE_WIDTH = 22;
 const PAGE_STEPS = 20;
 
 /** The stops of a scene and the user's progress through them. */
@@ -133,7 +136,8 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
   useAppState((state) => (state.playing ? -1 : state.revision));
   const hasStarted = useHasStarted();
   const pins = usePins(plan?.shownUs ?? Infinity);
-  const span = useSpan(timeline, plan, pins.at(-1)?.atUs ?? 0);
+  const notes = useNotePins();
+  const span = useSpan(timeline, plan, Math.max(pins.at(-1)?.atUs ?? 0, notes.at(-1)?.note.cursor.atUs ?? 0));
 
   const xOf = (us: number): number => Math.round(Math.min(1, us / span) * width * 10) / 10;
   const move = ({ clientX, currentTarget }: PointerEvent): void => {
@@ -141,6 +145,11 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
     appStore.getState().seekTime(Math.round(clamp((clientX - box.left) / box.width, 0, 1) * span));
   };
 
+  const noteDots = spreadDots(
+    notes.map(({ note }) => xOf(note.cursor.atUs)),
+    NOTE_WIDTH,
+    width,
+  );
   const shownUs = Math.min(span, plan?.shownUs ?? span);
   const broken = timeline.violations.filter(({ atUs }) => atUs <= shownUs);
   const run = plan?.isLeft === false && plan.run.endUs > timeline.endUs ? plan.run : timeline;
@@ -184,8 +193,10 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
           span={span}
           width={width}
           xOf={xOf}
+          noteXs={noteDots.xs}
         />
         {plan !== null && <Stops plan={plan} width={width} xOf={xOf} />}
+        <Notes notes={notes} {...noteDots} />
       </svg>
     </div>
   );
@@ -231,14 +242,22 @@ const MIN_TERM_WIDTH = 8;
 /** A term that has just begun reaches out from under the thumb. */
 const MIN_LATEST_TERM_WIDTH = 44;
 
+interface TermsProps extends Scale {
+  readonly run: Timeline;
+  readonly endUs: number;
+  readonly span: number;
+  /** The notes' dots, for which the labels make way as they do for the thumb. */
+  readonly noteXs: readonly number[];
+}
+
 /** Draws the terms twice: pale for the future, and stronger up to the thumb. The thumb is moved through a ref. */
-function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
-  const { run, endUs, span, width, xOf } = props;
+function Terms({ run, endUs, span, width, xOf, noteXs }: TermsProps) {
   const { cluster } = useTexts();
   const cursorStep = useDisplayedStep().step;
   // During playback, the labels make way for the thumb as often as the terms are rendered.
   const pausedUs = useAppState(({ playing, cursor }) => (playing ? null : cursor.atUs));
   const thumbX = xOf(pausedUs ?? appStore.playhead.displayUs);
+  const obstacles = [thumbX, ...noteXs];
   const clip = useId();
   const past = useRef<SVGRectElement>(null);
   const thumb = useRef<SVGGElement>(null);
@@ -284,9 +303,9 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
     const labels = [cluster.term(term), String(term)];
     const filledEnd = filled.x + filled.width;
     const label =
-      placeTermLabel(labels, filled.x, filledEnd, thumbX) ??
-      placeTermLabel(labels, x, filled.x, thumbX) ??
-      placeTermLabel(labels, filledEnd, x + band.width, thumbX);
+      placeTermLabel(labels, filled.x, filledEnd, obstacles) ??
+      placeTermLabel(labels, x, filled.x, obstacles) ??
+      placeTermLabel(labels, filledEnd, x + band.width, obstacles);
     return (
       <g key={`${term} ${atUs}`} style={getTermCssVariables(term)} {...meaningProps({ kind: 'termBand', term })}>
         <rect className="scrub-leaderless" {...band} y={band.y + 0.5} />
@@ -323,17 +342,63 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
   );
 }
 
-/** Draws a dot for each stop. Overlapping dots are spread apart, so that each stays clickable. */
+interface Dots {
+  readonly xs: readonly number[];
+  /** The least distance between two of them. */
+  readonly pitch: number;
+}
+
+/** Moves dots that would overlap apart, so that each stays clickable. Their positions are in ascending order. */
+function spreadDots(wanted: readonly number[], dotWidth: number, width: number): Dots {
+  const pitch = Math.min(dotWidth, width / wanted.length);
+  const xs: number[] = [];
+  for (const x of wanted) {
+    const maxX = width - (wanted.length - 1 - xs.length) * pitch;
+    xs.push(Math.min(maxX, Math.max(x, (xs.at(-1) ?? -pitch) + pitch)));
+  }
+  return { xs, pitch };
+}
+
+/** Draws a numbered dot for each note on the band of terms. Where the numbers have no room, only the current note has one. */
+function Notes({ notes, xs, pitch }: Dots & { readonly notes: readonly NotePin[] }) {
+  const current = useAppState(findCurrentPin);
+
+  const dots = notes.map(({ note, number }, index) => {
+    const isHere = note === current;
+    const hasNumber = isHere || pitch === NOTE_WIDTH;
+    const go = (event: PointerEvent): void => {
+      event.stopPropagation();
+      goToNote(note);
+    };
+    const element = (
+      <g
+        key={number}
+        className={isHere ? 'scrub-stop scrub-note here' : 'scrub-stop scrub-note'}
+        transform={`translate(${xs[index]} ${TERMS_Y})`}
+        // The current dot covers the thumb, which must stay draggable.
+        onPointerDown={isHere ? undefined : go}
+        {...meaningProps('decoration')}
+      >
+        <title>{note.text}</title>
+        <circle r={hasNumber ? NOTE_WIDTH / 2 - 1 : Math.min(5, pitch / 2)} />
+        {hasNumber && <text y={4.3}>{number}</text>}
+      </g>
+    );
+    return { isHere, element };
+  });
+  return dots.toSorted((a, b) => Number(a.isHere) - Number(b.isHere)).map(({ element }) => element);
+}
+
+/** Draws a dot for each stop. */
 function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
   const { transport } = useTexts();
   const { stops, passed, isLeft } = plan;
 
-  const pitch = Math.min(STOP_WIDTH, width / stops.length);
-  const xs: number[] = [];
-  for (const { atUs } of stops) {
-    const maxX = width - (stops.length - 1 - xs.length) * pitch;
-    xs.push(Math.min(maxX, Math.max(xOf(atUs), (xs.at(-1) ?? -pitch) + pitch)));
-  }
+  const { xs, pitch } = spreadDots(
+    stops.map(({ atUs }) => xOf(atUs)),
+    STOP_WIDTH,
+    width,
+  );
 
   const go = (event: PointerEvent, stop: SceneStop): void => {
     event.stopPropagation();

@@ -7,6 +7,8 @@ import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useLayout } from '../layout/use-layout.ts';
+import { isLargeScreen } from '../layout/viewport.ts';
+import { BackButton, NextButton } from '../reader/reader-buttons.tsx';
 import { useAppState } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback/playback-speed.ts';
@@ -26,13 +28,22 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
   const playing = useAppState((state) => state.playing);
   const hasStops = plan?.isLeft === false;
   const atStart = useAppState((state) => state.cursor.step === 0 && !state.playing) && !hasStops;
-  const { play, pause } = appStore.getState();
+  const { hasLowTimeline, isReader, screen } = useLayout();
+
+  // A laptop has Back and Next below its column of notes.
+  if (isReader && !isLargeScreen(screen))
+    return (
+      <section className="transport transport-reader" aria-label={transport.region}>
+        <BackButton />
+        <PlayButton />
+        <Position plan={plan} />
+        <TimelineScrubber plan={plan} />
+        <NextButton />
+      </section>
+    );
 
   return (
-    <section
-      className={useLayout().hasLowTimeline ? 'transport transport-low' : 'transport'}
-      aria-label={transport.region}
-    >
+    <section className={hasLowTimeline ? 'transport transport-low' : 'transport'} aria-label={transport.region}>
       <Button
         aria-label={hasStops ? transport.previousStop : transport.stepBack}
         aria-disabled={atStart}
@@ -40,13 +51,7 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
       >
         <Icon name="back" />
       </Button>
-      <Button
-        className="transport-play"
-        aria-label={playing ? transport.pause : transport.play}
-        onClick={playing ? pause : play}
-      >
-        <Icon name={playing ? 'pause' : 'play'} />
-      </Button>
+      <PlayButton />
       <Button aria-label={hasStops ? transport.nextStop : transport.stepForward} onClick={() => goToNextStopOrEvent()}>
         <Icon name="forward" />
       </Button>
@@ -58,6 +63,22 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
         {!hasStops && (playing ? transport.isPlaying : transport.isPaused)}
       </p>
     </section>
+  );
+}
+
+function PlayButton() {
+  const { transport } = useTexts();
+  const playing = useAppState((state) => state.playing);
+  const { play, pause } = appStore.getState();
+
+  return (
+    <Button
+      className="transport-play"
+      aria-label={playing ? transport.pause : transport.play}
+      onClick={playing ? pause : play}
+    >
+      <Icon name={playing ? 'pause' : 'play'} />
+    </Button>
   );
 }
 

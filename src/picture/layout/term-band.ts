@@ -55,17 +55,18 @@ export function listPatternSpans(
   return spans.filter(({ from, to }) => from < to);
 }
 
-/** Returns the first of a term's labels that fits into its band before or after the thumb, with its left edge. */
+/** Returns the first of a term's labels that fits into its band clear of the thumb and the other dots, with its left edge. */
 export function placeTermLabel(
   labels: readonly string[],
   left: number,
   right: number,
-  thumbX: number,
+  dotXs: readonly number[],
 ): TermLabel | null {
   for (const text of labels) {
     const width = estimateTextWidth(text, FontSize.caption);
-    const start = left + LABEL_INSET;
-    const x = start + width + THUMB_CLEARANCE <= thumbX ? start : Math.max(start, thumbX + THUMB_CLEARANCE);
+    let x = left + LABEL_INSET;
+    for (const dotX of dotXs.toSorted((a, b) => a - b))
+      if (x + width + THUMB_CLEARANCE > dotX) x = Math.max(x, dotX + THUMB_CLEARANCE);
     if (x + width + 2 <= right) return { text, x };
   }
   return null;

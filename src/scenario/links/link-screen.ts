@@ -166,6 +166,12 @@ export const linkNotesSchema = listSchema(
   }),
 );
 
+/** Returns the notes in stored data, or null if it is no list of notes. */
+export function parseNotes(stored: unknown): readonly LinkNote[] | null {
+  const parsed = v.safeParse(linkNotesSchema, stored);
+  return parsed.success ? parsed.output : null;
+}
+
 export type LinkNote = v.InferOutput<typeof linkNotesSchema>[number];
 export type NoteMark = v.InferOutput<typeof noteMarkSchema>;
 export type LinkMomentDetails = v.InferOutput<typeof linkMomentSchema>;

@@ -27,6 +27,7 @@ export * from './playlists.ts';
 export * from './present.ts';
 export * from './protocols/labels.ts';
 export * from './questions.ts';
+export * from './reader.ts';
 export * from './rule-sources.ts';
 export * from './rules.ts';
 export * from './scenes.ts';

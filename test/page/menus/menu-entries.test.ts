@@ -21,7 +21,7 @@ const small = (target: MenuTarget) => buildMenuEntries(target, context(), { isSm
 const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
 
 /** Returns the ids of all commands, including those in submenus. A long submenu scrolls, and has no "More…". */
-function collectIds(entries: readonly MenuEntry[], max = 14): string[] {
+function collectIds(entries: readonly MenuEntry[], max = 15): string[] {
   expect(entries.length).toBeLessThanOrEqual(max);
   expect(entries.map(({ label }) => label)).not.toContain(menus.more);
   return entries.flatMap((entry) => ('entries' in entry ? collectIds(entry.entries, Infinity) : entry.id));

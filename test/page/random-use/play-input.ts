@@ -17,7 +17,8 @@ import { listPageCommands } from '#page/commands/page-commands.ts';
 import { getScenarioSettings, withSettings } from '#page/commands/settings-form.ts';
 import { switchWorkspace, type Workspace } from '#page/commands/workspace.ts';
 import { openPane } from '#page/layout/panes.ts';
-import { createNoteAtCursor, goToNote, locateNotes } from '#page/scene/note-moments.ts';
+import { getMomentAtCursor } from '#page/scene/note-moments.ts';
+import { goToNote } from '#page/scene/note-navigation.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { startPresenting } from '#page/scene/presenting.ts';
 import { getAnswerKeyHandler } from '#page/scene/quiz.ts';
@@ -180,14 +181,15 @@ function handleNotes(pick: number): void {
   const state = app();
   if (isShownToOthers(state)) return;
 
-  const { notes, branches, editRemarks } = state;
+  const { notes, editRemarks } = state;
   const note = choose(notes, Math.floor(pick / 4));
   if (note === undefined || (pick % 4 < 2 && notes.length < MAX_NOTES))
-    return editRemarks({ notes: [...notes, createNoteAtCursor(state, `Note ${pick}: <为什么>?`)] });
+    return editRemarks({
+      notes: [...notes, { text: `Note ${pick}: <为什么>?`, ...getMomentAtCursor(state), isOwn: true }],
+    });
   if (pick % 4 === 2) return editRemarks({ notes: notes.toSpliced(notes.indexOf(note), 1) });
 
-  const [branchId = null] = runToCompletion(locateNotes([note], branches));
-  if (branchId !== null) goToNote(note, branchId);
+  goToNote(note);
 }
 
 /** The other inputs wait for the history, or for a rest in the typing. */

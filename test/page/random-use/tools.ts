@@ -15,6 +15,7 @@ import { askWhyNot } from '#page/layout/panes.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
 import { openPlaylist } from '#page/scene/playlist.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
+import { findOwnNoteAtCursor, markDraftAsSent, writeNote, writeTitle } from '#page/sharing/share-draft.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { isEditorShown } from '#page/store/script/script.ts';
 import { isPresentationMode } from '#page/store/store.ts';
@@ -22,7 +23,6 @@ import {
   chooseColumns,
   chooseTimestamps,
   editCommandDraft,
-  editShareDraft,
   showEveryEvent,
   unfoldTable,
 } from '#page/store/view/view-actions.ts';
@@ -65,6 +65,7 @@ export const TOOLS = {
   showEveryEvent: () => showEveryEvent(true),
   showTimestamps: () => chooseTimestamps('lamport'),
   unfoldTable,
+  copyLink: () => (isShownToOthers(app()) ? undefined : markDraftAsSent()),
   removeWhatIf: () => app().removeBranch(app().branches.find(({ parent }) => parent !== null)?.id ?? app().branchId),
 } as const satisfies Record<string, () => unknown>;
 
@@ -77,6 +78,13 @@ function typeIntoSlide(member: 'title' | 'text', text: string): boolean {
   const index = persistedUserPlaylist.get().findIndex(({ slide }) => slide !== undefined);
   const item = persistedUserPlaylist.get()[index] as SlideItem;
   writeSlide(item, index, member, `${item.slide[member]} ${text}`);
+  return true;
+}
+
+function typeIntoNote(text: string): boolean {
+  if (isShownToOthers(app())) return false;
+  app().pause();
+  writeNote(`${findOwnNoteAtCursor(app())?.text ?? ''} ${text}`);
   return true;
 }
 
@@ -109,14 +117,14 @@ export const WORK_FIELDS = {
     const edited: StopJson = { ...stop, text: { en: `${stop.text.en} ${text}` } };
     return changeScene({ stops: stops.with(index, edited) });
   },
-  reply: (text: string): boolean => {
-    if (isShownToOthers(app())) return false;
-    editShareDraft({ noteDraft: `${app().noteDraft ?? ''} ${text}` });
-    return true;
+  note: typeIntoNote,
+  earlierNote: (text: string): boolean => {
+    if (!isShownToOthers(app())) app().stepBack();
+    return typeIntoNote(text);
   },
   title: (text: string): boolean => {
     if (isShownToOthers(app())) return false;
-    editShareDraft({ titleDraft: `${app().titleDraft ?? ''} ${text}` });
+    writeTitle(`${app().titleDraft ?? ''} ${text}`);
     return true;
   },
   slideTitle: (text: string): boolean => typeIntoSlide('title', text),

@@ -1,6 +1,6 @@
 import { act, render, screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import NoteStrip from '#page/sharing/note-strip.tsx';
+import ReaderWords from '#page/reader/reader-words.tsx';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
 import { buildMismatchedLinks, withEngine } from '../../scenario/links/mismatched-links.ts';
@@ -52,7 +52,7 @@ it('marks a note whose moment a correction has changed, also after a reload', as
   await tab.load(withEngine(links.note, 2));
   await tab.reload();
 
-  render(<NoteStrip />);
+  render(<ReaderWords />);
   await act(() => tab.settle());
-  expect(screen.getByText(en.dialogs.share.notes.elsewhere)).toBeInTheDocument();
+  expect(screen.getByText(en.dialogs.share.notes.withoutMoment)).toBeInTheDocument();
 });

@@ -12,7 +12,7 @@ import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { buildScenarioFile } from '#page/sharing/save-file.ts';
 import { buildPlaylistHash, buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
-import { withSentDraft } from '#page/sharing/share-draft.ts';
+import { withSentDraft, writeNote } from '#page/sharing/share-draft.ts';
 import { compareWith } from '#page/store/branches/comparison.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { editShareDraft } from '#page/store/view/view-actions.ts';
@@ -24,7 +24,7 @@ import { Tab } from '../tab.ts';
 
 /** Puts a token into each private part of a place, and reads every way out of the page, unpacked. */
 
-type Secret = 'draft' | 'speakerNote' | 'comment';
+type Secret = 'draft' | 'earlierDraft' | 'speakerNote' | 'comment';
 type Tokens = Record<Secret, string>;
 
 const { share } = en.dialogs;
@@ -50,7 +50,7 @@ function unpack(text: string): string {
 }
 
 async function readShareDialog(read: () => string, tick?: string): Promise<string> {
-  render(<ShareDialog request={{}} />);
+  render(<ShareDialog />);
   await settle();
   if (tick !== undefined) fireEvent.click(screen.getByLabelText(tick));
   await settle();
@@ -72,9 +72,9 @@ interface WayOut {
 const WAYS_OUT: Record<string, WayOut> = {
   file: { carries: ['speakerNote', 'comment'], read: () => buildScenarioFile().text },
   addressBar: { carries: ['comment'], read: () => location.hash },
-  share: { carries: ['comment', 'draft'], read: () => readShareDialog(() => readField(share.link)) },
+  share: { carries: ['comment', 'draft', 'earlierDraft'], read: () => readShareDialog(() => readField(share.link)) },
   shareWithTick: {
-    carries: ['speakerNote', 'comment', 'draft'],
+    carries: ['speakerNote', 'comment', 'draft', 'earlierDraft'],
     read: () => readShareDialog(() => readField(share.link), share.withSpeakerNotes),
   },
   embedCode: { carries: [], read: () => readShareDialog(() => readField(en.embed.code), share.withSpeakerNotes) },
@@ -134,16 +134,22 @@ const PLACES: Record<string, (tokens: Tokens) => Promise<void>> = {
 };
 
 const TOKEN = fc.stringMatching(/^[a-z]{12}$/);
-const SAMPLES = await fc.sample(fc.noBias(fc.record({ draft: TOKEN, speakerNote: TOKEN, comment: TOKEN })), {
-  seed: firstSeed(),
-  numRuns: sampleSize(1, 12),
-});
+const SAMPLES = await fc.sample(
+  fc.noBias(fc.record({ draft: TOKEN, earlierDraft: TOKEN, speakerNote: TOKEN, comment: TOKEN })),
+  {
+    seed: firstSeed(),
+    numRuns: sampleSize(1, 12),
+  },
+);
 
 it.each(Object.entries(PLACES))('lets no token of a %s out where it is forbidden', async (_, open) => {
   for (const tokens of SAMPLES) {
     localStorage.clear();
     await open(tokens);
-    editShareDraft({ noteDraft: tokens.draft });
+    app().seekStep(0);
+    writeNote(tokens.earlierDraft);
+    app().seekTime(2000);
+    writeNote(tokens.draft);
     await tab.settle();
 
     for (const [name, { carries, read }] of Object.entries(WAYS_OUT)) {
@@ -165,7 +171,7 @@ it('draws a QR code without the speaker notes, although they are ticked', async 
 });
 
 it('keeps an unsent title out of the address, and a speaker note out of the Markdown', async () => {
-  await openScript({ draft: '', speakerNote: 'Whisper', comment: 'Aside' });
+  await openScript({ draft: '', earlierDraft: '', speakerNote: 'Whisper', comment: 'Aside' });
   editShareDraft({ titleDraft: 'Unsent' });
   await tab.settle();
 
@@ -174,7 +180,7 @@ it('keeps an unsent title out of the address, and a speaker note out of the Mark
 });
 
 it('keeps the speaker notes that a link has brought through a reload, and out of the address', async () => {
-  await openScript({ draft: '', speakerNote: 'Whisper', comment: 'Aside' });
+  await openScript({ draft: '', earlierDraft: '', speakerNote: 'Whisper', comment: 'Aside' });
   await tab.load(new URL(await readShareDialog(() => readField(share.link), share.withSpeakerNotes)).hash);
   await tab.reload();
 

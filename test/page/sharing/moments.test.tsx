@@ -1,31 +1,29 @@
-import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { runToCompletion } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { editScript } from '#languages/script/page/editing.ts';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { switchWorkspace } from '#page/commands/workspace.ts';
 import ReceivedChanges from '#page/headline/received-changes.tsx';
 import { getPictureFocus } from '#page/scene/narration.ts';
-import { locateNotes } from '#page/scene/note-moments.ts';
+import { locateNote } from '#page/scene/note-moments.ts';
 import { findPointedStop } from '#page/scene/pointed-stop.ts';
-import NoteStrip from '#page/sharing/note-strip.tsx';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
-import { withSentDraft } from '#page/sharing/share-draft.ts';
+import { pointNoteAt, withSentDraft, writeNote } from '#page/sharing/share-draft.ts';
 import { AppShell } from '#page/shell/shell.tsx';
 import { serializeActions } from '#page/store/branches/scenario-actions.ts';
 import { findReceivedOriginal, hasStops } from '#page/store/current-run.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
-import { editShareDraft } from '#page/store/view/view-actions.ts';
-import { listLeadUpRows } from '#story/lead-up.ts';
-import { winsElection } from '#story/story-step.ts';
+import type { NoteMark } from '#scenario/links/link-screen.ts';
 import { en } from '#texts/en/index.ts';
 import { findActionChanges } from '#timeline/editing/action-changes.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
-import { app, playUntilPaused, timeline, world } from '../page.tsx';
+import { app, timeline, world } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 import { Tab } from '../tab.ts';
 
@@ -48,7 +46,7 @@ const type = (field: HTMLElement, value: string) => fireEvent.change(field, { ta
 
 /** Returns the hash of the link that *Share* shows after `fill`, and copies it. */
 async function copyLink(fill: () => void = () => undefined): Promise<string> {
-  render(<ShareDialog request={{}} />);
+  render(<ShareDialog />);
   await settle();
   fill();
   await settle();
@@ -59,8 +57,8 @@ async function copyLink(fill: () => void = () => undefined): Promise<string> {
   return new URL(link.value).hash;
 }
 
-async function buildReply(noteDraft: string): Promise<string> {
-  editShareDraft({ noteDraft });
+async function buildReply(text: string): Promise<string> {
+  writeNote(text);
   const [{ url }] = await Promise.all([buildShareUrl('', {}, { sent: withSentDraft(app()) }), tab.settle()]);
   return url;
 }
@@ -99,23 +97,28 @@ it('keeps a typed title as text in the tab and in embed code, and in no link of 
   expect(app().sharedMoment).toBeNull();
 });
 
-it.each([
-  ['S2', { servers: [2] }],
-  [marks.message('AppendEntries', 'S1', 'S2'), { messages: [{ from: 1, to: 2 }] }],
-  [marks.entry(1, 1, 'k=7'), { entries: [{ index: 1, term: 1 }] }],
-  [marks.values.commitIndex('S2'), { servers: [2] }],
-])('lets a note point at %s, for as long as the run is at its moment', async (name, focus) => {
+function findRequestToS2(): NoteMark | undefined {
+  const request = messagesInFlight(world()).find(({ from, to }) => from === 1 && to === 2);
+  return request && { kind: 'message', ref: toMessageRef(request) };
+}
+
+it.each<[string, () => NoteMark | undefined, object]>([
+  ['S2', () => ({ kind: 'server', id: 2 }), { servers: [2] }],
+  [marks.message('AppendEntries', 'S1', 'S2'), findRequestToS2, { messages: [{ from: 1, to: 2 }] }],
+  [marks.entry(1, 1, 'k=7'), () => ({ kind: 'entry', index: 1, term: 1 }), { entries: [{ index: 1, term: 1 }] }],
+  [marks.values.commitIndex('S2'), () => ({ kind: 'value', server: 2, column: 'commitIndex' }), { servers: [2] }],
+])('lets a note point at %s, for as long as the run is at its moment', async (name, findMark, focus) => {
   await tab.load(RUN.replace('505ms', '518ms'));
   const link = await copyLink(() => {
     type(screen.getByPlaceholderText(share.notes.example), 'Why?');
-    type(screen.getByLabelText(marks.choose), screen.getByRole<HTMLOptionElement>('option', { name }).value);
+    act(() => pointNoteAt(findMark()));
   });
 
   await tab.load(link);
   render(<AppShell />);
   await settle();
   await settle();
-  expect(screen.getByText(marks.pointsAt(name))).toBeInTheDocument();
+  expect(screen.getByRole('region', { name: share.notes.region })).toHaveTextContent(marks.pointsAt(name));
   expect(getPictureFocus(app())).toMatchObject(focus);
   expect(document.querySelector('.pointed-value') !== null).toBe(name.includes('commitIndex'));
 
@@ -125,29 +128,6 @@ it.each([
 
   act(() => app().stepBack());
   expect(getPictureFocus(app())).toMatchObject({ servers: [], messages: [], entries: [] });
-});
-
-it('tells who won an election, also if the note points at another server', async () => {
-  await tab.load('#/run?servers=5&do=crash-S1@400ms&at=1500ms');
-  const rows = listLeadUpRows(timeline(), app().cursor.step, { kind: 'host', address: 1 });
-  expect(rows.at(-1)?.steps.some(winsElection)).toBe(true);
-});
-
-it('lists the rows that led to the moment, and plays them up to it', async () => {
-  await tab.load(RUN);
-  await tab.load(await copyLink());
-  const { cursor } = app();
-  render(<NoteStrip />);
-  fireEvent.click(screen.getByRole('button', { name: share.leadUp.show }));
-  await settle();
-
-  const rows = within(screen.getByRole('list', { name: share.leadUp.show })).getAllByRole('listitem');
-  expect(rows.map(({ textContent }) => textContent)).toMatchSnapshot();
-
-  fireEvent.click(screen.getByRole('button', { name: share.leadUp.play }));
-  expect(app().cursor.step).toBeLessThan(cursor.step);
-  playUntilPaused();
-  expect(app().cursor).toEqual(cursor);
 });
 
 it('gives the recipient the sender’s timeline', async () => {
@@ -178,7 +158,7 @@ it('says which line a reply has added to a script, whose note still leads to its
 
   await tab.load(await buildReply('S2 takes over.'));
   expect([app().notice, app().scriptDraft]).toEqual([null, `${SCRIPT}\nS1 crashes\nS2 wins`]);
-  expect(runToCompletion(locateNotes(app().notes, app().branches))).toEqual([1, 2]);
+  expect(app().notes.map((note) => runToCompletion(locateNote(app(), note))?.id)).toEqual([1, 2]);
 
   const original = findReceivedOriginal(app());
   render(original && <ReceivedChanges original={original} />);

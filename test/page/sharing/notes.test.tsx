@@ -3,15 +3,16 @@ import { assert, beforeEach, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { addStopAtCursor } from '#features/lecture/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
+import ReaderWords from '#page/reader/reader-words.tsx';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { startPresenting } from '#page/scene/presenting.ts';
 import { toLinkDebug } from '#page/sharing/link-debug.ts';
-import NoteStrip from '#page/sharing/note-strip.tsx';
 import { buildScenarioFile } from '#page/sharing/save-file.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
 import { AppShell } from '#page/shell/shell.tsx';
 import { findReceivedOriginal } from '#page/store/current-run.ts';
+import { resizeViewport } from '#page/store/view/page-actions.ts';
 import { appendLinkDebug, appendLinkNotes, encodeRunLink, parseLink } from '#scenario/links/link.ts';
 import { type LinkNote, MAX_NOTE_LENGTH, MAX_NOTES } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
@@ -42,7 +43,7 @@ async function share(view: LinkViewOptions = {}): Promise<string> {
 }
 
 async function openShareDialog(): Promise<void> {
-  render(<ShareDialog request={{}} />);
+  render(<ShareDialog />);
   await settle();
 }
 
@@ -66,10 +67,10 @@ async function receive(link: string): Promise<void> {
 }
 
 async function showAllNotes(): Promise<HTMLElement[]> {
-  render(<NoteStrip />);
-  fireEvent.click(screen.getByRole('button', { expanded: false }));
+  resizeViewport({ ...app().viewport, screen: 'laptop' });
+  render(<ReaderWords />);
   await settle();
-  return screen.getAllByRole('listitem').filter((item) => item.querySelector('blockquote') !== null);
+  return screen.getAllByRole('listitem');
 }
 
 it('carries a question, a changed run with its answer, and a second question', async () => {
@@ -89,16 +90,14 @@ it('carries a question, a changed run with its answer, and a second question', a
   expect(listTexts()).toEqual([QUESTION, 'It does without S3.', 'And without S2?']);
   expect(findReceivedOriginal(app())).not.toBeNull();
 
-  const [latest, answer, question] = await showAllNotes();
+  const [question, answer, latest] = await showAllNotes();
   assert(question !== undefined && answer !== undefined);
-  expect(latest).toHaveTextContent(labels.latest);
-  expect(question.querySelector('blockquote')?.textContent).toBe(QUESTION);
+  expect(latest).toHaveAttribute('aria-current', 'true');
+  expect(question.querySelector('.note-text')?.textContent).toBe(QUESTION);
 
   fireEvent.click(within(answer).getByRole('button'));
   expect(getMoment()).toEqual(answered);
-  cleanup();
-  await showAllNotes();
-  fireEvent.click(screen.getByRole('button', { name: labels.goTo(410) }));
+  fireEvent.click(within(question).getByRole('button'));
   expect(getMoment()).toEqual(asked);
 });
 
@@ -112,13 +111,13 @@ it('leads to a moment that only the original has, and says so if no run has it',
 
   await receive(reply);
   await showAllNotes();
-  fireEvent.click(screen.getByRole('button', { name: labels.goTo(410) }));
+  fireEvent.click(screen.getByRole('button', { name: /^Look here/ }));
   expect(getMoment()).toEqual(asked);
   cleanup();
 
   await receive(withoutLinkPart(reply, 'original'));
-  const [, question] = await showAllNotes();
-  expect(question).toHaveTextContent(labels.elsewhere);
+  const [question] = await showAllNotes();
+  expect(question).toHaveTextContent(labels.withoutMoment);
 });
 
 it.each([
@@ -149,10 +148,9 @@ it('keeps a reply whose link was not copied as a draft, which travels in no link
   const address = location.hash;
   await tab.reload();
   cleanup();
-  expect([listTexts(), app().noteDraft]).toEqual([['Question'], 'Half a rep']);
+  expect([listTexts(), app().noteDrafts]).toMatchObject([['Question'], [{ text: 'Half a rep' }]]);
   expect(await parseLink(address, deflateCompression)).toMatchObject({ value: { notes: [{ text: 'Question' }] } });
 
-  performActions({ do: 'crash', server: 2 });
   await openShareDialog();
   expect(screen.getByPlaceholderText(labels.example)).toHaveValue('Half a rep');
   cleanup();
@@ -196,7 +194,9 @@ it('states its limits, and sends no control characters', async () => {
   await openShareDialog();
   expect(screen.getByText(labels.atCountLimit(MAX_NOTES))).toBeInTheDocument();
   fireEvent.click(screen.getByRole('button', { name: labels.removeNote(1) }));
-  fireEvent.change(screen.getByLabelText(labels.addReply), { target: { value: 'x'.repeat(MAX_NOTE_LENGTH) } });
+  fireEvent.change(screen.getByLabelText(new RegExp(labels.addReply)), {
+    target: { value: 'x'.repeat(MAX_NOTE_LENGTH) },
+  });
   expect(screen.getByText(labels.atLengthLimit(MAX_NOTE_LENGTH))).toBeInTheDocument();
 });
 

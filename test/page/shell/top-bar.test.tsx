@@ -34,7 +34,7 @@ it.each([
 it('opens sharing and the menu', async () => {
   render(<TopBar />);
   await userEvent.click(screen.getByRole('button', { name: en.topbar.share }));
-  expect(appStore.getState().dialog).toEqual({ kind: 'share' });
+  expect(appStore.getState().isShareDocked).toBe(true);
   await userEvent.click(screen.getByRole('button', { name: en.topbar.more }));
   expect(appStore.getState().menu?.target).toEqual({ kind: 'page' });
 });

@@ -14,9 +14,9 @@ it('does not compile with a field that has no row, or a wrong one', () => {
 
   expectTypeOf<Covers<Table, AppState & { added: string }>>().toEqualTypeOf<false>();
   expectTypeOf<Covers<Table, AppState & { addedByFeature?: string }>>().toEqualTypeOf<false>();
-  expectTypeOf<Covers<Omit<Table, 'noteDraft'>, AppState>>().toEqualTypeOf<false>();
+  expectTypeOf<Covers<Omit<Table, 'titleDraft'>, AppState>>().toEqualTypeOf<false>();
 
-  type WithDraftRow<Row> = Omit<Table, 'noteDraft'> & { noteDraft: Row };
+  type WithDraftRow<Row> = Omit<Table, 'titleDraft'> & { titleDraft: Row };
   expectTypeOf<Covers<WithDraftRow<{ scope: 'view'; seenBy: 'owner'; initial: '' }>, AppState>>().toEqualTypeOf<true>();
   expectTypeOf<Covers<WithDraftRow<{ scope: 'tab'; seenBy: 'owner'; initial: '' }>, AppState>>().toEqualTypeOf<false>();
   expectTypeOf<Covers<WithDraftRow<{ scope: 'view'; seenBy: 'owner'; initial: 1 }>, AppState>>().toEqualTypeOf<false>();
@@ -33,7 +33,7 @@ it('applies a place in one update, which leaves nothing of the place before', as
   seekStep(5);
   const place = capturePlace();
   await openSceneAt('split-vote');
-  appStore.setState({ noteDraft: 'Why?', columns: { votedFor: true }, timestamps: 'lamport' });
+  appStore.setState({ titleDraft: 'Why?', columns: { votedFor: true }, timestamps: 'lamport' });
 
   const updates: AppState[] = [];
   const unsubscribe = appStore.subscribe((state) => updates.push(state));

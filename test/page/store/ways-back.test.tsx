@@ -13,12 +13,11 @@ import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
 import { openSceneByRef } from '#page/scene/playlist.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
-import { markDraftAsSent, writeNoteDraft } from '#page/sharing/share-draft.ts';
+import { markDraftAsSent, pointNoteAt, writeNote, writeTitle } from '#page/sharing/share-draft.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { savedNotes, savedPlaylists } from '#page/store/saved-work.ts';
 import { MAX_UNDO_DEPTH } from '#page/store/store.ts';
-import { editShareDraft } from '#page/store/view/view-actions.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
 import { LECTURE_PLAYLIST } from '#scenario/library/playlist.ts';
 import { en } from '#texts/en/index.ts';
@@ -28,6 +27,8 @@ import { playInput } from '../random-use/play-input.ts';
 import { readPlace } from '../random-use/read-place.ts';
 import { TOOLS } from '../random-use/tools.ts';
 import { Tab } from '../tab.ts';
+
+const listDrafts = () => app().noteDrafts.map(({ text }) => text);
 
 vi.mock('#features/find-run/state/code-verdict-store.ts', async (load) => ({
   ...(await load<object>()),
@@ -61,39 +62,39 @@ describe('in a tab', () => {
 
   it('keeps a reply as a draft through a reload, and behind another link', async () => {
     await tab.load(RUN);
-    await play(() => editShareDraft({ noteDraft: 'Why S2?' }), { kind: 'reload' });
-    expect([app().noteDraft, app().notes]).toEqual(['Why S2?', []]);
+    await play(() => writeNote('Why S2?'), { kind: 'reload' });
+    expect([listDrafts(), app().notes]).toEqual([['Why S2?'], []]);
 
     await play({ kind: 'open', address: '#/scene/split-vote' });
-    expect(app().noteDraft).toBeNull();
+    expect(listDrafts()).toEqual([]);
     await play({ kind: 'back' });
-    expect(app().noteDraft).toBe('Why S2?');
+    expect(listDrafts()).toEqual(['Why S2?']);
   });
 
   it('stores what was changed just before another run opened', async () => {
     await tab.load(RUN);
     await play(() => {
-      editShareDraft({ noteDraft: 'Why S2?' });
+      writeNote('Why S2?');
       TOOLS.task();
     });
     await play({ kind: 'reload' }, { kind: 'back' });
-    expect(app().noteDraft).toBe('Why S2?');
+    expect(listDrafts()).toEqual(['Why S2?']);
   });
 
   it('keeps what was typed just before Back, for Forward', async () => {
     await tab.load(RUN);
-    await play(TOOLS.scene, () => editShareDraft({ noteDraft: 'Why S' }));
-    editShareDraft({ noteDraft: 'Why S2?' });
+    await play(TOOLS.scene, () => writeNote('Why S'));
+    writeNote('Why S2?');
     await play({ kind: 'back' }, { kind: 'forward' });
-    expect(app().noteDraft).toBe('Why S2?');
+    expect(listDrafts()).toEqual(['Why S2?']);
   });
 
   it('keeps what was typed just before a reload, for Back', async () => {
     await tab.load(RUN);
-    await play(() => editShareDraft({ noteDraft: 'Why S' }));
-    editShareDraft({ noteDraft: 'Why S2?' });
+    await play(() => writeNote('Why S'));
+    writeNote('Why S2?');
     await play({ kind: 'reload' }, TOOLS.scene, { kind: 'back' });
-    expect(app().noteDraft).toBe('Why S2?');
+    expect(listDrafts()).toEqual(['Why S2?']);
   });
 
   it('keeps a name that was typed in a task’s rule editor, for Back', async () => {
@@ -107,23 +108,45 @@ describe('in a tab', () => {
     await tab.load(RUN);
     await play(
       TOOLS.scene,
-      () => writeNoteDraft('Why'),
-      () => writeNoteDraft('Why S2?'),
+      () => writeNote('Why'),
+      () => writeNote('Why S2?'),
     );
     await play({ kind: 'back' }, { kind: 'reload' }, TOOLS.scene);
     expect(savedNotes.get().map(({ text }) => text)).toEqual(['Why S2?']);
 
-    await play(() => writeNoteDraft('Why S2?'), markDraftAsSent);
+    await play(() => writeNote('Why S2?'), markDraftAsSent);
     expect([savedNotes.get(), app().notes.length]).toEqual([[], 1]);
   });
 
-  it('reopens an unsent note from "Your work" at its moment', async () => {
+  it('reopens a whole draft from "Your work": its title, and each note with its moment and its mark', async () => {
     await tab.load(RUN);
+    await play(
+      () => writeTitle('Two questions'),
+      () => writeNote('Why S2?'),
+      () => pointNoteAt({ kind: 'server', id: 3 }),
+      () => app().stepBack(),
+      () => writeNote('And before?'),
+    );
+    const { noteDrafts } = app();
     const moment = stateHash(world());
-    await play(() => writeNoteDraft('Why S2?'), TOOLS.scene);
+    expect(noteDrafts).toMatchObject([{ mark: { id: 3 } }, { text: 'And before?' }]);
+
+    await play(TOOLS.scene);
+    render(<WorkDialog />);
+    await play(() => fireEvent.click(screen.getByRole('button', { name: /^Two questions Why S2/ })));
+    expect(app()).toMatchObject({ noteDrafts, titleDraft: 'Two questions' });
+    expect(stateHash(world())).toBe(moment);
+    expect(app().isShareDocked || app().dialog?.kind === 'share').toBe(true);
+  });
+
+  it('reopens a note that an older release has saved, at the moment of its link', async () => {
+    await tab.load(RUN);
+    const { cursor } = app();
+    savedNotes.update(() => [{ text: 'Why S2?', title: 'Why S2?', link: location.hash, savedAtMs: 1 }]);
+    await play(TOOLS.scene);
     render(<WorkDialog />);
     await play(() => fireEvent.click(screen.getByRole('button', { name: /^Why S2/ })));
-    expect([stateHash(world()), app().noteDraft, app().dialog?.kind]).toEqual([moment, 'Why S2?', 'share']);
+    expect(app().noteDrafts).toMatchObject([{ text: 'Why S2?', cursor }]);
   });
 
   it('keeps a playlist that a copy has replaced in "Your work", from where it comes back', async () => {
@@ -141,8 +164,8 @@ describe('in a tab', () => {
 
   it('undoes Back, so that a new action does not take the later work with it', async () => {
     await tab.load(RUN);
-    await play(TOOLS.scene, () => editShareDraft({ noteDraft: 'Why S2?' }), { kind: 'back' }, TOOLS.task, UNDO, UNDO);
-    expect([app().source, app().noteDraft]).toEqual([{ kind: 'scene', id: 'split-vote', variant: null }, 'Why S2?']);
+    await play(TOOLS.scene, () => writeNote('Why S2?'), { kind: 'back' }, TOOLS.task, UNDO, UNDO);
+    expect([app().source, listDrafts()[0]]).toEqual([{ kind: 'scene', id: 'split-vote', variant: null }, 'Why S2?']);
   });
 
   it('returns from the lab to the course by undo, without the lab’s debugger', async () => {

@@ -99,7 +99,7 @@ export function replaceRunByExample(example: Example): void {
   } else {
     // All runs of an exercise are examples, so it has no run of the user's to return to.
     const wayBack = exercise === undefined ? createWayBack('example') : null;
-    const fields = { cursor, wayBack, notes: state.notes, noteDraft: state.noteDraft };
+    const fields = { cursor, wayBack, notes: state.notes, noteDrafts: state.noteDrafts };
     openTool('result', { ...run, fields });
   }
   state.seekStep(cursor.step);

@@ -10,10 +10,10 @@ import { VerdictRow } from '#page/controls/verdict-row.tsx';
 import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useFollowUp } from '#page/scene/follow-up.ts';
+import { openShare } from '#page/sharing/open-share.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
-import { openDialog } from '#page/store/view/open-dialog.ts';
 import { formatChoiceLabel } from '#scenario/choice-labels.ts';
 import { describeEvidence, describeVerdict } from '../describe.ts';
 import { EXERCISES, isClauseMissing } from '../model/exercises.ts';
@@ -194,7 +194,7 @@ function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdi
     const isSolved = verdict.kind === 'sameAsRaft';
     if (!isSolved) steps.push([rules.searchOn, searchOn]);
     if (next !== undefined) steps.push([isSolved ? rules.next : rules.skip, () => openExercise(next)]);
-    if (isSolved && editor.isExercise) steps.push([rules.share, () => openDialog({ kind: 'share' })]);
+    if (isSolved && editor.isExercise) steps.push([rules.share, openShare]);
   }
 
   return steps.map(([label, onClick]) => (

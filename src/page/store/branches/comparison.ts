@@ -1,6 +1,7 @@
 import { getSnapshotBranch } from '../current-run.ts';
 import { appStore, seekToCursor } from '../store.ts';
 import type { AppState, Branch } from '../types.ts';
+import { isDebuggerShown } from '../view/pane-choice.ts';
 
 type ComparedState = Pick<AppState, 'branches' | 'branchId' | 'besideId'>;
 
@@ -19,9 +20,9 @@ export function getComparedBranches(state: ComparedState): readonly [Branch, Bra
 
 /** Shows a branch beside the current one. Null ends the comparison. */
 export function compareWith(besideId: number | null): void {
-  const { panes, savedPanes, tabs } = appStore.getState();
+  const { tabs } = appStore.getState();
   // In the debugger, the comparison takes the story's place.
-  const needsStory = besideId !== null && (panes ?? savedPanes).isDebuggerOpen;
+  const needsStory = besideId !== null && isDebuggerShown(appStore.getState());
   appStore.setState({
     besideId,
     notice: null,

@@ -7,6 +7,7 @@ import { hasStops } from '../current-run.ts';
 import { extendTimeline } from '../playback/playhead.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../store.ts';
 import type { AppState, Breakpoint, BreakpointTrigger } from '../types.ts';
+import { isDebuggerShown } from '../view/pane-choice.ts';
 
 /** Where a breakpoint was set. */
 interface BreakpointOrigin {
@@ -29,7 +30,7 @@ export function createBreakpoint(
   // A breakpoint that is left over must not interrupt a lecture, or a scene in which it is out of sight.
   const pausesPlayback = (state: AppState): boolean => {
     if (isPresentationMode(state)) return origin.isPresenting && state.runId === origin.runId;
-    return state.runId === origin.runId || !hasStops(state) || isDebuggerOpen(state);
+    return state.runId === origin.runId || !hasStops(state) || isDebuggerShown(state);
   };
 
   return {
@@ -40,10 +41,6 @@ export function createBreakpoint(
     pausesPlayback,
     announce: () => announceHit(trigger),
   };
-}
-
-function isDebuggerOpen({ panes, savedPanes }: AppState): boolean {
-  return (panes ?? savedPanes).isDebuggerOpen;
 }
 
 /** Says which breakpoint has paused the run. The notice goes when the run moves on. */

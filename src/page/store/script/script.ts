@@ -3,6 +3,7 @@ import { getCurrentRun, getRunRules, hasStops } from '../current-run.ts';
 import { getLastReachedStop, getRunningLineStop } from '../scene/scene-stops.ts';
 import { appStore, currentTimeline, isAudienceWindow, isEmbedded, isPresentationMode } from '../store.ts';
 import type { AppState } from '../types.ts';
+import { isDebuggerShown } from '../view/pane-choice.ts';
 
 /** The text in the script editor, and the line that the cursor is at. */
 
@@ -64,7 +65,7 @@ function findLineAtCursor(state: AppState): number | null {
 
 /** Returns the current line if stepping goes by lines. The debugger steps by events. */
 export function getSteppedLine(state: AppState): number | null {
-  const isDebugging = (state.panes ?? state.savedPanes).isDebuggerOpen;
+  const isDebugging = isDebuggerShown(state);
   return isDebugging || hasStops(state) ? null : getScriptLine(state);
 }
 

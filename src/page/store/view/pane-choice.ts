@@ -25,6 +25,17 @@ export interface PaneChoice {
 
 export const PLAIN_PICTURE: PaneChoice = { isDebuggerOpen: false, sidePanes: [] };
 
+interface PaneState {
+  readonly panes: PaneChoice | null;
+  readonly savedPanes: PaneChoice;
+  readonly arePanesCovered: boolean;
+}
+
+/** Whether the debugger is open, and the reader does not cover it. */
+export function isDebuggerShown({ panes, savedPanes, arePanesCovered }: PaneState): boolean {
+  return !arePanesCovered && (panes ?? savedPanes).isDebuggerOpen;
+}
+
 /** The stored format, in which `events` stands for the debugger and `rules` for the code. Only older versions write `closed` and `first`. */
 interface StoredPanes {
   readonly open?: readonly unknown[];

@@ -12,9 +12,22 @@ import type { JumpSubject, QueryKind } from './view-types.ts';
 /** The order of the tabs. The server table and the diagram stay as they are unless they are given. */
 export type PaneContents = Pick<ViewState, 'tabs'> & Partial<Pick<ViewState, 'table' | 'diagram'>>;
 
-/** Shows the panes that the user has chosen, which ends the first visit. */
+/** Shows the panes that the user has chosen, which ends the first visit and leaves the reader. */
 export function choosePanes(panes: PaneChoice, contents: PaneContents): void {
-  appStore.setState({ panes, firstVisit: false, ...contents });
+  appStore.setState({ panes, firstVisit: false, arePanesCovered: false, ...contents });
+}
+
+/** The reader covers the panes instead of closing them, so that *Debug* returns to those of the link's sender. */
+export function coverPanes(arePanesCovered: boolean): void {
+  appStore.setState({ arePanesCovered });
+}
+
+export function chooseOpenNote(openNote: number): void {
+  appStore.setState({ openNote });
+}
+
+export function dockShare(isShareDocked: boolean): void {
+  appStore.setState({ isShareDocked });
 }
 
 export function showEveryEvent(everyEvent: boolean): void {
@@ -81,7 +94,7 @@ export function requestRule(requestedRule: RuleName | null): void {
   appStore.setState({ requestedRule });
 }
 
-export function requestFieldFocus(field: QueryKind | 'eventSearch'): void {
+export function requestFieldFocus(field: QueryKind | 'eventSearch' | 'note'): void {
   appStore.setState({ requestedField: field });
 }
 
@@ -93,7 +106,7 @@ export function editCommandDraft(commandDraft: string): void {
   appStore.setState({ commandDraft });
 }
 
-export function editShareDraft(change: Partial<Pick<ViewState, 'noteDraft' | 'markDraft' | 'titleDraft'>>): void {
+export function editShareDraft(change: Partial<Pick<ViewState, 'noteDrafts' | 'titleDraft'>>): void {
   appStore.setState(change);
 }
 

@@ -48,7 +48,7 @@ export interface DialogParams {
   edit: { readonly server: Address };
   partition: object;
   settings: object;
-  share: { readonly isReply?: true };
+  share: object;
   present: object;
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };
@@ -146,8 +146,6 @@ export interface Viewport {
   readonly screen: ScreenSize;
   /** Whether a phone has the height for the server table below the cluster. */
   readonly isTall: boolean;
-  /** Whether it has the height for both of them below a link's note. */
-  readonly fitsNote?: boolean;
   /** Whether it has the height for both of them below a script. */
   readonly isVeryTall: boolean;
   /** Whether the ring and the table stay large beside a column of words. */

@@ -2,6 +2,7 @@ import type { PanelQuestion } from '#analysis/preconditions/question.ts';
 import type { RunPosition } from '#picture/figure-input.ts';
 import type { ColumnChoices } from '#picture/logs/table-types.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -40,11 +41,8 @@ export interface PlaceView {
   readonly panes: PaneChoice | null;
   /** The tabs that were brought to the front, most recent first. Unknown names are ignored. */
   readonly tabs: readonly string[];
-  /**
-   * Non-null while the reader is the screen, which covers the panes. `note` is the index in `notes` of the note that is
-   * being read. It is null if there are no notes, or if the user has moved away from them.
-   */
-  readonly reader: { readonly note: number | null } | null;
+  /** Whether the reader covers the panes, which are those of a link's sender until *Debug* uncovers them. */
+  readonly arePanesCovered: boolean;
 
   /** These three override what the scene asks for, unless they are null. */
   readonly table: 'folded' | 'unfolded' | null;
@@ -60,9 +58,13 @@ export interface PlaceView {
   /** The code shows the line that the latest jump was about, while the cursor is on its step. */
   readonly lastJump: { readonly step: number; readonly subject: JumpSubject | null } | null;
 
-  /** What the user has entered in *Share*, until they copy the link: a note, the key of its mark, and a title. */
-  readonly noteDraft: string | null;
-  readonly markDraft: string | null;
+  /** The index in `notes` of the note that was opened last. It tells apart the notes that share a moment. */
+  readonly openNote: number | null;
+
+  /** Whether *Share* stands beside the run. A screen without room for that shows it as a dialog. */
+  readonly isShareDocked: boolean;
+  /** What the user has entered in *Share*, until they copy the link: one note for each moment, and a title. */
+  readonly noteDrafts: readonly LinkNote[];
   readonly titleDraft: string | null;
 }
 
@@ -112,5 +114,5 @@ export interface ViewState extends PlaceView {
   /** What the user has typed into the action bar's command field. The field and its menu both send it. */
   readonly commandDraft: string | null;
   /** The input field that a command has asked for, until it has taken the focus. */
-  readonly requestedField: QueryKind | 'eventSearch' | null;
+  readonly requestedField: QueryKind | 'eventSearch' | 'note' | null;
 }

@@ -1,0 +1,89 @@
+import { useMemo } from 'react';
+import { omit } from '#base/omit.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
+import { describeSettingChanges } from '../dialogs/setting-changes.ts';
+import { useReceivedChanges } from '../headline/received-changes.tsx';
+import { useLayout } from '../layout/use-layout.ts';
+import { isSmallScreen } from '../layout/viewport.ts';
+import { narrator } from '../scene/narration.ts';
+import type { NoteRun } from '../scene/use-note-runs.ts';
+import { findReceivedOriginal } from '../store/current-run.ts';
+import { findLatestViolation, useAppState } from '../store/hooks.ts';
+import { currentBranch } from '../store/store.ts';
+import { useTextContext } from '../store/texts.ts';
+import type { Branch } from '../store/types.ts';
+
+/** The characters that fit into the two lines that are reserved. A Chinese one is about twice as wide. */
+const LINE_LENGTHS = { small: 95, large: 190 };
+const WIDE_CHARACTER_SHARE = 0.6;
+
+interface Props {
+  readonly index: number;
+  readonly runs: readonly NoteRun[];
+}
+
+/** The grey line of the note at the cursor: what a reply has changed, and what has happened since the note before. */
+export default function LeadUpLine({ index, runs }: Props) {
+  const original = useAppState(findReceivedOriginal);
+  const isFirstInRun = runs[index]?.branch?.id !== runs[index - 1]?.branch?.id;
+  if (original !== null && isFirstInRun) return <LineWithChanges index={index} runs={runs} original={original} />;
+  return <Line index={index} runs={runs} changes={null} />;
+}
+
+function LineWithChanges({ original, ...props }: Props & { readonly original: Branch }) {
+  return <Line {...props} changes={useReceivedChanges(original)} />;
+}
+
+/** Returns the words that say which run this is. They stand only where the notes enter it. */
+function useRunIntroduction({ index, runs }: Props, changes: string | null): string {
+  const { texts } = useTextContext();
+  const scenario = useAppState((state) => state.scenario);
+  const { id, name, parent } = useAppState(currentBranch);
+  if (changes !== null) return texts.reader.changed(changes);
+  if (index > 0) {
+    const isSameRun = runs[index - 1]?.branch?.id === id;
+    if (isSameRun) return '';
+    return parent === null ? texts.reader.inOriginal : texts.reader.inRun(name);
+  }
+
+  const { received } = texts.branches;
+  const unusual = describeSettingChanges(omit(scenario, 'raft', 'network'), scenario, texts);
+  return unusual.length === 0 ? '' : received.settings(received.list(unusual, 0));
+}
+
+function Line({ index, runs, changes }: Props & { readonly changes: string | null }) {
+  const { texts, name } = useTextContext();
+  const { timeline } = useAppState(currentBranch);
+  const notes = useAppState((state) => state.notes);
+  const story = useAppState(narrator.peek);
+  const violation = useAppState(findLatestViolation);
+  const introduction = useRunIntroduction({ index, runs }, changes);
+
+  const room = LINE_LENGTHS[isSmallScreen(useLayout().screen) ? 'small' : 'large'];
+  const share = useAppState(({ language }) => (language === 'en' ? 1 : WIDE_CHARACTER_SHARE));
+  const broken = violation && texts.narration.brokenNow(texts.invariants[violation.invariant].title);
+  const maxLength = room * share - introduction.length - (broken?.length ?? 0);
+
+  const leadUp = useMemo(() => {
+    const note = notes[index];
+    if (note === undefined || story === null) return '';
+
+    const before: LinkNote | undefined = runs[index - 1]?.isInCurrentRun === true ? notes[index - 1] : undefined;
+    const follows = before !== undefined && before.cursor.step <= note.cursor.step;
+    const label = follows ? texts.reader.since(index) : texts.reader.before;
+    const request = {
+      timeline,
+      note,
+      afterStep: follows ? before.cursor.step : 0,
+      maxLength: maxLength - label.length,
+    };
+    const sentences = story.describeLeadUp(request, { texts, name });
+    return sentences.length === 0 ? '' : label + sentences.join(texts.betweenSentences);
+  }, [notes, index, runs, story, timeline, maxLength, texts, name]);
+
+  return (
+    <p className="lead-up">
+      {[introduction, leadUp].filter(Boolean).join(texts.betweenSentences)} {broken !== null && <b>{broken}</b>}
+    </p>
+  );
+}

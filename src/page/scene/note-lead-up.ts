@@ -1,0 +1,77 @@
+import { listLogs } from '#analysis/logs/entry-name.ts';
+import { formatCommandLabel } from '#engine/cluster/command-text.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { WORD } from '#picture/layout/mentions.ts';
+import type { LinkNote } from '#scenario/links/link-screen.ts';
+import { getImportance, Importance } from '#story/facts/importance.ts';
+import { listLeadUpFacts } from '#story/lead-up.ts';
+import { describeHeadline } from '#texts/describe/story/headline.ts';
+import type { TextContext } from '#texts/types.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+
+/** Tells in a few of the story's sentences what has led to a note. */
+
+/** What a fact gains by naming a command or a server of the note. A command outweighs any importance. */
+const COMMAND_BONUS = Importance.turningPoint;
+const SERVER_BONUS = 0.5;
+const MAX_SENTENCES = 3;
+/** Describing a fact is slow, so only the latest ones compete. */
+const MAX_CANDIDATES = 60;
+
+/** Returns the words of a note, and the name of what it points at. */
+function listSubjectWords({ text, mark }: LinkNote, world: World, { name }: TextContext): ReadonlySet<string> {
+  const words = text.replaceAll(/ *= */g, '=').split(WORD);
+  if (mark?.kind === 'server') words.push(name(mark.id));
+  if (mark?.kind === 'value') words.push(name(mark.server));
+  if (mark?.kind === 'message') words.push(name(mark.ref.from), name(mark.ref.to));
+  if (mark?.kind === 'entry') {
+    const entries = listLogs(world).map((log) => log.entryAt(mark.index));
+    const entry = entries.find((other) => other?.term === mark.term);
+    if (entry !== undefined) words.push(formatCommandLabel(entry.command, name));
+  }
+  return new Set(words);
+}
+
+export interface LeadUpRequest {
+  readonly timeline: Timeline;
+  readonly note: LinkNote;
+  /** The step of the note before, or 0. */
+  readonly afterStep: number;
+  /** The number of characters that the line has room for. The first sentence may exceed it. */
+  readonly maxLength: number;
+}
+
+/** Returns the sentences in the order in which things happened. It prefers those about what the note names or points at. */
+export function describeLeadUp(
+  { timeline, note, afterStep, maxLength }: LeadUpRequest,
+  context: TextContext,
+): string[] {
+  const world = timeline.worldAt(note.cursor.step);
+  const subjects = listSubjectWords(note, world, context);
+  const servers = new Set(world.hosts.map(({ address }) => context.name(address)));
+  const facts = listLeadUpFacts(timeline, afterStep, note.cursor.step).slice(-MAX_CANDIDATES);
+
+  const candidates = facts.map((fact) => {
+    const sentence = describeHeadline(fact, { ...context, timeline, logsInSight: listLogs(world) }).main;
+    const named = sentence.split(WORD).filter((word) => subjects.has(word));
+    const command = named.find((word) => /[=+]/.test(word));
+    const bonus =
+      (command === undefined ? 0 : COMMAND_BONUS) + (named.some((word) => servers.has(word)) ? SERVER_BONUS : 0);
+    return { sentence, command, score: getImportance(fact) + bonus };
+  });
+
+  // Of equal facts the latest comes first. One sentence about each command leaves room for the other things.
+  const chosen: typeof candidates = [];
+  let length = 0;
+  for (const candidate of candidates.toReversed().toSorted((a, b) => b.score - a.score)) {
+    const { sentence, command } = candidate;
+    const isTold = chosen.some(
+      (other) => other.sentence === sentence || (command !== undefined && other.command === command),
+    );
+    if (isTold || (chosen.length > 0 && length + sentence.length > maxLength)) continue;
+
+    length += sentence.length;
+    if (chosen.push(candidate) === MAX_SENTENCES) break;
+  }
+  return candidates.filter((candidate) => chosen.includes(candidate)).map(({ sentence }) => sentence);
+}

@@ -1,0 +1,23 @@
+/** Texts for reading a link's notes. */
+export const reader = {
+  back: 'Back',
+  next: 'Next',
+  reply: 'Reply',
+  replyHere: 'Reply at this moment',
+  toNote: (number: number) => `Go to note ${number}`,
+  previousNote: 'Previous note',
+  nextNote: 'Next note',
+  position: (number: number, count: number) => `${number} of ${count}`,
+  headings: {
+    sender: (position: string) => `Sender’s note ${position}`,
+    earlier: (position: string) => `Earlier note ${position}`,
+    own: (position: string) => `Your note ${position}`,
+  },
+  groups: { sender: 'From the sender', earlier: 'Earlier in the conversation', own: 'From you' },
+  before: 'Before this: ',
+  since: (number: number) => `Since note ${number}: `,
+  changed: (changes: string) => `The run was changed. ${changes}`,
+  inOriginal: 'This is the original run.',
+  inRun: (name: string) => `This is the run “${name}”.`,
+  show: { cluster: 'Show the cluster', logs: 'Show the logs' },
+};
