@@ -35,7 +35,6 @@ const TARGETS: readonly [what: string, atMs: number, thing: PageTarget][] = [
 const DIALOGS: readonly (readonly [string, string])[] = [
   ['partition', en.menus.partition],
   ['settings', en.menus.settings],
-  ['share', en.menus.share],
   ['picture', en.menus.picture],
   ['keys', en.menus.help],
   ['command', en.menus.sendCommand],

@@ -43,7 +43,7 @@ testWithInputMethod('touch', 'saving as a file and opening it again', async (inp
   await input.press(page.getByRole('button', { name: topbar.share, exact: true }));
   const download = page.waitForEvent('download');
   await input.press(page.locator('summary', { hasText: dialogs.share.file }));
-  await input.press(inDialog(page, dialogs.share.save));
+  await input.press(page.getByRole('button', { name: dialogs.share.save, exact: true }));
   const path = await (await download).path();
   const saved = JSON.parse(readFileSync(path, 'utf8')) as unknown;
   expect(saved).toEqual(await getPageScenario(page));

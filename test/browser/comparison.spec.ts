@@ -34,7 +34,7 @@ test('a link to a comparison shows the same runs, moment, panes and selection in
   const expected = await describeScreen(page);
   expect(expected).toMatchObject({ selected: '2', tabs: expect.arrayContaining([en.shell.story]) });
   await runPaletteCommand(page, menus.share);
-  const field = page.getByRole('dialog').getByLabel(dialogs.share.link, { exact: true });
+  const field = page.getByLabel(dialogs.share.link, { exact: true });
   await expect(field).toHaveValue(/show=/);
   // Only the dialog's link has the suggested title.
   const withoutMoment = (url: string) => new URL(url).hash.replace(/moment=[^&]*&?/, '');

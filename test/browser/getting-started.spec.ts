@@ -128,14 +128,17 @@ test('the tutorial works as documented', { tag: '@release' }, async ({ page, con
   await test.step('share', async () => {
     await clickButton(page, topbar.share);
     const link = page.locator('input.share-link');
-    await expect(link).toHaveValue(/#\/run/);
-    await savePicture(page, 'tutorial-share', page.getByRole('dialog'));
+    const note = 'Why can C not win?';
+    await page.getByPlaceholder(dialogs.share.notes.example).fill(note);
+    await expect(link).toHaveValue(/#\/run.*notes=/);
+    await savePicture(page, 'tutorial-share', page.getByRole('region', { name: dialogs.share.title }));
     const url = await link.inputValue();
     await clickButton(page, dialogs.share.copy);
 
     const otherTab = await context.newPage();
     await otherTab.goto(url);
     await expect(otherTab.locator('.script-current')).toContainText('C becomes leader');
+    await expect(otherTab.getByRole('blockquote')).toHaveText(note);
     expect(await getStateHash(otherTab)).toBe(await getStateHash(page));
   });
 });

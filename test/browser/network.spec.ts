@@ -107,7 +107,8 @@ const pictureMoments = (['elections', 'vote', 'clocks'] as const).map((picture):
  */
 const MOMENTS: readonly Moment[] = [
   { name: 'the list of commands', action: (user) => user.press('Control+K'), shows: '.palette-input', end: close },
-  ...[menus.share, menus.settings].map(dialogCase),
+  { ...dialogCase(menus.share), shows: '.share-form' },
+  dialogCase(menus.settings),
   ...[menus.branches, menus.breakpoints, menus.watches, menus.properties].map(paneCase),
   ...[menus.help, menus.partition, menus.sendCommand, menus.present].map(dialogCase),
   {

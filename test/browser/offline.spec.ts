@@ -65,7 +65,7 @@ test('once opened, the whole page works offline', async ({ page, context, baseUR
   await test.step('a dialog that was never opened', async () => {
     await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
     await page.locator('summary', { hasText: en.embed.qr }).click();
-    await expect(page.getByRole('dialog').getByRole('img')).toBeVisible();
+    await expect(page.getByRole('region', { name: en.dialogs.share.title }).getByRole('img')).toBeVisible();
   });
   await test.step('Build Raft, which was never opened', async () => {
     await page.goto('about:blank');

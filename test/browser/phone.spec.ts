@@ -8,6 +8,11 @@ import { openFirstVisit, openPage } from './raftlight.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
+async function openLegendFromMenu(page: Page): Promise<void> {
+  await page.getByRole('button', { name: en.topbar.more, exact: true }).tap();
+  await page.getByRole('menuitem', { name: en.marks.legend }).tap();
+}
+
 test('a question keeps its answers until the verdict, and then shows its buttons whole', async ({ page }) => {
   await openPage(page, '#/scene/shared-voter');
   await page.getByRole('button', { name: en.scenePlayback.start, exact: true }).click();
@@ -82,7 +87,7 @@ test('a counterexample plays in view, below its editor', async ({ page }) => {
   await expect(page.locator('.headline')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.rule-pane')).toBeInViewport();
 
-  await page.getByRole('button', { name: en.marks.legend }).first().tap();
+  await openLegendFromMenu(page);
   await expect(page.getByText(markKinds.termBand.name)).toBeAttached();
 });
 
@@ -99,7 +104,7 @@ test('What if… shares the row of Continue, and the legend switches the columns
   const unfold = await page.getByRole('button', { name: en.actionBar.unfold }).boundingBox();
   expect((await page.locator('.headline-next').boundingBox())?.y).toBeCloseTo(unfold?.y ?? 0, 0);
 
-  await page.getByRole('button', { name: en.marks.legend, exact: true }).tap();
+  await openLegendFromMenu(page);
   await page.getByRole('checkbox', { name: en.table.columns.votedFor }).check();
   await expect(page.locator('.column-votedFor')).toHaveCount(5);
 });

@@ -75,14 +75,22 @@ function expectSameServers(previewed: Discs, shown: Discs): void {
 async function createRandomLink(seed: number, dice: RandomStream) {
   const scenario = generateScenario(seed, 'plain', dice) as Scenario;
   const view = dice.chance(20) ? { language: 'zh-Hans' } : {};
-  const { hash, step, stateHash } = await createMomentLink(scenario, dice.between(1, 2000), view);
+  const timeMs = dice.between(1, 2000);
+  const { hash, step, stateHash } = await createMomentLink(scenario, timeMs, view);
   const remark = dice.pick(['', 'Why does <b>S2</b> & nobody else time out?', 'Look at the terms. '.repeat(9)]);
   if (remark === '') return { hash, remark };
   if (remark.length < 100 && dice.chance(50))
     return { hash: await appendLinkMoment(hash, { title: remark }, deflateCompression), remark };
 
-  const note = { text: remark, cursor: { step, atUs: 0 }, fingerprint: stateHash };
-  return { hash: await appendLinkNotes(hash, [note], deflateCompression), remark };
+  // Where only one drawing fits, the one with the mark stays.
+  const note = {
+    text: remark,
+    mark: { kind: 'server', id: 1 } as const,
+    cursor: { step, atUs: timeMs * 1000 },
+    fingerprint: stateHash,
+  };
+  const named = await appendLinkMoment(hash, { openingNote: 0 }, deflateCompression);
+  return { hash: await appendLinkNotes(named, [note], deflateCompression), remark };
 }
 
 for (let seed = firstSeed(); seed < firstSeed() + sampleSize(6, 200); seed++) {

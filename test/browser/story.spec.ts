@@ -59,7 +59,7 @@ test('a full session by keyboard: crash the leader, watch the election, rewind, 
     await page.getByRole('dialog').getByRole('combobox').waitFor();
     await page.keyboard.type(en.menus.share);
     await page.keyboard.press('Enter');
-    await hand.press(page.getByRole('dialog').getByRole('button', { name: en.dialogs.share.copy, exact: true }));
+    await hand.press(page.getByRole('button', { name: en.dialogs.share.copy, exact: true }));
     await expect(page.getByText(en.dialogs.share.copied)).toBeVisible();
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#/run/v7.');
   });

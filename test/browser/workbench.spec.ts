@@ -245,7 +245,7 @@ async function expectLinkShowsFixBeside(page: Page): Promise<void> {
   const difference = (on: Page) => on.getByRole('button', { name: startingWith(en.branches.side.part(ANY, ANY)) });
   const expected = await difference(page).innerText();
   await runPaletteCommand(page, en.menus.share);
-  const field = page.getByRole('dialog').getByLabel(en.dialogs.share.link, { exact: true });
+  const field = page.getByLabel(en.dialogs.share.link, { exact: true });
   await expect(field).toHaveValue(/show=/);
   const other = await page.context().browser()?.newPage({ viewport: page.viewportSize() });
   if (other === undefined) throw new Error('The page has no browser.');

@@ -173,8 +173,7 @@ function appCommands({ item, store, texts }: CommandContext): readonly UiCommand
   // All that one can write is about Raft, and a small protocol's menu is long enough.
   const listsWork = !isSmallProtocol(store.scenario) || store.route !== null;
   const { shell, hasLegendButton } = getLayout(store);
-  const legendPlace: Partial<UiCommand> =
-    shell === 'app' && !hasLegendButton ? { mainMenu: ['run', 3] } : { palette: 'hidden' };
+  const legendPlace: Partial<UiCommand> = shell === 'app' && !hasLegendButton ? { mainMenu: ['run', 3] } : {};
 
   return [
     item('present', () => openDialog({ kind: 'present' }), { mainMenu: ['run', 1] }),

@@ -57,11 +57,22 @@ export default function ShareDialog() {
 export function SharePane() {
   const { title } = useTexts().dialogs.share;
   return (
-    <section className="pane side-pane share-pane" aria-label={title} onKeyDown={closeOnEscape}>
+    <section
+      ref={takeFocus}
+      className="pane side-pane share-pane"
+      tabIndex={-1}
+      aria-label={title}
+      onKeyDown={closeOnEscape}
+    >
       <PaneHeader title={title} onClose={closeSharePane} />
       <ShareForm isDocked />
     </section>
   );
+}
+
+/** Tab then leads into the pane, and the arrow keys still move in time. */
+function takeFocus(pane: HTMLElement | null): void {
+  pane?.focus({ preventScroll: true });
 }
 
 function closeSharePane(): void {

@@ -99,7 +99,7 @@ function inRun(hash: string, act: (page: Page) => Promise<unknown>): Screen['ope
 
 const afterKey = (key: string) => inRun(FREE_PLAY, (page) => page.keyboard.press(key));
 const afterCommand = (label: string) => inRun(FREE_PLAY, (page) => runPaletteCommand(page, label));
-const openLegend = inRun(FREE_PLAY, (page) => click(page, en.marks.legend));
+const openLegend = afterCommand(en.marks.legend);
 
 /** Opens a scene at its first question, and gives the answer at this index, if any. */
 function atQuestion(hash: string, answer?: number): Screen['open'] {
@@ -575,7 +575,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   // Pages
   learn: { open: visit('#/learn'), shows: '.place h1', sizes: COMMON },
   'learn-after-a-task': {
-    open: inRun('#/task/three-are-enough', (page) => page.getByRole('link', { name: en.topbar.places.learn }).click()),
+    open: inRun('#/task/three-are-enough', (page) => runPaletteCommand(page, en.topbar.places.learn)),
     shows: '.topbar-back',
     sizes: ['smallPhone'],
   },
