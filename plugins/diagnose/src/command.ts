@@ -71,7 +71,7 @@ async function runLogsCommand(args: LogsArguments, originalIo: CliIo): Promise<E
 
   printDiagnostics(listReadWarnings(read.value.files, texts), io);
   const unknown = read.value.files.filter(({ telling }) => telling === 0);
-  if (unknown.length > 0) {
+  if (unknown.some(({ isPacked }) => !isPacked)) {
     const { describe, noneFits } = texts.logFormat;
     printDiagnostics([args.format === null ? describe : fillTemplate(noneFits, { format: args.format })], io);
   }
@@ -135,14 +135,16 @@ async function readLogs(
 
 /** Converts the report to JSON output, with formatted times, file names and a description of each finding. */
 function toJsonReport(report: ClusterLogReport, text: LocalizedLogReport) {
-  const { files, servers, fromUs, toUs, lastLeader, showsEveryGap, areClocksKnown, findings, safety } = report;
+  const { files, servers, otherClusters, firstLineUs, toUs, lastLeader, showsEveryGap, areClocksKnown } = report;
+  const { findings, safety } = report;
   const toLocations = (lines: readonly LogLineLocation[]) =>
     lines.map(({ file, line }) => ({ file: files[file]?.name, line }));
 
   return {
     files,
     servers,
-    from: formatIsoTimestamp(fromUs),
+    otherClusters,
+    from: formatIsoTimestamp(firstLineUs),
     to: formatIsoTimestamp(toUs),
     lastLeader,
     summary: text.summary,

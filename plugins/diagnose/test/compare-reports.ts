@@ -67,6 +67,7 @@ function checkFinding(finding: LogFinding, truth: AlignedLogReports): string | n
         : 'clockAhead';
     case 'snapshotSent':
     case 'memberChanged':
+    case 'termWentBack':
     case 'outsider':
       return whole.findings.some((other) => isSameFinding(finding, other, truth)) ? null : finding.type;
     case 'clocksDiffer':

@@ -35,13 +35,16 @@ const MIN_SYMBOL_RADIUS = 7;
 const MAX_SYMBOL_RADIUS = 9.5;
 const DOWN_BAND_HEIGHT = 10;
 
+export interface DrawnLaneChange extends LaneChange {
+  /** Leaves the lane empty until the next change. A real cluster's logs may not show a server's state. */
+  readonly isUnknown?: boolean;
+}
+
 /** The state changes of servers and links over time, from a simulated run or from a real cluster's logs. */
 interface LaneHistory {
-  readonly laneChanges: readonly LaneChange[];
+  readonly laneChanges: readonly DrawnLaneChange[];
   readonly cutChanges: readonly CutChange[];
   readonly endUs: number;
-  /** End times of the lanes that end before `endUs`. */
-  readonly endsUs?: ReadonlyMap<number, number>;
   /** The height of the bars above each lane, which the line of a cut keeps clear of. */
   readonly barHeight?: number | undefined;
 }
@@ -62,7 +65,8 @@ export function drawLanes(
 
   for (const address of frame.addresses) {
     const y = getLaneY(frame, address);
-    const bands = getLaneSegments(frame, history.laneChanges, address, history.endsUs?.get(address) ?? history.endUs);
+    const segments = getLaneSegments(frame, history.laneChanges, address, history.endUs);
+    const bands = segments.filter(({ change }: { readonly change: DrawnLaneChange }) => change.isUnknown !== true);
     if (!isClient(address)) {
       const marks = bands.flatMap((band) =>
         withMeaning(getLaneMeaning(band.change), bandMarks(band, y, frame.laneGap, text)),

@@ -76,6 +76,12 @@ export function describeLogFinding(finding: LogFinding, context: ReportFormatCon
     }
     case 'counted':
       return describeCountedLines(finding, texts);
+    case 'termWentBack':
+      return fillTemplate(found.termWentBack, {
+        server: name(finding.server),
+        term: finding.term,
+        lower: finding.lower,
+      });
     case 'startedAgain':
     case 'initialized':
     case 'outsider':

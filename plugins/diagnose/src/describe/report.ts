@@ -61,7 +61,11 @@ export function localizeLogReport(
   return {
     title,
     summary: formatReportSummary(report, context),
-    about: [describeLogCoverage(report, context), ...listReadWarnings(report.files, texts)]
+    about: [
+      describeLogCoverage(report, context),
+      ...listCoverageWarnings(report, context),
+      ...listReadWarnings(report.files, texts),
+    ]
       .join(texts.betweenSentences)
       .trim(),
     violations,
@@ -72,17 +76,40 @@ export function localizeLogReport(
 
 /** Names the files that were read in part, or that say nothing about Raft. Every form of the report shows these. */
 export function listReadWarnings(files: readonly LogFileInfo[], { clusterLogs: { summary } }: DiagnoseTexts): string[] {
-  return files.flatMap(({ name: file, lines, telling, isCutShort }) => {
+  return files.flatMap(({ name: file, lines, telling, isCutShort, isPacked }) => {
+    if (isPacked) return fillTemplate(summary.packed, { file });
     if (isCutShort) return fillTemplate(summary.cutShort, { file, lines });
     return telling === 0 ? fillTemplate(summary.unknownFile, { file, lines }) : [];
   });
 }
 
+/** Says which servers belong to other clusters, and which logs end too early. */
+export function listCoverageWarnings(report: ClusterLogReport, context: ReportFormatContext): string[] {
+  const { texts, name, clock } = context;
+  const { summary } = texts.clusterLogs;
+  const warnings = report.shortLogs.map(({ server, toUs }) =>
+    fillTemplate(summary.shortLog, { server: name(server), time: clock(toUs) }),
+  );
+  if (report.otherClusters.length === 0) return warnings;
+
+  const listLabels = (servers: ClusterLogReport['servers']): string =>
+    formatListWithAnd(
+      servers.map(({ label }) => label),
+      texts,
+    );
+  const clusters = fillTemplate(summary.severalClusters, {
+    count: report.otherClusters.length + 1,
+    servers: listLabels(report.servers),
+    others: listLabels(report.otherClusters.flat()),
+  });
+  return [clusters, ...warnings];
+}
+
 export function createReportFormatContext(
-  { servers, fromUs, toUs }: ClusterLogReport,
+  { servers, otherClusters, fromUs, toUs }: ClusterLogReport,
   texts: DiagnoseTexts,
 ): ReportFormatContext {
-  const labels = new Map(servers.map(({ key, label }) => [key, label]));
+  const labels = new Map([...servers, ...otherClusters.flat()].map(({ key, label }) => [key, label]));
   const name = (server: ServerKey): string => labels.get(server) ?? server;
   const isLong = getDayNumber(fromUs ?? 0) !== getDayNumber(toUs ?? 0);
   return {
@@ -113,7 +140,7 @@ export function formatReportSummary(report: ClusterLogReport, context: ReportFor
 
 export function describeLogCoverage(report: ClusterLogReport, { texts, names }: ReportFormatContext): string {
   const { summary } = texts.clusterLogs;
-  const { fromUs, toUs, servers, files, areClocksKnown } = report;
+  const { firstLineUs: fromUs, toUs, servers, files, areClocksKnown } = report;
   if (fromUs === null || toUs === null) return summarizeLogSafety(report, texts).length === 0 ? '' : summary.noTimes;
   if (toUs === 0) return summary.timeless;
 
@@ -146,7 +173,7 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     if (['neverSeen', 'cutOff'].includes(finding.type)) return main === undefined && finding.toUs === null;
     // An outage that has not ended names the sealed servers itself.
     if (finding.type === 'sealed') return finding.toUs === null && main?.finding.toUs !== null;
-    if (['candidacy', 'silentPeer', 'leadershipLost'].includes(finding.type)) return true;
+    if (['candidacy', 'silentPeer', 'leadershipLost', 'termWentBack'].includes(finding.type)) return true;
     if (finding.type === 'slow')
       return isOpen && finding.what !== 'apply' && (finding.worstUs ?? Infinity) > report.timeoutUs / 2;
     if (['failed', 'diskFull', 'clockMeasured'].includes(finding.type)) return main === undefined;

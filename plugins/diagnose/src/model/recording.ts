@@ -34,6 +34,8 @@ export interface LogFileInfo {
   readonly isMixed: boolean;
   /** Whether only the first part could be read, as of a damaged archive. */
   readonly isCutShort: boolean;
+  /** Set for an archive of a kind that cannot be unpacked here. It has no lines. */
+  readonly isPacked?: true;
 }
 
 /** The detected format of a log file, or null if no line was recognised. */
@@ -398,10 +400,17 @@ export function anonymizeLogs({ files, servers, observations }: ParsedClusterLog
 }
 
 /** Replaces the names and addresses in a report. The server keys are kept, because no text displays them. */
-export function anonymizeReport<R extends Pick<ParsedClusterLogs, 'files' | 'servers'>>(report: R): R {
+export function anonymizeReport<R extends ServerNames>(report: R): R {
+  let count = 0;
+  const anonymize = (server: LoggedServerIdentity) => ({ ...server, label: `S${++count}`, addresses: [] });
   return {
     ...report,
     files: report.files.map((file, index) => ({ ...file, name: `log ${index + 1}` })),
-    servers: report.servers.map((server, index) => ({ ...server, label: `S${index + 1}`, addresses: [] })),
+    servers: report.servers.map(anonymize),
+    otherClusters: report.otherClusters.map((servers) => servers.map(anonymize)),
   };
+}
+
+interface ServerNames extends Pick<ParsedClusterLogs, 'files' | 'servers'> {
+  readonly otherClusters: readonly (readonly LoggedServerIdentity[])[];
 }

@@ -1,7 +1,10 @@
+import { US_PER_SECOND } from '#base/time.ts';
+import type { DrawnLaneChange } from '#picture/space-time/lanes.ts';
 import { type CutChange, getServerPairKey, type LaneChange } from '#timeline/changes.ts';
-import type { ClusterLogReport } from '../model/conclusions/report.ts';
+import type { TimeIntervalUs } from '../model/conclusions/leaderless.ts';
+import { type ClusterLogReport, listLeaderlessPeriods } from '../model/conclusions/report.ts';
 import { IntervalIndex, isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
-import { groupEventsByServer } from '../model/evidence/events.ts';
+import { findItemsAroundTime, groupEventsByServer } from '../model/evidence/events.ts';
 import type { LogObservation, ParsedClusterLogs, ServerKey } from '../model/recording.ts';
 
 /**
@@ -9,10 +12,8 @@ import type { LogObservation, ParsedClusterLogs, ServerKey } from '../model/reco
  * the first line. An unknown term is 0.
  */
 export interface ClusterDiagramData {
-  readonly laneChanges: readonly LaneChange[];
+  readonly laneChanges: readonly DrawnLaneChange[];
   readonly cutChanges: readonly CutChange[];
-  /** When each server's lane ends. Servers about which nothing is known have no entry. */
-  readonly endsUs: ReadonlyMap<number, number>;
   readonly endUs: number;
   /** The last log entries that servers reported, in time order for each server. */
   readonly logEnds: readonly ReportedLastEntry[];
@@ -35,12 +36,12 @@ export function buildClusterDiagramData(recording: ParsedClusterLogs, report: Cl
   const endUs = (report.toUs ?? startUs) - startUs;
   const logs = groupEventsByServer(recording, report.clocksAheadUs);
 
-  const endsUs = new Map<number, number>();
+  const leaderships = listKnownLeaderships(report);
   const laneChanges = report.servers.flatMap(({ key }, index) => {
-    const log = addInferredLeadership(logs.get(key) ?? [], key, report);
-    const last = log.at(-1);
-    if (last !== undefined) endsUs.set(index + 1, getLaneEndUs(report, key, last.us) - startUs);
-    return listLaneChanges(report, key, log).map((change) => ({
+    const ownLog = logs.get(key) ?? [];
+    const log = addInferredLeadership(ownLog, key, report);
+    const led = leaderships.filter(({ leader }) => leader === key);
+    return listLaneChanges(report, key, log, getLoggedTime(report, key, ownLog), led).map((change) => ({
       ...change,
       atUs: change.atUs - startUs,
       address: index + 1,
@@ -50,7 +51,6 @@ export function buildClusterDiagramData(recording: ParsedClusterLogs, report: Cl
   return {
     laneChanges: laneChanges.map((change, step) => ({ ...change, step })),
     cutChanges: listCutChanges(report, startUs),
-    endsUs,
     endUs,
     options: {
       preVote: laneChanges.some(({ role }) => role === 'pre-candidate'),
@@ -61,7 +61,12 @@ export function buildClusterDiagramData(recording: ParsedClusterLogs, report: Cl
 }
 
 /** An observation whose time is corrected for clock skew. */
-type StatedFact = Pick<LogObservation, 'fact' | 'own'> & { readonly us: number; readonly ledTerm?: number };
+type StatedFact = Pick<LogObservation, 'fact' | 'own'> & {
+  readonly us: number;
+  readonly ledTerm?: number;
+  /** Set if the server's own log lacks this change of its role. */
+  readonly isInferred?: true;
+};
 
 /**
  * Adds what other logs reveal about a server: that it was leader, and the terms of leaders that it followed without
@@ -79,8 +84,10 @@ function addInferredLeadership(
         : [{ us: us + LEADER_DISCOVERY_US, fact: { type: 'stateReported' }, ledTerm: term }];
     const next = toUs === null ? leaderPeriods[index + 1] : undefined;
     const end: StatedFact[] =
-      next && next.leader !== server ? [{ us: next.fromUs, fact: { type: 'role', role: 'follower', term: null } }] : [];
-    return isHearsay ? [{ us, fact: { type: 'role', role: 'leader', term } }, ...end] : [];
+      next && next.leader !== server
+        ? [{ us: next.fromUs, fact: { type: 'role', role: 'follower', term: null }, isInferred: true }]
+        : [];
+    return isHearsay ? [{ us, fact: { type: 'role', role: 'leader', term }, isInferred: true }, ...end] : [];
   });
   return [...log, ...inferred].sort((a, b) => a.us - b.us);
 }
@@ -96,59 +103,126 @@ function listLastEntries(log: readonly StatedFact[], address: number, startUs: n
   );
 }
 
-/**
- * Returns when a server's lane ends. It extends past the last line if the server is known to be down, or is healthy and
- * has nothing to log.
- */
-function getLaneEndUs(
-  { serverFaults, toUs, lastLeader, servers }: ClusterLogReport,
-  server: ServerKey,
-  lastUs: number,
-): number {
-  const isGone = serverFaults.some((fault) => fault.server === server && fault.toUs === null);
-  const isQuiet = lastLeader !== null && servers.some(({ key, hasLog }) => key === server && hasLog);
-  return isGone || isQuiet ? (toUs ?? lastUs) : lastUs;
+/** Logs that are collected together end within this time of each other. */
+const SAME_END_US = 2 * US_PER_SECOND;
+
+/** Returns the time for which the server's own log tells its state. It is empty if there is no such log. */
+function getLoggedTime({ spans, toUs: endUs }: ClusterLogReport, server: ServerKey, log: readonly StatedFact[]) {
+  const span = spans.find((candidate) => candidate.server === server);
+  const toUs = Math.max(span?.toUs ?? -Infinity, log.at(-1)?.us ?? -Infinity);
+  return { fromUs: log[0]?.us ?? Infinity, toUs: toUs >= (endUs ?? 0) - SAME_END_US ? Infinity : toUs + 1 };
 }
 
-type OwnChange = Omit<LaneChange, 'step' | 'address'>;
+interface KnownLeadership extends TimeIntervalUs {
+  readonly leader: ServerKey;
+}
+
+/** Returns for how long the findings put each leader in office. If none tells of its end, that is only a moment. */
+function listKnownLeaderships(report: ClusterLogReport): KnownLeadership[] {
+  const { leaderPeriods, findings, lastLeader, serverFaults } = report;
+  const changes = findings.filter((finding) => finding.type === 'leaderChange');
+  const faultStarts = serverFaults.map(({ fromUs, earliestUs = fromUs }) => ({ us: earliestUs }));
+  faultStarts.sort((a, b) => a.us - b.us);
+  return leaderPeriods.map(({ leader, fromUs }, index) => {
+    const nextUs = leaderPeriods[index + 1]?.fromUs ?? Infinity;
+    if (nextUs === Infinity && lastLeader !== null && lastLeader !== 'nobody')
+      return { leader, fromUs, toUs: Infinity };
+
+    const [, end] = findItemsAroundTime(changes, fromUs);
+    const isOwnEnd = end?.before === leader && end.fromUs <= nextUs;
+    // A fault may have cost the leader its majority, which only its own log would show.
+    const [, fault] = findItemsAroundTime(faultStarts, fromUs);
+    const toUs = isOwnEnd ? Math.min(end.earliestUs, fault?.us ?? Infinity) : fromUs;
+    return { leader, fromUs, toUs: Math.max(fromUs + 1, toUs) };
+  });
+}
+
+type OwnChange = Omit<DrawnLaneChange, 'step' | 'address'>;
 
 /**
  * Returns a server's state changes: role and term from its own lines, and whether it was running from the report's
- * faults.
+ * faults. Outside the `logged` time, the state is known only during a fault or a time in which it `led`.
  */
 function listLaneChanges(
-  { serverFaults }: ClusterLogReport,
+  report: ClusterLogReport,
   server: ServerKey,
   log: readonly StatedFact[],
+  logged: TimeIntervalUs,
+  led: readonly TimeIntervalUs[],
 ): OwnChange[] {
-  const own = serverFaults.filter(
+  const own = report.serverFaults.filter(
     (fault) => fault.server === server && fault.kind !== 'neverSeen' && (log.length > 0 || fault.kind !== 'cutOff'),
   );
-  const edges = listFaultBoundaries(own).map((us) => ({ us, fact: null }));
+  const doubts = listDoubtfulTimes(report, server);
+  const boundaries = [
+    ...listFaultBoundaries(own),
+    ...doubts.flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
+    ...[logged, ...led].map(({ toUs }) => toUs),
+  ];
+  const edges = boundaries.filter(Number.isFinite).map((us) => ({ us, fact: null }));
+  const inDoubt = new IntervalIndex(doubts);
+  const inOffice = new IntervalIndex(led);
   const times = new IntervalIndex(own);
 
   const changes: OwnChange[] = [];
+  let isRoleInferred = false;
   let termAndRole: TermAndRole = { term: 0, role: 'follower' };
   for (const event of [...log, ...edges].sort((a, b) => a.us - b.us)) {
     const { us, fact } = event;
     if (fact !== null) termAndRole = applyFact(termAndRole, event, server);
+    if (fact !== null && tellsRole(event)) isRoleInferred = event.isInferred === true;
     const now = times.at(us);
     if (fact !== null && now.length === 0 && termAndRole.role === 'follower')
       termAndRole = { ...termAndRole, term: Math.max(termAndRole.term, event.ledTerm ?? 0) };
     const fault = now.find(({ kind }) => kind !== 'cutOff');
     const state = fault === undefined ? 'up' : isProcessExit(fault) ? 'down' : 'paused';
 
+    const isLogged = !isRoleInferred && logged.fromUs <= us && us < logged.toUs && inDoubt.at(us).length === 0;
+    const isInferredLeader = !isLogged && inOffice.at(us).length > 0;
+    const isUnknown = !isLogged && !isInferredLeader && fault === undefined;
+    const role = isInferredLeader ? 'leader' : termAndRole.role;
+
     const last = changes.at(-1);
-    if (last?.state === state && last.term === termAndRole.term && last.role === termAndRole.role) continue;
+    const change = { atUs: us, state, term: termAndRole.term, role, isUnknown } as const;
+    if (last === undefined ? isUnknown : isSameState(last, change)) continue;
     if (last?.atUs === us) changes.pop();
-    changes.push({ atUs: us, state, ...termAndRole });
+    changes.push(change);
   }
   return changes;
+}
+
+/** A leader's end is rarely dated more exactly than this many election timeouts. */
+const USUAL_DOUBT_TIMEOUTS = 3;
+
+/** Returns the times before a server's exit or loss of leadership in which that may already have happened. */
+function listDoubtfulTimes(
+  { serverFaults, findings, timeoutUs }: ClusterLogReport,
+  server: ServerKey,
+): TimeIntervalUs[] {
+  const exits = serverFaults.filter((fault) => fault.server === server && isProcessExit(fault));
+  const vagueEnds = findings
+    .filter((finding) => finding.type === 'leaderChange')
+    .filter(
+      ({ before, fromUs, earliestUs }) => before === server && fromUs - earliestUs > USUAL_DOUBT_TIMEOUTS * timeoutUs,
+    );
+
+  return [...exits, ...vagueEnds]
+    .map(({ fromUs, earliestUs = fromUs }) => ({ fromUs: earliestUs + 1, toUs: fromUs }))
+    .filter(({ fromUs, toUs }) => fromUs < toUs);
+}
+
+function isSameState(a: OwnChange, b: OwnChange): boolean {
+  if (a.isUnknown || b.isUnknown) return a.isUnknown === b.isUnknown;
+  return a.state === b.state && a.term === b.term && a.role === b.role;
 }
 
 /** Returns the start and end times of the faults. */
 function listFaultBoundaries(serverFaults: readonly ServerFault[]): number[] {
   return serverFaults.flatMap(({ fromUs, toUs }) => (toUs === null ? [fromUs] : [fromUs, toUs]));
+}
+
+function tellsRole({ fact, own }: StatedFact): boolean {
+  return own?.role !== undefined || ['started', 'sealed', 'role', 'newerTerm', 'leaderKnown'].includes(fact.type);
 }
 
 function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, server: ServerKey): TermAndRole {
@@ -187,11 +261,30 @@ function listCutChanges({ servers, serverFaults }: ClusterLogReport, startUs: nu
     });
 }
 
-/** Returns each server's state at a time. Servers about which nothing is known yet are absent. */
+/** Returns each server's state at a time. Servers whose state is unknown then are absent. */
 export function getLaneStatesAt({ laneChanges }: ClusterDiagramData, atUs: number): ReadonlyMap<number, LaneChange> {
   const states = new Map<number, LaneChange>();
-  for (const change of laneChanges) if (change.atUs <= atUs) states.set(change.address, change);
+  for (const change of laneChanges) {
+    if (change.atUs > atUs) continue;
+    if (change.isUnknown) states.delete(change.address);
+    else states.set(change.address, change);
+  }
   return states;
+}
+
+/**
+ * Returns the number of the server that leads at a time, or null if none does or it is unknown. Another may still believe
+ * that it leads, because it is frozen or cut off.
+ */
+export function findLeaderAt(report: ClusterLogReport, lanes: ClusterDiagramData, atUs: number): number | null {
+  const us = (report.fromUs ?? 0) + atUs;
+  const isLeaderless = listLeaderlessPeriods(report).some(
+    ({ finding, fromUs, toUs }) => fromUs <= us && (us < toUs || us === fromUs || finding.toUs === null),
+  );
+  const [period] = findItemsAroundTime(report.leaderPeriods, us);
+  const address = report.servers.findIndex(({ key }) => key === period?.leader) + 1;
+  const state = getLaneStatesAt(lanes, atUs).get(address);
+  return !isLeaderless && state?.role === 'leader' && state.state !== 'down' ? address : null;
 }
 
 /** Returns the server pairs that could not communicate at a time. */

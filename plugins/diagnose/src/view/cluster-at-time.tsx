@@ -4,9 +4,15 @@ import { drawServerDisc } from '#picture/cluster/hosts.ts';
 import { SERVER_RADIUS } from '#picture/cluster/ring.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import type { LaneChange } from '#timeline/changes.ts';
-import { type ClusterLogReport, listLeaderlessPeriods } from '../model/conclusions/report.ts';
+import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import { isFaultActiveAt } from '../model/conclusions/server-faults.ts';
-import { type ClusterDiagramData, getClusterMembersAt, getCutLinksAt, getLaneStatesAt } from '../state/lanes.ts';
+import {
+  type ClusterDiagramData,
+  findLeaderAt,
+  getClusterMembersAt,
+  getCutLinksAt,
+  getLaneStatesAt,
+} from '../state/lanes.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 import { LETTER_WIDTH_PX, layOutServerGrid, splitMembersIntoRows, truncateMiddle } from './layout.ts';
 
@@ -22,16 +28,15 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
   const [box, size] = useElementSize<HTMLDivElement>();
 
   const laneStates = getLaneStatesAt(lanes, atUs);
+  const leader = findLeaderAt(report, lanes, atUs);
   const members = getClusterMembersAt(report, atUs);
   const { rows, isCut } = splitMembersIntoRows(
     members,
     getCutLinksAt(lanes, atUs),
-    members.findLast(({ address }) => laneStates.get(address)?.role === 'leader'),
+    members.find(({ address }) => address === leader) ??
+      members.findLast(({ address }) => laneStates.get(address)?.role === 'leader'),
   );
   const us = (report.fromUs ?? 0) + atUs;
-  const isLeaderless = listLeaderlessPeriods(report).some(
-    ({ finding, fromUs, toUs }) => fromUs <= us && (us < toUs || us === fromUs || finding.toUs === null),
-  );
 
   const half = { width: size.width, height: size.height / 2 };
   const cells = rows.map((row) => layOutServerGrid(half, row.length));
@@ -48,8 +53,8 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
 
   const describeServer = (key: string, address: number, hasLog: boolean) => {
     const believed = laneStates.get(address);
-    // A leader that is frozen or cut off still believes that it leads, but the cluster has no leader.
-    const isFormerLeader = isLeaderless && believed?.role === 'leader' && believed.state !== 'down';
+    // A leader that is frozen or cut off still believes that it leads, although the cluster has no leader, or a later one.
+    const isFormerLeader = address !== leader && believed?.role === 'leader' && believed.state !== 'down';
     const laneState: LaneChange | undefined = isFormerLeader ? { ...believed, role: 'follower' } : believed;
     const isSealed = report.serverFaults.some(
       (fault) => fault.server === key && fault.kind === 'sealed' && isFaultActiveAt(fault, us),

@@ -36,7 +36,9 @@ export default function DiagnosePage() {
     <div className="diagnose">
       <LogReportView key={logsState.incident.report.fromUs} {...logsState}>
         <ChooseFilesButton label={messages.other} />
-        {logsState.incident.report.files.some(({ format }) => format === null || format === 'described') && (
+        {logsState.incident.report.files.some(
+          ({ format, isPacked }) => !isPacked && (format === null || format === 'described'),
+        ) && (
           <Button variant="secondary" onClick={() => setEditingFormatFor(logsState.incident)}>
             {texts.logFormat.form.open}
           </Button>
@@ -68,6 +70,8 @@ const LOG_EXPORT_COMMANDS = {
 function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
   const texts = useFeatureTexts(getDiagnoseTexts);
   const { logsWindow: messages, common } = texts;
+  const files = now.kind === 'ready' ? now.incident.report.files : [];
+  const unpacked = files.filter(({ isPacked }) => !isPacked);
   const joinNames = (names: readonly string[]): string => names.join(common.signs.name);
   return (
     <>
@@ -84,18 +88,17 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
             {now.kind === 'failed' && <p role="alert">{messages.failed(now.message)}</p>}
             {now.kind === 'badDescription' && <p role="alert">{messages.badDescription(now.message)}</p>}
             {now.kind === 'described' && <p role="status">{messages.described}</p>}
-            {now.kind === 'ready' && now.incident.report.fromUs === null && (
-              <p role="alert">{messages.nothing(joinNames(now.incident.report.files.map(({ name }) => name)))}</p>
+            {now.kind === 'ready' && now.incident.report.fromUs === null && unpacked.length > 0 && (
+              <p role="alert">{messages.nothing(joinNames(unpacked.map(({ name }) => name)))}</p>
             )}
-            {now.kind === 'ready' &&
-              listReadWarnings(
-                now.incident.report.files.filter(({ isCutShort }) => isCutShort),
-                texts,
-              ).map((warning) => (
-                <p key={warning} role="alert">
-                  {warning}
-                </p>
-              ))}
+            {listReadWarnings(
+              files.filter(({ isCutShort, isPacked }) => isCutShort || isPacked),
+              texts,
+            ).map((warning) => (
+              <p key={warning} role="alert">
+                {warning}
+              </p>
+            ))}
             {now.kind === 'reading' ? (
               <p role="status">
                 <label>
@@ -115,11 +118,10 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
             <TabbedChoice all={LOG_EXPORT_COMMANDS}>{(command) => <CopyableCode text={command} />}</TabbedChoice>
           )}
         </section>
-        {now.kind === 'ready' ? (
+        {now.kind === 'ready' && unpacked.length > 0 && (
           <LogFormatEditor files={now.files} hasReport={now.incident.report.fromUs !== null} />
-        ) : (
-          <TraceSetupGuide />
         )}
+        {now.kind !== 'ready' && <TraceSetupGuide />}
       </div>
     </>
   );

@@ -15,6 +15,7 @@ import {
   createReportFormatContext,
   describeLogCoverage,
   formatReportSummary,
+  listCoverageWarnings,
   listReadWarnings,
   selectUrgentFindings,
 } from '../describe/report.ts';
@@ -95,7 +96,7 @@ export function LogReportView({ incident, quoted, children }: Props) {
       </hgroup>
       <ClusterAtTimeDiagram report={report} lanes={lanes} atUs={time.atUs} />
       <section className="pane diagnose-report" aria-label={texts.clusterLogs.summary.title}>
-        {listReadWarnings(report.files, texts).map((warning) => (
+        {[...listCoverageWarnings(report, context), ...listReadWarnings(report.files, texts)].map((warning) => (
           <p key={warning} role="alert" className="diagnose-violation">
             {warning}
           </p>

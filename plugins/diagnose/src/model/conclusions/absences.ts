@@ -104,8 +104,10 @@ function findExitBeforeLog(serverEvidence: ServerEvidence): ServerFault[] {
  * process.
  */
 function splitByProcess(log: LogEventList): LogEventList[] {
+  // etcd logs its timeout while it starts, which can take some seconds.
+  const startupUs = isEventType(log[0], 'timeoutSet') ? SHUTDOWN_GRACE_US : US_PER_SECOND;
   const isEarly = ({ us }: ClusterLogEvent) =>
-    !isEventType(log[0], 'started', 'stopped') && us - (log[0]?.us ?? 0) < US_PER_SECOND;
+    !isEventType(log[0], 'started', 'stopped') && us - (log[0]?.us ?? 0) < startupUs;
   const starts = log.flatMap((event, index) =>
     index === 0 || (isEventType(event, 'started') && !isEarly(event)) ? index : [],
   );

@@ -1,7 +1,10 @@
+import { US_PER_SECOND } from '#base/time.ts';
 import { getClockSkewBound, NEGLIGIBLE_CLOCK_SKEW_US } from '../evidence/clocks.ts';
 import { type ClusterLogEvent, isEventType, sliceByTime } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { type ServerKey, sumElectionLineCounts, toUniqueLineLocations } from '../recording.ts';
+import { findTermFalls } from '../safety/term-falls.ts';
+import type { LogSafetyReport } from '../safety/violations.ts';
 import { isSilentWrite } from './absences.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
 import type { LogFinding, LogFindingDetail } from './report.ts';
@@ -30,6 +33,25 @@ export function buildLogFindings(
     ...findClockSkew(evidence),
   ];
   return findings.sort((a, b) => a.fromUs - b.fromUs);
+}
+
+/** Finds the terms that go back without being a violation. Lines that are close in time may merely be out of order. */
+export function findUnprovenTermFalls(
+  { recording, clocksAheadUs }: LogEvidence,
+  safety: LogSafetyReport,
+): LogFinding[] {
+  return findTermFalls(recording).flatMap(({ server, from, to, before, after }): LogFinding[] => {
+    if (after.atUs === null || before.atUs === null) return [];
+    const isInOrder = after.atUs - before.atUs > (after.fact.type === 'stateRead' ? 0 : US_PER_SECOND);
+    const isViolation = safety.violations.some(
+      (violation) => violation.type === 'termFell' && violation.server === server && violation.from === from,
+    );
+    if (!isInOrder || isViolation) return [];
+
+    const us = after.atUs - (clocksAheadUs.get(server) ?? 0);
+    const evidence = toUniqueLineLocations(before, after);
+    return [{ type: 'termWentBack', server, term: from, lower: to, fromUs: us, toUs: us, evidence }];
+  });
 }
 
 /** Faults that begin and end within this time of each other are reported together. */

@@ -1,4 +1,9 @@
-import { collectLogEvidence, type VotersAtTimeLookup } from '../evidence/evidence.ts';
+import {
+  collectLogEvidence,
+  type LogEvidence,
+  type ServerLogTimeSpan,
+  type VotersAtTimeLookup,
+} from '../evidence/evidence.ts';
 import type { ParsedClusterLogs, ServerKey } from '../recording.ts';
 import { checkLogsForViolations } from '../safety/check-safety.ts';
 import {
@@ -10,7 +15,7 @@ import {
   type ServerEvidence,
 } from './absences.ts';
 import { findExcerptFindings, findLastFollowed, findUntoldStatements } from './excerpts.ts';
-import { buildLogFindings } from './findings.ts';
+import { buildLogFindings, findUnprovenTermFalls } from './findings.ts';
 import {
   findClusterShutdownStart,
   findLeaderAtEndOfLogs,
@@ -23,6 +28,7 @@ import { findLostElections } from './lost-elections.ts';
 import { MembershipHistory } from './membership-history.ts';
 import { findPartialPartitions, findServerIsolations, flagUncertainPartitionEnd } from './partitions.ts';
 import type { ClusterLogReport } from './report.ts';
+import { separateClusters } from './separate-clusters.ts';
 import { IntervalIndex, type ServerFault } from './server-faults.ts';
 
 /** Placeholders that pad the voter list when the logs name fewer than three servers, the smallest cluster assumed. */
@@ -32,7 +38,9 @@ const PLACEHOLDER_SERVERS: readonly ServerKey[] = ['unnamed 1', 'unnamed 2'];
  * Diagnoses a cluster from its parsed logs. It collects the evidence, derives the leader periods and server faults, and
  * then explains each time without a leader. Every step makes weaker claims where lines are missing.
  */
-export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogReport {
+export function diagnoseClusterLogs(allLogs: ParsedClusterLogs): ClusterLogReport {
+  const safety = checkLogsForViolations(allLogs);
+  const { main: recording, otherClusters } = separateClusters(allLogs);
   const evidence = collectLogEvidence(recording);
   const { events, missing, clocksAheadUs, areClocksKnown } = evidence;
   const members = new MembershipHistory(evidence);
@@ -88,13 +96,18 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
     ...(leaderPeriods.length === 0 ? findExcerptFindings(evidence, flaggedFaults, lost) : changes),
     ...(leaderPeriods.length === 0 ? [] : findUntoldStatements(evidence, leaderPeriods, changes, lost)),
     ...members.changes,
+    ...findUnprovenTermFalls(evidence, safety),
   ].sort((a, b) => a.fromUs - b.fromUs);
 
   return {
-    files: recording.files,
+    files: allLogs.files,
     servers: recording.servers,
+    otherClusters,
     fromUs: events[0] === undefined ? null : Math.min(events[0].us, leaderPeriods[0]?.fromUs ?? Infinity),
     toUs: events.at(-1)?.us ?? null,
+    firstLineUs: events[0]?.us ?? null,
+    spans: evidence.spans,
+    shortLogs: findShortLogs(evidence, leaderPeriods, serverFaultIndex, members.removedUs),
     lastLeader,
     lastFollowed: findLastFollowed(evidence),
     shutdownFromUs: findClusterShutdownStart(changes.at(-1), context),
@@ -106,8 +119,24 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
     clocksAheadUs,
     areClocksKnown,
     findings: buildLogFindings(evidence, changeFindings, flaggedFaults, lost, leaderPeriods.length > 0),
-    safety: checkLogsForViolations(recording),
+    safety,
   };
+}
+
+/** Returns the logs that lack a later election. Only etcd's followers log one, but every leader logs that it steps down. */
+function findShortLogs(
+  { spans, followersLogLeader, timeoutUs }: LogEvidence,
+  leaderPeriods: readonly LoggedLeaderPeriod[],
+  faults: IntervalIndex<ServerFault>,
+  removedUs: ReadonlyMap<ServerKey, number>,
+): ServerLogTimeSpan[] {
+  return spans.filter(({ server, toUs }) => {
+    const next = leaderPeriods.find(({ fromUs }) => fromUs > toUs + timeoutUs);
+    const last = leaderPeriods.findLast(({ fromUs }) => fromUs <= toUs);
+    const wouldShow = followersLogLeader || (last?.leader === server && last.toUs === null);
+    if (next === undefined || !wouldShow || (removedUs.get(server) ?? Infinity) < next.fromUs) return false;
+    return !faults.at(next.fromUs).some((fault) => fault.server === server);
+  });
 }
 
 /** Returns the intervals in which servers were down, frozen, or isolated from too many peers to lead. */

@@ -605,6 +605,10 @@ export function findLeaderAtEndOfLogs(
   const showsInOffice = ({ server, fact }: ClusterLogEvent): boolean =>
     (fact.type === 'hasLed' && fact.isStillLeader === true && server === leader) ||
     (fact.type === 'newerTerm' && fact.isFromLeader === true && fact.peer === leader);
+  // A later term ends the leadership, unless the leader's own lines go on as if it had not heard of that term.
+  const laterTerm = sliceByTime(events, us, endUs).find((event) => (event.own?.term ?? 0) > (term ?? Infinity));
+  if (laterTerm !== undefined && (logs.get(leader)?.at(-1)?.us ?? 0) <= laterTerm.us) return null;
+
   const lastLines = sliceByTime(events, Math.max(us, endUs - timeoutUs), endUs);
   const isChallenged = lastLines.some((event) => showsLeaderOrQuorumTimeout(event) || isEventType(event, 'stopped'));
   if (lastLines.some(showsInOffice) && !isChallenged) return { leader, term };
@@ -614,7 +618,17 @@ export function findLeaderAtEndOfLogs(
     !sliceByTime(logs.get(server) ?? [], us + 1, endUs).some(
       (event) => showsLeaderOrQuorumTimeout(event) || isEventType(event, 'newerTerm'),
     );
-  const isWatched = spans.some((span) => span.fromUs <= us && span.toUs >= endUs - 2 * US_PER_SECOND && isCalm(span));
+  // A server that has restarted knows nothing of the time between, until it finds the leader again.
+  const isInTouch = ({ server }: ServerLogTimeSpan): boolean => {
+    const lines = sliceByTime(logs.get(server) ?? [], us + 1, endUs);
+    return !isEventType(
+      lines.findLast((event) => isEventType(event, 'started', 'leaderKnown')),
+      'started',
+    );
+  };
+  const isWatched = spans.some(
+    (span) => span.fromUs <= us && span.toUs >= endUs - 2 * US_PER_SECOND && isCalm(span) && isInTouch(span),
+  );
   return isWatched && missing.noGapsNear(us, endUs) ? { leader, term } : null;
 }
 

@@ -1,4 +1,5 @@
 import { weakMemoize } from '#base/memoize.ts';
+import type { ServerLogTimeSpan } from '../evidence/evidence.ts';
 import type {
   ElectionLineCounts,
   LogFileInfo,
@@ -20,9 +21,19 @@ import type { ServerFault, ServerFaultKind } from './server-faults.ts';
 export interface ClusterLogReport {
   readonly files: readonly LogFileInfo[];
   readonly servers: readonly LoggedServerIdentity[];
-  /** The first and last timestamp in the logs, corrected for clock skew. Null if no line has a timestamp. */
+  /** The servers of other clusters, whose logs are only checked for violations. */
+  readonly otherClusters: readonly (readonly LoggedServerIdentity[])[];
+  /**
+   * The time that the report covers, corrected for clock skew. It ends with the last line about Raft, and may begin before
+   * the first, at `firstLineUs`, with a leader that this line implies. Null if no line has a timestamp.
+   */
   readonly fromUs: number | null;
   readonly toUs: number | null;
+  readonly firstLineUs: number | null;
+  /** The time that each server's log covers. */
+  readonly spans: readonly ServerLogTimeSpan[];
+  /** The logs that end before an election which they would show, although their server is not known to be down. */
+  readonly shortLogs: readonly ServerLogTimeSpan[];
   /** The leader when the logs end, or null if they do not show it. */
   readonly lastLeader: { readonly leader: ServerKey; readonly term: number | null } | 'nobody' | null;
   /** A server that, at the end of the logs, refuses a vote because it still follows a leader, which may just have failed. */
@@ -117,6 +128,8 @@ export type LogFindingDetail =
    * A restart whose preceding exit is not reported with it, for example because a leader change already explains it.
    */
   | { readonly type: 'startedAgain'; readonly server: ServerKey }
+  /** The server's term went back, and the logs do not prove that this is a violation. */
+  | { readonly type: 'termWentBack'; readonly server: ServerKey; readonly term: number; readonly lower: number }
   | { readonly type: 'memberChanged'; readonly change: MembershipChangeKind; readonly peer: ServerKey }
   | { readonly type: 'snapshotSent'; readonly server: ServerKey; readonly peer: ServerKey }
   | {

@@ -138,7 +138,9 @@ function findRobustMinimum(times: readonly number[]): number | undefined {
  * Returns a check for whether two names certainly refer to different servers. One server can appear under several
  * names: its address and its ID if no line links them, or its log's file name if no line names it.
  */
-function createDistinctnessCheck(servers: readonly LoggedServerIdentity[]): (a: ServerKey, b: ServerKey) => boolean {
+export function createDistinctnessCheck(
+  servers: readonly LoggedServerIdentity[],
+): (a: ServerKey, b: ServerKey) => boolean {
   const hasAddress = new Map(servers.map(({ key, addresses }) => [key, isAddress(key) || addresses.length > 0]));
   return (a, b) =>
     a !== b && (getKeyForm(a) === getKeyForm(b) || (hasAddress.get(a) === true && hasAddress.get(b) === true));

@@ -20,11 +20,21 @@ const APPLE_DOUBLE_PREFIX = '._';
 /** Archives nested deeper than this are read as text, because a gzip file can contain itself. */
 const MAX_NESTING = 4;
 
+/** The first bytes of ZIP, bzip2, xz, Zstandard, 7z and RAR files, in hexadecimal. */
+const OTHER_ARCHIVE_MAGIC = /^(?:504b0304|504b0506|425a683|fd377a585a|28b52ffd|377abcaf271c|52617221)/;
+
+function isOtherArchive(bytes: Uint8Array): boolean {
+  return OTHER_ARCHIVE_MAGIC.test([...bytes.subarray(0, 6)].map((byte) => byte.toString(16).padStart(2, '0')).join(''));
+}
+
+/** `isPacked` says that the file is an archive of another kind, and that none of its bytes will follow. */
+type OpenFile = (name: string, isPacked?: true) => ByteSink;
+
 /**
  * Opens a file with `open`. If it turns out to be a tar archive, opens each member instead. Members may be gzipped or
  * archives themselves. A file that could be read only in part is ended as cut short.
  */
-export function openFileOrTarArchive(name: string, open: (name: string) => ByteSink, depth = 0): ByteSink {
+export function openFileOrTarArchive(name: string, open: OpenFile, depth = 0): ByteSink {
   if (depth > MAX_NESTING) return open(name);
   const openNested = (inner: string): ByteSink => openFileOrTarArchive(inner, open, depth + 1);
 
@@ -32,6 +42,7 @@ export function openFileOrTarArchive(name: string, open: (name: string) => ByteS
   let file: ByteSink | null = null;
   const start = (): ByteSink => {
     if (first[0] === 0x1f && first[1] === 0x8b) file = gunzipInto(openNested(name));
+    else if (isOtherArchive(first)) file = withoutContent(open(name, true));
     else
       file =
         readCString(first, TAR_MAGIC_OFFSET, TAR_MAGIC_OFFSET + TAR_MAGIC.length) === TAR_MAGIC
@@ -49,6 +60,10 @@ export function openFileOrTarArchive(name: string, open: (name: string) => ByteS
     },
     end: (isCutShort) => (file ?? start()).end(isCutShort),
   };
+}
+
+function withoutContent(target: ByteSink): ByteSink {
+  return { push: () => undefined, end: () => target.end() };
 }
 
 /** Deflate expands at most about a thousandfold, so this bounds the output of one call to some 16 MB. */

@@ -43,7 +43,15 @@ export class ClusterLogReader {
 
   /** Opens a file, given its name without directories. Each file must be ended before the next one is opened. */
   open(name: string, { onProgress }: ReadListeners = {}): ByteSink {
-    return openFileOrTarArchive(name, (inner) => this.openLog(inner, onProgress));
+    return openFileOrTarArchive(name, (inner, isPacked) =>
+      isPacked ? this.skipArchive(inner) : this.openLog(inner, onProgress),
+    );
+  }
+
+  private skipArchive(name: string): ByteSink {
+    const unread = { format: null, lines: 0, telling: 0, isCoarse: false, hasZone: true, isMixed: false };
+    this.files.push({ name, ...unread, isCutShort: false, isPacked: true });
+    return { push: () => undefined, end: () => undefined };
   }
 
   private openLog(name: string, onProgress: ReadListeners['onProgress']): ByteSink {

@@ -12,12 +12,19 @@ import {
 import {
   checkLeaderAppendOnlyInLogs,
   checkStateTransitions,
+  checkTermSurvivesRestart,
   checkTermsNeverDecrease,
   findSingleLineViolations,
 } from './states.ts';
 import type { LoggedViolation, LogSafetyReport, TraceInconsistency } from './violations.ts';
 
-const ELECTION_RULES = [checkOneLeaderPerTerm, checkOneVotePerTerm, checkLeadersHadMajority, checkTermsNeverDecrease];
+const ELECTION_RULES = [
+  checkOneLeaderPerTerm,
+  checkOneVotePerTerm,
+  checkLeadersHadMajority,
+  checkTermsNeverDecrease,
+  checkTermSurvivesRestart,
+];
 const LOG_RULES = [
   checkLogMatchingInLogs,
   checkCommittedEntriesKept,

@@ -1,4 +1,5 @@
 import type { LogFact, ParsedClusterLogs, ServerKey } from '../recording.ts';
+import { findTermFalls } from './term-falls.ts';
 
 /**
  * Groups servers into clusters by which of them mention each other, because a user may open the logs of several
@@ -10,9 +11,12 @@ export class ServerClusterIndex {
   /** The parent pointers of a union-find structure over the servers. */
   private readonly parents: number[];
   private readonly named = new Set<ServerKey>();
+  /** For each cluster, the highest term from which a server fell back. `recreated` omits those that kept their log. */
   private readonly reused = new Map<number, number>();
+  private readonly recreated = new Map<number, number>();
 
-  constructor({ observations, servers }: ParsedClusterLogs) {
+  constructor(recording: ParsedClusterLogs) {
+    const { observations, servers } = recording;
     this.numbers = new Map(servers.map(({ key }, index) => [key, index]));
     this.parents = servers.map((_, index) => index);
     for (const { server, fact } of observations) {
@@ -23,13 +27,18 @@ export class ServerClusterIndex {
         if (a !== undefined && b !== undefined) this.parents[this.findRoot(a)] = this.findRoot(b);
       }
     }
-    this.findReused(observations);
+    this.findReused(recording);
   }
 
   /** Returns the number of the server's cluster, or null if no line mentions the server. */
   getCluster(server: ServerKey): number | null {
+    return this.named.has(server) ? this.getComponent(server) : null;
+  }
+
+  /** Like `getCluster`, but a server that no line mentions belongs to those that it mentions. */
+  getComponent(server: ServerKey): number | null {
     const number = this.numbers.get(server);
-    return number === undefined || !this.named.has(server) ? null : this.findRoot(number);
+    return number === undefined ? null : this.findRoot(number);
   }
 
   /**
@@ -49,14 +58,21 @@ export class ServerClusterIndex {
     return cluster === null || term <= this.getMaxReusedTerm(cluster) ? null : `${cluster} ${term}`;
   }
 
-  private findReused(observations: ParsedClusterLogs['observations']): void {
-    const highest = new Map<ServerKey, number>();
-    for (const { server, own } of observations) {
-      const before = highest.get(server) ?? 0;
-      if (own?.term === undefined || own.term === before) continue;
-      highest.set(server, own.term);
-      const cluster = own.term < before ? this.getCluster(server) : null;
-      if (cluster !== null) this.reused.set(cluster, Math.max(before, this.getMaxReusedTerm(cluster)));
+  /**
+   * Like `getTermKey`, for a term that has a leader. A server that forgets its term but keeps its log is still in the
+   * same cluster, where that term must not get a second leader.
+   */
+  getLeaderTermKey(server: ServerKey, term: number): string | null {
+    const cluster = this.getCluster(server);
+    return cluster === null || term <= (this.recreated.get(cluster) ?? 0) ? null : `${cluster} ${term}`;
+  }
+
+  private findReused(recording: ParsedClusterLogs): void {
+    for (const { server, from, keptLog } of findTermFalls(recording)) {
+      const cluster = this.getCluster(server);
+      if (cluster === null) continue;
+      this.reused.set(cluster, Math.max(from, this.getMaxReusedTerm(cluster)));
+      if (!keptLog) this.recreated.set(cluster, Math.max(from, this.recreated.get(cluster) ?? 0));
     }
   }
 

@@ -43,7 +43,7 @@ export function* checkOneLeaderPerTerm(
   const leaders = new Map<string, { readonly server: ServerKey; readonly by: LogObservation }>();
   for (const by of recording.observations) {
     for (const [server, term] of extractLeaders(by)) {
-      const termKey = clusters.getTermKey(server, term);
+      const termKey = clusters.getLeaderTermKey(server, term);
       const before = termKey === null ? null : getOrCreate(leaders, termKey, () => ({ server, by }));
       if (before && before.server !== server && doLogsOverlap(recording, before.by, by))
         yield createLoggedViolation({ type: 'twoLeaders', term, servers: [before.server, server] }, before.by, by);

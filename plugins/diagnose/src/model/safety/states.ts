@@ -9,6 +9,7 @@ import {
   toUniqueLineLocations,
 } from '../recording.ts';
 import { isLeaderOnlyMessage } from './elections.ts';
+import { findTermFalls } from './term-falls.ts';
 import {
   createLoggedViolation,
   type LoggedViolation,
@@ -119,6 +120,15 @@ export function* checkTermsNeverDecrease({ observations }: ParsedClusterLogs): G
     // Lines with the same timestamp may be out of order.
     if ((by.atUs === null || by.atUs !== before.by.atUs) && wasLoggedAfter(by, before.by))
       yield createLoggedViolation({ type: 'termFell', from: before.term, to: term, server }, before.by, by);
+  }
+}
+
+/** Checks that etcd restarts with a term that it had time to save. A simulated disk may be slow without a line. */
+export function* checkTermSurvivesRestart(recording: ParsedClusterLogs): Generator<LoggedViolation> {
+  for (const { server, from, to, before, after, keptLog, hadTimeToSave } of findTermFalls(recording)) {
+    const isEtcd = recording.files[after.file]?.format === 'etcd';
+    if (isEtcd && keptLog && hadTimeToSave && after.atUs !== before.atUs)
+      yield createLoggedViolation({ type: 'termFell', from, to, server }, before, after);
   }
 }
 

@@ -18,7 +18,7 @@ export const logsWindow = {
   failed: (problem: string) =>
     `The files could not be read: ${problem}. If a file is compressed, check that it is complete, or unpack it first.`,
   nothing: (names: string) =>
-    `Nothing in ${names} was recognized as a Raft log line. Logs from etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft) are supported. Archives such as .zip have to be unpacked first.`,
+    `Nothing in ${names} was recognized as a Raft log line. Logs from etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft) are supported.`,
   described: 'The format description is loaded. Now choose the logs.',
   badDescription: (problem: string) => `The format description has an error. ${problem}`,
   neutral: 'Hide names and addresses',

@@ -32,6 +32,8 @@ const found = {
   vanished:
     'The {count:process|processes} on {servers} ended, and {count:its log does|their logs do} not say why. {count:It|They} may have been killed, or the machine may have failed.',
   ended: 'The {count:process|processes} on {servers} {count:was|were} no longer running. These logs do not say why.',
+  termWentBack:
+    '{server}’s term went back from {term} to {lower}. It may have lost its data, or stopped before it had saved the term.',
   startedAgain: '{server} restarted.',
   startedAgainAt: '{servers} restarted at {to}.',
   frozen:
@@ -268,7 +270,11 @@ const summary = {
   cutShort:
     '{file} is damaged or cut short: only {lines} {lines:line|lines} could be read. The report may miss what happened after that.',
   unknownFile:
-    '{file}: none of its {lines} {lines:line|lines} says anything about Raft. Logs from etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft) are supported. Archives such as .zip have to be unpacked first.',
+    '{file}: none of its {lines} {lines:line|lines} says anything about Raft. Logs from etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft) are supported.',
+  packed: '{file} is an archive that Raftlight cannot read. Unpack it, and open the logs in it.',
+  shortLog: '{server}’s log ends at {time}, so it does not show what {server} did after that.',
+  severalClusters:
+    'These logs seem to come from {count} clusters, because they never mention each other’s servers. This report is about {servers}. For {others}, open their logs separately.',
 } as const;
 
 const counted = {

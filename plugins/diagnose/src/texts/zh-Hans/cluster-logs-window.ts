@@ -15,7 +15,7 @@ export const logsWindow = {
   stop: '停止',
   failed: (problem: string) => `无法读取这些文件：${problem}。如果文件是压缩的，请检查它是否完整，或先解压。`,
   nothing: (names: string) =>
-    `${names} 中没有任何一行是已知的 Raft 服务器日志。可以读取 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志。.zip 等压缩包需要先解压。`,
+    `${names} 中没有任何一行是已知的 Raft 服务器日志。可以读取 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志。`,
   described: '日志的描述已读取。现在请选择日志。',
   badDescription: (problem: string) => `日志的描述有错误。${problem}`,
   neutral: '隐藏名称和地址',

@@ -31,6 +31,7 @@ const found = {
   diskFull: '{servers} 的进程因磁盘已满而结束。',
   vanished: '{servers} 的进程结束，日志中没有说明原因。可能是有人强行终止了它，或是机器出了故障。',
   ended: '{servers} 的进程已经不在运行。这些日志没有说明原因。',
+  termWentBack: '{server} 的任期从 {term} 退回到 {lower}。它可能丢失了数据，或者在保存任期之前就停止了。',
   startedAgain: '{server} 重新启动。',
   startedAgainAt: '{servers} 在 {to} 重新启动。',
   frozen: '{servers} 停顿了 {duration}，直到 {to} 才继续。当时进程或机器处于暂停状态。',
@@ -247,7 +248,11 @@ const summary = {
   nothing: '日志中没有与领导者有关的事件。',
   cutShort: '{file} 已损坏或不完整：只能读取 {lines} 行。报告可能遗漏此后发生的事。',
   unknownFile:
-    '{file}：共 {lines} 行，没有一行与 Raft 有关。可以读懂的是 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志。.zip 等压缩包需要先解压。',
+    '{file}：共 {lines} 行，没有一行与 Raft 有关。可以读懂的是 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志。',
+  packed: '{file} 是 Raftlight 无法读取的压缩包。请先解压，再打开其中的日志。',
+  shortLog: '{server} 的日志在 {time} 结束，因此其中没有 {server} 此后的情况。',
+  severalClusters:
+    '这些日志从未提到对方的服务器，看起来来自 {count} 个集群。本报告针对 {servers}。如需了解 {others}，请单独打开它们的日志。',
 } as const;
 
 /** 关于真实集群的日志的报告。 */
