@@ -60,7 +60,7 @@ export const messages: typeof english = {
     otherStep: (steps, _count, due) => `所有链接都是在第 ${steps} 步生成的，但评分一直到第 ${due} 步。`,
     doubtfulList: (file) => `${file} 中有多行含有链接，因此每行单独列出。它们可能都属于同一位学生。`,
     doubtfulTexts: (files) =>
-      `只含一个链接的文本视为一位学生的作业，并以文件名命名：${files}。如果它是名单，请加上表头“姓名 链接”。`,
+      `只含一个链接的文本视为一位学生的作业，并以文件名命名：${files}。如果它是名单，请加上表头“Name Link”。`,
     skippedAttachments: (files) => `以下文件附在学生的作业旁，没有可评分的内容，已跳过：${files}`,
     skippedLines: (file, _count, lines) => `${file}：第 ${lines} 行被当作表头或注释跳过`,
     skippedFiles: (count, files) => `跳过了 ${count} 个隐藏文件或系统文件：${files}`,
