@@ -176,6 +176,7 @@ export interface QuestionArguments {
   showValue: { readonly servers: readonly ServerId[]; readonly key: string; readonly mustExist: boolean };
   /** A refusal gives the values of the `operands`. */
   expect: { readonly condition: Query; readonly operands: readonly Query[] };
+  areLogsPossible: object;
   listSafe: object;
   listCommitted: object;
   whoCanWin: object;

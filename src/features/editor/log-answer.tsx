@@ -21,7 +21,7 @@ import type { PlayedLine } from '#languages/script/model/compile.ts';
 import { insertAtCurrentLine } from '#languages/script/page/inserting.ts';
 import {
   getRunScript,
-  hasUnreadLogs,
+  hasUnreadLine,
   isLogAnswerHidden,
   isVerdictPartHidden,
   revealAnswers,
@@ -91,7 +91,7 @@ interface LogAnswerProps {
 /** The answer to typed logs: who can win, and what becomes of each entry. */
 export default function LogAnswer({ note }: LogAnswerProps) {
   const { mistake } = useFeatureTexts(getEditorTexts).scriptEditor.logs;
-  if (!useAppState(hasUnreadLogs)) return <Table note={note} />;
+  if (!useAppState(hasUnreadLine)) return <Table note={note} />;
 
   return (
     <section className="log-answer">

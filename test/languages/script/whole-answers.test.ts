@@ -1,18 +1,8 @@
 import { expect, it } from 'vitest';
-import { hasLogFrom } from '#languages/script/model/setup/unread-logs.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const play = async (...lines: string[]): Promise<string> =>
   (await runCliInMemory('run a.raft', { 'a.raft': lines.join('\n') })).output;
-
-it.each([
-  ['S3 is empty', true],
-  ['S3 - 1 1', true],
-  ['S2 becomes', false],
-  ['who ca', false],
-])('takes the erroneous line “%s” below two logs for a third: %s', (line, isLog) => {
-  expect(hasLogFrom(`S1: 1 1\nS2: 1\n${line}`, 3)).toBe(isLog);
-});
 
 it('says that an election timeout has passed before a sticky voter votes', async () => {
   const output = await play(

@@ -65,6 +65,7 @@ const LOG_QUESTIONS: readonly InstructionKind[] = [
   'canWin',
   'canBeLost',
   'isCommitted',
+  'areLogsPossible',
   'listSafe',
   'listCommitted',
 ];

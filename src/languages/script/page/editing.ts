@@ -20,7 +20,7 @@ import type { LineEdit } from '../model/writing/edit-lines.ts';
 import { EXAMPLE_SCRIPTS, type ExampleName } from '../model/writing/examples.ts';
 import { writeStartingLogs } from '../model/writing/from-run.ts';
 import { findOutdatedLine } from './outdated.ts';
-import { getDraft } from './script-drafts.ts';
+import { type CodeOwner, getDraft } from './script-drafts.ts';
 import { goToLine, playLines } from './stepping.ts';
 import { withScriptVersion } from './versions.ts';
 
@@ -57,8 +57,13 @@ export function openEditorWithLogs(): void {
 export type ScriptTool = Extract<Tool, 'scriptEditor' | 'otherScript'>;
 
 /** Opens a text in the editor. By default it is a script of its own, which runs under Raft's code. */
-export function openText(text: string, tool: ScriptTool = 'otherScript', wayBack: WayBack | null = null): void {
-  const { scenario } = getDraft(text, appStore.getState().language, getInheritedScenario(tool));
+export function openText(
+  text: string,
+  tool: ScriptTool = 'otherScript',
+  wayBack: WayBack | null = null,
+  under: CodeOwner = getInheritedScenario(tool),
+): void {
+  const { scenario } = getDraft(text, appStore.getState().language, under);
   openTool(tool, { scenario, source: { kind: 'custom' }, fields: { wayBack } });
   showScriptDraft(text);
   goToLine(text.split('\n').length);
@@ -84,7 +89,7 @@ function isRunOf(text: string, snapshot: UndoSnapshot): boolean {
 
 /** Returns the first line of a text whose verdict is not about the run in the picture. Null if all are. */
 export function findFirstDepartedLine(text: string, state: AppState): number | null {
-  const written = getDraft(text, state.language).scenario;
+  const written = getWrittenScenario(text, state);
   const lineage = listLineage(state);
   const whatIfs = lineage.slice(0, -1);
   const hasOtherSettings = whatIfs.some(({ leftOut }) => leftOut !== undefined);
@@ -95,7 +100,25 @@ export function findFirstDepartedLine(text: string, state: AppState): number | n
   const departed = written.script?.lines.find(
     ({ lastStep, checksum }, index) => lastStep > forkStep || checksum !== followed[index]?.checksum,
   );
-  return departed?.line ?? null;
+  const mistakeLine = getDraft(text, state.language).problems[0]?.line ?? Infinity;
+  return departed !== undefined && departed.line < mistakeLine ? departed.line : null;
+}
+
+/**
+ * Returns the run that a text stands for. While a line is half typed, that is still the run of the whole script. The
+ * text's own run ends above that line, and its last line has the extra steps with which every script ends.
+ */
+function getWrittenScenario(text: string, { scenario, language }: AppState): Scenario {
+  const draft = getDraft(text, language);
+  const mistakeLine = draft.problems[0]?.line;
+  if (mistakeLine === undefined || scenario.script === undefined) return draft.scenario;
+
+  const readAbove = (whole: string): string =>
+    whole
+      .split('\n', mistakeLine - 1)
+      .join('\n')
+      .trimEnd();
+  return readAbove(text) === readAbove(scenario.script.text) ? scenario : draft.scenario;
 }
 
 /** Returns the editor's text or, while that is closed, the run's. */

@@ -5,7 +5,6 @@ import type { AppState } from '#page/store/types.ts';
 import { refreshViews } from '#page/store/view/page-actions.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import type { CompiledScript } from '../model/compile.ts';
-import { hasLogFrom } from '../model/setup/unread-logs.ts';
 import { answersLaterQuestion, isAnsweredByVerdicts, type VerdictPart } from '../model/verdict-questions.ts';
 import { getDraft } from './script-drafts.ts';
 
@@ -18,10 +17,9 @@ export function getRunScript({ scenario, language }: AppState): CompiledScript |
     : (getDraft(scenario.script.text, language, scenario).script?.compiled ?? null);
 }
 
-/** Whether the run lacks a log of the editor because of an error, so that its table would be wrong. */
-export function hasUnreadLogs({ scriptDraft, language }: AppState): boolean {
-  const firstLine = scriptDraft === null ? undefined : getDraft(scriptDraft, language).problems[0]?.line;
-  return scriptDraft !== null && firstLine !== undefined && hasLogFrom(scriptDraft, firstLine);
+/** Whether the editor has a line that cannot be read. It may be meant as a log, without which the table would be wrong. */
+export function hasUnreadLine({ scriptDraft, language }: AppState): boolean {
+  return scriptDraft !== null && getDraft(scriptDraft, language).problems.length > 0;
 }
 
 export function showsLogAnswer(state: AppState): boolean {

@@ -15,13 +15,13 @@ import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../m
 import { getScriptTexts } from '../texts/index.ts';
 import { getExample, offerWayBack, openEditorWithLogs, openText, type ScriptTool } from './editing.ts';
 import { findClosedDraft } from './leaving.ts';
-import { prepareDraft } from './script-drafts.ts';
+import { type CodeOwner, prepareDraft } from './script-drafts.ts';
 
 /** Decides which text the editor opens with. */
 
 interface InitialEditorText {
   readonly text: string;
-  readonly origin: 'script' | 'run' | 'elsewhere';
+  readonly origin: 'script' | 'run' | 'example' | 'elsewhere';
   /** Set if the text was written from a run. */
   readonly written?: WrittenRun;
 }
@@ -54,8 +54,9 @@ export async function prepareOpening(): Promise<Result<InitialEditorText, Unwrit
   const { scenario, cursor } = state;
   const timeline = currentTimeline(state);
 
-  const latest = normalizeLineBreaks(savedScripts.get()[0] ?? getExample('takeover'));
-  let opening: InitialEditorText = { text: latest, origin: 'elsewhere' };
+  const [latest] = savedScripts.get();
+  let opening: InitialEditorText = { text: getExample('takeover'), origin: 'example' };
+  if (latest !== undefined) opening = { text: normalizeLineBreaks(latest), origin: 'elsewhere' };
   const ownText = findClosedDraft(state) ?? scenario.script?.text;
   const usesRun = inheritsOpenRun('scriptEditor');
   if (usesRun && ownText !== undefined) opening = { text: ownText, origin: 'script' };
@@ -65,8 +66,13 @@ export async function prepareOpening(): Promise<Result<InitialEditorText, Unwrit
     opening = { text: `${written.value.text}\n`, origin: 'run', written: written.value };
   }
 
-  await prepareDraft(opening.text, undefined, getInheritedScenario('scriptEditor'));
+  await prepareDraft(opening.text, undefined, getCodeOwner(opening, 'scriptEditor'));
   return ok(opening);
+}
+
+/** An example shows what Raft does, whatever code the user has edited. */
+function getCodeOwner({ origin }: InitialEditorText, tool: ScriptTool): CodeOwner {
+  return origin === 'example' ? {} : getInheritedScenario(tool);
 }
 
 /** A run that cannot be written stays as it is. One that *Script* replaces returns if the script is left untouched. */
@@ -86,7 +92,8 @@ function openEditor(opening: Result<InitialEditorText, Unwritable>, tool: Script
     return showScriptDraft(text);
   }
 
-  openText(text, tool, tool === 'scriptEditor' ? { reason: 'script', text, place: capturePlace() } : null);
+  const toEarlierPlace = tool === 'scriptEditor' ? ({ reason: 'script', text, place: capturePlace() } as const) : null;
+  openText(text, tool, toEarlierPlace, getCodeOwner(opening.value, tool));
   // The script takes the run's place, so the user's earlier work would seem lost.
   const wayBack = { label: scriptEditor.backToRun, run: undo };
   const differences = written === undefined ? [] : describeRunDifferences(written, texts);

@@ -20,7 +20,7 @@ const drafts = new Map<string, DescribedDraft>();
 let latest: { readonly key: string; readonly work: Work } | null = null;
 
 /** A script runs under the code of a scenario. By default, that is the current one. */
-type CodeOwner = Pick<Scenario, 'code'>;
+export type CodeOwner = Pick<Scenario, 'code'>;
 
 function getKey(text: string, language: Language, { code }: CodeOwner): string {
   return JSON.stringify([language, text.trimEnd(), code]);

@@ -170,7 +170,7 @@ it('opens the example after an untouched first visit, and the run once the user 
 
   await startTestPage();
   openFirstVisitRun();
-  expect(await getOrigin()).toBe('elsewhere');
+  expect(await getOrigin()).toBe('example');
 
   getState().applyActions({ do: 'crash', server: 2 });
   expect(await getOrigin()).toBe('run');

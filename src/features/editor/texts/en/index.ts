@@ -63,6 +63,7 @@ const scriptEditor = {
     showValue: 'Ask for a key’s value on a server.',
     showVariable: 'Ask for the value of a server’s variable.',
     expect: 'Check any condition on the state.',
+    areLogsPossible: 'Ask whether Raft can reach these logs.',
     listSafe: 'Ask which entries every future leader will have.',
     listCommitted: 'Ask which entries a leader has committed.',
     whoCanWin: 'Try an election for each server. The run does not change.',

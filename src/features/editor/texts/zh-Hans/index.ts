@@ -64,6 +64,7 @@ const scriptEditor = {
     showValue: '询问某个键在服务器上的值。',
     showVariable: '询问服务器某个变量的值。',
     expect: '检查关于状态的任意条件。',
+    areLogsPossible: '询问 Raft 能否产生这些日志。',
     listSafe: '询问哪些条目是以后每一任领导者都有的。',
     listCommitted: '询问哪些条目已被领导者提交。',
     whoCanWin: '为每台服务器试一次选举，不改变运行。',

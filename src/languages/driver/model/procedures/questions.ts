@@ -16,6 +16,7 @@ import { type EntryFate, isEndingReachable } from '../fate-types.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';
+import { answerIfLogsArePossible } from './possible-logs.ts';
 import { answerValue } from './values.ts';
 import { answerVariable, checkCondition } from './variables.ts';
 import { answerCanWin, explainMissingLeader, explainWhoCanWin } from './winners.ts';
@@ -29,6 +30,7 @@ export function* answerQuestion(
     if (instruction.kind === 'isCommitted') yield* checkCommitted(driver, instruction);
     else if (instruction.kind === 'canBeLost') yield* answerFate(driver, instruction);
     else if (instruction.kind === 'listCommitted') yield* answerCommittedEntries(driver);
+    else if (instruction.kind === 'areLogsPossible') yield* answerIfLogsArePossible(driver);
     else if (instruction.kind === 'listSafe') {
       const survey = yield* driver.survey();
       driver.remarks.push({ key: 'safeEntries', table: yield* buildLogTable(driver, survey) });
@@ -40,7 +42,10 @@ export function* answerQuestion(
   }
 }
 
-type QuickKind = Exclude<keyof QuestionArguments, 'isCommitted' | 'canBeLost' | 'listCommitted' | 'listSafe'>;
+type QuickKind = Exclude<
+  keyof QuestionArguments,
+  'isCommitted' | 'canBeLost' | 'listCommitted' | 'listSafe' | 'areLogsPossible'
+>;
 
 const QUICK_ANSWERS: {
   readonly [Kind in QuickKind]: (driver: ScriptDriver, instruction: QuestionArguments[Kind]) => void;

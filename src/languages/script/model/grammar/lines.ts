@@ -26,7 +26,7 @@ const toElections: Form<'elect'>['toInstructions'] = forEachSubject(
 
 function campaignForm(stage: CampaignStage, spelling: string): Form<'campaign'> {
   return {
-    spellings: [`${spelling} ${CAMPAIGN_FATE}`],
+    spellings: [`${spelling} [at ~same time|at ~once|~simultaneously|~together] ${CAMPAIGN_FATE}`],
     toInstructions: forEachSubject((server, { term, fate }) => ({ kind: 'campaign', server, term, stage, fate })),
     // A candidate that asks again stays in its election.
     isRepeatable: stage !== 'requests',

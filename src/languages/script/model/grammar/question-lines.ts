@@ -188,6 +188,19 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     // The rest of the line is in the condition language, which has its own parser.
     forms: [],
   },
+  areLogsPossible: {
+    examples: ['are these logs possible?'],
+    meaning: 'Says whether a run of Raft can lead to logs with these terms.',
+    forms: [
+      {
+        spellings: [
+          'be [~these|~this] (log|~state) (~possible|~reachable) [in ~raft] <question>',
+          '(can|could) [~these|~this] (log|~state) (~happen|~occur) [in ~raft] <question>',
+        ],
+        toInstructions: () => [{ kind: 'areLogsPossible' }],
+      },
+    ],
+  },
   listSafe: {
     examples: ['which entries are safe?'],
     meaning: 'Gives the verdict on every entry.',

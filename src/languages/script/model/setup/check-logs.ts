@@ -1,6 +1,7 @@
 import { at } from '#base/assert.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import type { Work } from '#base/work.ts';
+import { MAX_ATTEMPTS_WHILE_TYPING } from '#languages/driver/model/procedures/possible-logs.ts';
 import {
   checkStateReachability,
   type DrawnClusterState,
@@ -10,9 +11,6 @@ import { majorityOf } from '#raft/configuration.ts';
 import type { ProblemKey, ScriptProblem } from '../problems.ts';
 import { type SetupLine, splitItems } from './lines.ts';
 
-/** Keeps the check fast enough for typing. */
-const MAX_ATTEMPTS = 20_000;
-
 /** The editor compiles a script at every keystroke, and most keystrokes leave the starting logs as they are. */
 let lastCheck: { readonly state: DrawnClusterState; readonly result: ReachabilityResult } | undefined;
 
@@ -20,7 +18,7 @@ let lastCheck: { readonly state: DrawnClusterState; readonly result: Reachabilit
 export function* checkStartingLogs(state: DrawnClusterState): Work<ReachabilityResult> {
   if (lastCheck !== undefined && isDeepEqual(lastCheck.state, state)) return lastCheck.result;
 
-  const result = yield* checkStateReachability(state, MAX_ATTEMPTS);
+  const result = yield* checkStateReachability(state, MAX_ATTEMPTS_WHILE_TYPING);
   lastCheck = { state, result };
   return result;
 }

@@ -44,7 +44,7 @@ export const SETUP_LINES = {
       'The header of a table, directly above its logs. If it starts after 1, all logs must agree in the first column, and the earlier entries get that term.',
   },
   log: {
-    examples: ['A: 1 1 2', 'A: [1, 1, 2]', 'A has log 1 1 2', 'A (leader): 1 1 2', 'B: -'],
+    examples: ['A: 1 1 2', 'A: [1, 1, 2]', 'A: T1 T1 T2', 'A has log 1 1 2', 'A (leader): 1 1 2', 'B: -'],
     meaning: 'A starting log, written as terms. Every server starts in the highest term mentioned in the setup.',
   },
 };

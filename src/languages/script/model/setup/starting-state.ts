@@ -12,6 +12,9 @@ import { inferEarlierEntries } from './index-row.ts';
 import { EMPTY_CELL, findColumn, type SetupLine, splitItems } from './lines.ts';
 import { hasEmptyTabCell } from './table-shapes.ts';
 
+/** Slides write term 2 as "T2". */
+const TERM_PREFIX = /\bt(?=\d)/gi;
+
 type Logs = readonly LogEntryTerms[];
 
 /** Reads the starting logs, the leader and the committed index. */
@@ -92,10 +95,16 @@ function parseLog(line: SetupLine): LogEntryTerms {
   if (items.length === 0) return [];
 
   // "(1,1) (2,2)" gives indexes and terms, in an order that differs from course to course.
-  const hasPairs = /\d[ ,]+\d+ *[)\]}].*\d|[([{] *[([{] *\d+[ ,]+\d|^\d+[,|]\d+(?: +\d+[,|]\d+)+$/.test(line.value);
+  const hasPairs = /\d[ ,]+\d+ *[)\]}].*\d|[([{] *[([{] *\d+[ ,]+\d|^\d+[,|]\d+(?: +\d+[,|]\d+)+$/.test(
+    line.value.replace(TERM_PREFIX, ''),
+  );
   // So do "<1,2>" and "(1,2,add)".
   const hasTuples = /< *\d+ *,|[([{] *\d+ *, *\d+ *, *\p{L}/u.test(line.value);
-  if (hasPairs || hasTuples) throw new ScriptError({ key: 'pairsInLog' }, findColumn(line, line.value));
+  // In "T1 1 T1 2", the plain numbers are something else.
+  const isPartlyPrefixed =
+    new Set(items.map((item) => /^t\d/i.test(item))).size > 1 && items.some((item) => /^\d+$/.test(item));
+  if (hasPairs || hasTuples || isPartlyPrefixed)
+    throw new ScriptError({ key: 'pairsInLog' }, findColumn(line, line.value));
 
   // In "1 1 (3)", the bracket holds something else, such as the current term.
   const isPartlyBracketed = /[([{]/.test(line.value) && /\d/.test(line.value.replace(/[([{][^)\]}]*[)\]}]?/g, ''));
@@ -103,9 +112,10 @@ function parseLog(line: SetupLine): LogEntryTerms {
   const hasBlankCell = /[|,;] *[|,;][ |,;]*\d/.test(line.text.replace(/^\W+/, ''));
   if (hasBlankCell || items.some((item) => EMPTY_CELL.test(item))) throw new ScriptError({ key: 'gapInLog' });
 
-  const found = items.find((item) => !/^[1-9]\d{0,2}$/.test(item));
+  const terms = items.map((item) => item.replace(TERM_PREFIX, ''));
+  const found = items[terms.findIndex((term) => !/^[1-9]\d{0,2}$/.test(term))];
   if (found !== undefined) throw new ScriptError({ key: 'badLog', found }, findColumn(line, found));
-  return items.map(Number);
+  return terms.map(Number);
 }
 
 /** A `leader:` line can add the term to a log that is labelled as the leader's. */

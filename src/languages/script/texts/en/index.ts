@@ -115,6 +115,10 @@ const scriptTexts = {
     notLost: 'No.',
     redirects: 'It redirects the client to {server}.',
     noRedirect: 'It does not know of a leader to redirect the client to.',
+    logsPossible: 'Yes, a run of Raft can lead to these logs.',
+    logsImpossible: 'No, Raft can never reach these logs.',
+    logsUndecided: 'The search cannot tell whether these logs are possible.',
+    termHasNoWinner: 'No server could have won term {value} and written its entries.',
     trialWorks: 'Yes, it works in a trial run.',
     trialFails: 'No, it fails in a trial run from this point.',
     alsoCommitsOwnEntry:
