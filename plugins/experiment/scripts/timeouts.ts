@@ -20,8 +20,8 @@ for (const name of NETWORK_PRESET_NAMES.filter((other) => wanted === undefined |
   const summaries = combinations.value.map((combination) =>
     computeMeasurementStatistics(measureRuns(combination, experiment.measure, 0, experiment.runs)),
   );
-  const advice = recommendElectionTimeout(experiment, summaries)?.recommended;
-  if (advice === undefined) throw new Error(`no timeout suits ${name}`);
+  const advice = recommendElectionTimeout(experiment, summaries)?.recommended ?? null;
+  if (advice === null) throw new Error(`no timeout suits ${name}`);
   const outages: number[] = [];
   let needless = 0;
   for (let day = firstDay; day <= lastDay; day++) {

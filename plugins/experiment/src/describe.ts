@@ -4,6 +4,7 @@ import { type ExperimentError, formatSettingValue, type SettingValue } from './m
 import {
   type ElectionTimeoutAdvice,
   type ElectionTimeoutCost,
+  MAX_ACCEPTABLE_LEADERLESS_SECONDS,
   MODERATE_SLOWDOWN_FACTOR,
   SEVERE_SLOWDOWN_FACTOR,
 } from './model/timeout-advice.ts';
@@ -20,15 +21,14 @@ export function describeExperimentError(
   return `${text} ${fillTemplate(problems.meant, { meant: problem.meant })}`;
 }
 
-/** A cluster with more leaderless seconds per year than this counts as not working. */
-const MAX_ACCEPTABLE_LEADERLESS_SECONDS = 3600;
-
 /** Describes the recommended timeouts and the reasons for them. */
 export function describeTimeoutAdvice(
   { recommended, cliffs }: ElectionTimeoutAdvice,
   texts: ExperimentTexts,
 ): readonly string[] {
   const { experiments: messages } = texts;
+  if (recommended === null) return [messages.noRecommendation, messages.checkNetwork];
+
   const { timeoutMs: low, longestMs: high, heartbeatMs, secondsIfSlowest } = recommended;
   // Round the heartbeat interval to a value that people would configure.
   const heartbeat = heartbeatMs < 10 ? heartbeatMs : Math.floor(heartbeatMs);

@@ -375,6 +375,8 @@ function buildAdviceAnnotations(
 ): Partial<LinePlot> {
   if (advice === null) return {};
   const { recommended, tried, cliffs } = advice;
+  if (recommended === null) return {};
+
   const { experiments: messages } = texts;
   const shown = tried.find(({ timeoutMs }) => timeoutMs === chosenMs) ?? recommended;
   const { timeoutMs: value, seconds, secondsIfSlower, secondsIfSlowest } = shown;

@@ -108,7 +108,7 @@ it('recommends a timeout one step above the failure threshold, for data centres 
   const scenario = { raftlight: 1, servers: 3, network: { latencyMs: [20, 22] }, disks: { writeMs: 10 } } as const;
   const { recommended, cliffs } = adviceFor(scenario);
   expect(recommended).toMatchObject({ timeoutMs: 500, longestMs: 1000 });
-  expect(recommended.secondsIfSlowest).toBeLessThan(100);
+  expect(recommended?.secondsIfSlowest).toBeLessThan(100);
   expect(cliffs.at(-1)).toEqual({ slowdown: 10, tooShortMs: 300, worksMs: 400 });
   const vary = [
     { setting: 'slowdown', values: [6] },
@@ -124,11 +124,16 @@ it('recommends a timeout one step above the failure threshold, for data centres 
 it.runIf(atLevel('release'))('recommends a timeout with which a cluster keeps its leader', () => {
   const scenario = NETWORK_PRESETS.threeRegions;
   const advice = adviceFor(scenario).recommended;
+  if (advice === null) throw new Error('expected a recommendation');
   const { crashes, needless, outages } = simulateLeaderCrashes(createSpecWithTimeouts(scenario, advice), 5, 1800, 120);
   expect(needless).toBe(0);
   expect(outages).toHaveLength(crashes);
   const expectedMs = (advice.seconds / 12) * 1000;
   expect(computeMeasurementStatistics(Float64Array.from(outages)).mean).toBeLessThan(1.5 * expectedMs);
+});
+
+it('recommends no timeout for a network that loses every message', () => {
+  expect(adviceFor({ raftlight: 1, servers: 3, network: { lossPercent: 100 } }).recommended).toBeNull();
 });
 
 it('varies the latency between two regions', () => {
@@ -201,6 +206,7 @@ it.each([
 it.each([
   [{ vary: [{ setting: 'timeout', values: [1] }] }, { kind: 'unknownSetting', name: 'timeout', meant: 'timeoutMs' }],
   [{ vary: [{ setting: 'crashed', values: [2] }] }, { kind: 'noMajority', running: 2, servers: 5, needed: 3 }],
+  [{ vary: [{ setting: 'servers', values: [2] }] }, { kind: 'tooFewServers' }],
   [{ vary: [{ setting: 'slowdown', values: [-1] }] }, { kind: 'badNumber', name: 'slowdown', least: 0, most: 1000 }],
   [{ vary: [{ setting: 'servers', values: [] }] }, { kind: 'noValues', name: 'servers' }],
   [{ runs: 10_000_000 }, { kind: 'tooMany', runs: 10_000_000, most: 5_000_000 }],

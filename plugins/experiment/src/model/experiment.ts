@@ -113,7 +113,12 @@ function checkMajority(spec: ClusterSpec, crashes: boolean): ExperimentError | n
   const { configuration, initial } = spec;
   const running = configuration.filter((id) => initial[id - 1]?.up !== false).length - (crashes ? 1 : 0);
   const needed = Math.floor(configuration.length / 2) + 1;
-  return running >= needed ? null : { kind: 'noMajority', running, servers: configuration.length, needed };
+  if (running >= needed) return null;
+
+  const isTooSmall = crashes && configuration.length - 1 < needed;
+  return isTooSmall
+    ? { kind: 'tooFewServers' }
+    : { kind: 'noMajority', running, servers: configuration.length, needed };
 }
 
 /** Simulates `count` runs of a combination, starting with run `first`, and returns their measurements. */

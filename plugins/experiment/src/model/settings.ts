@@ -276,7 +276,7 @@ export type ExperimentError =
   | { readonly kind: 'badNumber'; readonly name: string; readonly least: number; readonly most: number }
   /** The resulting scenario is invalid. `message` comes from the scenario parser. */
   | { readonly kind: 'scenario'; readonly message: string }
-  | { readonly kind: 'noRaft' | 'editedCode' }
+  | { readonly kind: 'noRaft' | 'editedCode' | 'tooFewServers' }
   | { readonly kind: 'noMajority'; readonly running: number; readonly servers: number; readonly needed: number }
   | { readonly kind: 'noValues'; readonly name: string }
   | { readonly kind: 'tooMany'; readonly runs: number; readonly most: number };

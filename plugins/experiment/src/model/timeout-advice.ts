@@ -80,11 +80,15 @@ interface Cliff {
 }
 
 export interface ElectionTimeoutAdvice {
-  readonly recommended: ElectionTimeoutCost;
+  /** Null if no timeout keeps a leader even when everything goes as planned. */
+  readonly recommended: ElectionTimeoutCost | null;
   readonly tried: readonly ElectionTimeoutCost[];
   /** Sorted by timeout. Of cliffs at the same timeout, only the one with the smallest slowdown is kept. */
   readonly cliffs: readonly Cliff[];
 }
+
+/** A cluster with more leaderless seconds per year than this counts as not working. */
+export const MAX_ACCEPTABLE_LEADERLESS_SECONDS = 3600;
 
 /** A timeout fails if it causes more than this many times the leaderless time of the best one. */
 const CLIFF_FACTOR = 5;
@@ -133,7 +137,9 @@ export function recommendElectionTimeout(
   const safe = slowest.slice(Math.min(first + 1, length - 1));
   const best = findLowestMean(safe);
   const chosen = safe.find((candidate) => isAsGood(candidate, best)) ?? best;
-  return { recommended: at(tried, slowest.indexOf(chosen)), tried, cliffs };
+  const candidates = [at(tried, slowest.indexOf(chosen)), at(tried, planned.indexOf(findLowestMean(planned)))];
+  const recommended = candidates.find(({ seconds }) => seconds <= MAX_ACCEPTABLE_LEADERLESS_SECONDS) ?? null;
+  return { recommended, tried, cliffs };
 }
 
 function findLowestMean(curve: readonly MeasurementStatistics[]): MeasurementStatistics {

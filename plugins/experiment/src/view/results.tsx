@@ -141,6 +141,7 @@ function TimeoutCosts({ advice: { tried, recommended }, chosenMs, onChoice }: Ti
   const texts = useFeatureTexts(getExperimentTexts);
   const { experiments: messages } = texts;
   const shown = tried.find(({ timeoutMs }) => timeoutMs === chosenMs) ?? recommended;
+  if (shown === null) return null;
   return (
     <>
       <div className="experiment-form">

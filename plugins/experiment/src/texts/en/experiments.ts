@@ -124,6 +124,8 @@ export const experiments = {
   recommended: 'Recommended: election timeouts from {low} to {high} ms, and a heartbeat every {heartbeat} ms.',
   because: 'This works even if messages and disks take {factor} times as long as planned.',
   cliff: 'Timeouts of {low} ms or less fail at a {factor}× slowdown.',
+  noRecommendation: 'None of the timeouts tested keeps a stable leader, so none is recommended.',
+  checkNetwork: 'Check this cluster’s message loss and heartbeat interval in its settings.',
   noneWorks:
     'None of the timeouts tested keeps a stable leader if messages and disks take {factor} times as long as planned. Check this cluster’s message loss and heartbeat interval.',
   costs:
@@ -191,7 +193,9 @@ export const experiments = {
     editedCode: 'Experiments cannot measure edited code. Go back to Raft’s code first.',
     noRaft: 'The servers in this lesson do not run Raft, so there are no elections to measure.',
     noMajority:
-      '{running} of {servers} servers would be running, and {needed} are needed to elect a leader. Crash fewer servers.',
+      '{running} of {servers} servers would be running, and {needed} are needed to elect a leader. Use more servers, or fewer crashed ones.',
+    tooFewServers:
+      'This experiment crashes the leader, and then a cluster of one or two servers has no majority. Use at least three servers.',
     noValues: 'Enter at least one value for “{name}”.',
     tooMany: 'This would take {runs} runs. The limit is {most}: use fewer values or fewer runs.',
     badRuns: 'The number of runs must be a whole number from 1 to {most}.',

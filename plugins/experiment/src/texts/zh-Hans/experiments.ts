@@ -116,6 +116,8 @@ export const experiments = {
   recommended: '建议：选举超时 {low} 到 {high} ms，每 {heartbeat} ms 一次心跳。',
   because: '即使消息和磁盘所需时间是计划的 {factor} 倍，它也能正常工作。',
   cliff: '{low} ms 或更短的超时在 {factor} 倍时就会失效。',
+  noRecommendation: '试过的超时都不能保住稳定的领导者，因此没有推荐值。',
+  checkNetwork: '请在设置中检查这个集群的消息丢失率和心跳间隔。',
   noneWorks:
     '如果消息和磁盘所需时间是计划的 {factor} 倍，试过的超时都不能很好地保住领导者。请检查这个集群丢失的消息和心跳间隔。',
   costs:
@@ -172,7 +174,9 @@ export const experiments = {
     badNumber: '“{name}”的值是 {least} 到 {most} 的数字。',
     editedCode: '实验无法测量修改后的代码。请先回到 Raft 的代码。',
     noRaft: '这节课的服务器不运行 Raft，所以没有选举可以测量。',
-    noMajority: '{servers} 台服务器中只有 {running} 台在运行，而选出领导者需要 {needed} 台。请让更少的服务器崩溃。',
+    noMajority:
+      '{servers} 台服务器中只有 {running} 台在运行，而选出领导者需要 {needed} 台。请增加服务器，或减少崩溃的服务器。',
+    tooFewServers: '这个实验会让领导者崩溃，之后只有一两台服务器的集群就没有多数派了。请至少使用三台服务器。',
     noValues: '请为“{name}”至少写一个值。',
     tooMany: '这将是 {runs} 次运行，最多可以有 {most} 次。请减少取值或运行次数。',
     badRuns: '运行次数是 1 到 {most} 的整数。',
