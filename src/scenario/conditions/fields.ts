@@ -196,6 +196,12 @@ const ENVELOPE_FIELDS = new Map<string, QueryKind>([
   ['lastLogTerm', 'number'],
 ]);
 
+const APPLIED_COMMAND: QueryField = {
+  kind: 'text',
+  isSpelt: spellsCommand,
+  read: ({ fact }: TraceEvent) => (fact.type === 'Applied' ? formatCommand(fact.command) : null),
+};
+
 /**
  * The fields of events: the common ones, those of messages, then those of each event type. `any` means that the type
  * depends on the event.
@@ -231,13 +237,14 @@ function buildEventFields(): Map<string, QueryField> {
     ...(name === 'rule' && { meant: findRuleByNameOrCode }),
     read: (event: TraceEvent) => eventValue(event, name),
   });
-  return new Map([...kinds].map(([name, kind]) => [name, field(name, kind)]));
+  return new Map([...kinds].map(([name, kind]) => [name, field(name, kind)])).set('command', APPLIED_COMMAND);
 }
 
 /** Whether events of a type can have a value for the field. The fields of a message count for all events about one. */
 export function eventHasField(type: string, field: string): boolean {
   const name = respell(field, [...EVENT_FIELDS.keys()]);
   if (name === 'type' || name === 'server' || name === 'rule') return true;
+  if (name === 'command') return type === 'Applied';
   return getFactFields(type)?.[name] !== undefined || (type.startsWith('Message') && ENVELOPE_FIELDS.has(name));
 }
 

@@ -200,7 +200,9 @@ class QueryParser {
     const right = this.sum();
     const { at, length } = this.next;
     if (this.acceptSign(...COMPARISONS) !== null) {
-      const near = replaceRange(this.source, { at, length: 0 }, ` && ${this.source.slice(from, at)}`);
+      // In `y=2 is committed`, the second sign is a word of a sentence, and no chain was meant.
+      const isWord = /^[a-z]/i.test(this.source.slice(at, at + length));
+      const near = isWord ? null : replaceRange(this.source, { at, length: 0 }, ` && ${this.source.slice(from, at)}`);
       throw new QueryError({ type: 'chainedComparison', near, at, length });
     }
     return spanning(left, right, () => ({ type: 'compare', sign, left, right }));

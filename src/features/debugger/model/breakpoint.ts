@@ -1,3 +1,4 @@
+import { expandCommandLabel, parseOperation } from '#engine/cluster/parse-command.ts';
 import { parseCondition, type QueryParseResult } from '#scenario/conditions/compile.ts';
 import { eventHasField } from '#scenario/conditions/fields.ts';
 import type { QueryServers } from '#scenario/conditions/server-names.ts';
@@ -5,6 +6,7 @@ import { parseQuerySyntax, type QueryNode } from '#scenario/conditions/syntax.ts
 
 const CHANGES = /^(?:when )?(.+?) (?:changes|changed)$/i;
 const BECOMES = /^(?:when )?(.+?) becomes (?:an? |the )?["'“‘]?([\w-]+)["'”’]?$/i;
+const IS_COMMITTED = /^(?:when )?["'“‘]?([^"'“”‘’]+?)["'”’]? (?:is|gets|becomes) (?:committed|applied)$/i;
 const ANY_SERVER = /^(?:(?:a|any|some) server|anyone|someone)$/i;
 const FINAL_STOP = / ?[.。]$/;
 
@@ -23,6 +25,15 @@ function translateField(words: string): string {
 
 /** Returns the conditions that an English phrase may stand for, the likeliest first. */
 function translatePhrase(phrase: string): string[] {
+  // A server applies an entry in the step in which it commits it, so the first match is the commit.
+  const committed = IS_COMMITTED.exec(phrase.normalize('NFKC'))?.[1];
+  if (committed !== undefined) {
+    const index = /^(?:entry|index) (\d+)$/i.exec(committed)?.[1];
+    if (index !== undefined) return [`max(commitIndex) >= ${index}`];
+    const label = committed.replace(/ ?([=+-]) ?/, '$1');
+    if (parseOperation(expandCommandLabel(label)).ok) return [`event.type == "Applied" && event.command == "${label}"`];
+  }
+
   const changing = CHANGES.exec(phrase)?.[1];
   if (changing !== undefined) {
     const field = translateField(changing);

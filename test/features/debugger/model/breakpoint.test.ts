@@ -21,6 +21,8 @@ it.each([
   ['the term changes。', 'any(changed(currentTerm))'],
   ['S2 term becomes 3', 'S2.currentTerm == 3'],
   ['term becomes 3', 'any(changed(currentTerm) && currentTerm == 3)'],
+  ['y = 2 is committed', 'event.type == "Applied" && event.command == "y=2"'],
+  ['entry 3 is committed', 'max(commitIndex) >= 3'],
   ['S1.commitIndex > 2。', 'S1.commitIndex > 2'],
 ])('reads "%s" as a breakpoint, and nowhere else', (phrase, source) => {
   expect(parseBreakpoint(phrase, 3)).toMatchObject({ query: { source } });
@@ -36,6 +38,23 @@ it.each([
   ['changed(event.type)', { type: 'needsState' }],
 ])('says why "%s" cannot be a breakpoint', (source, problem) => {
   expect(parseBreakpoint(source, 3)).toMatchObject({ problem });
+});
+
+it('first pauses for “y=2 is committed” at the commit', () => {
+  const submit = (command: string) => ({ at: 400, do: 'submit', client: 'C1', command, server: 'leader' });
+  const timeline = runTimeline(
+    { raftlight: 1, servers: 3, actions: ['set y 2', 'set y 3'].map(submit) },
+    { atUs: 900_000 },
+  );
+  const findFirstHit = (source: string): number | undefined => {
+    const parsed = parseBreakpoint(source, 3);
+    return 'query' in parsed ? findHitsBetween(timeline, parsed.query, 0, timeline.steps)[0]?.step : undefined;
+  };
+
+  const step = findFirstHit('y=2 is committed');
+  expect(step).toBeGreaterThan(0);
+  expect(step).toBe(findFirstHit('any(machine["y"] == 2)'));
+  expect(parseCondition('y=2 is committed')).toMatchObject({ problem: { near: null } });
 });
 
 it('a scene’s question cannot ask for a change', () => {
