@@ -107,7 +107,8 @@ setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
 function heapBytes(): number {
-  collectGarbage();
+  // Weakly held objects and the memory of array buffers are freed only by a later collection.
+  for (let round = 0; round < 3; round++) collectGarbage();
   return process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers;
 }
 
@@ -143,14 +144,22 @@ function benchIdle(): void {
   print('idle, warm, per calibration unit', (perSecond / median(calibration)).toFixed(2));
 }
 
-function benchIdleMemory(): void {
+/** One timeline is smaller than the noise of the heap, so this many are measured together. */
+const FRESH_TIMELINE_COUNT = 2000;
+
+function benchFreshMemory(): void {
+  const spec = toValidSpec(RAFTSCOPE);
   const before = heapBytes();
+  const timelines = Array.from({ length: FRESH_TIMELINE_COUNT }, (_, seed) => Timeline.of({ ...spec, seed }));
+  print('a fresh timeline, bytes', ((heapBytes() - before) / timelines.length).toFixed(0));
+}
+
+function benchIdleMemory(): void {
   const timeline = Timeline.of(toValidSpec(RAFTSCOPE));
   const early = heapBytes();
   timeline.extendTo({ atUs: 600 * SECOND });
   const bytes = (heapBytes() - early) / 600;
   print('idle, history bytes per simulated second', bytes.toFixed(0));
-  print('a fresh timeline, bytes', (early - before).toFixed(0));
   if (timeline.violations.length > 0) throw new Error('a plain run broke an invariant');
 }
 
@@ -392,6 +401,7 @@ console.log(`node ${process.version}, one core, switches: ${preset.title}`);
 benchIdle();
 if (chosen === 'paper-basics') benchEditedCode();
 benchIdleMemory();
+benchFreshMemory();
 benchLoad();
 benchLinearizability();
 benchBranches();

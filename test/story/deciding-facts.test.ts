@@ -113,7 +113,14 @@ it('tells the answer to a queue of equal vote requests once', () => {
   expect(listFacts(run, 'votes')).toMatchObject([{ isRepeated: false }]);
 });
 
-it.each([1, 2, 3, 4, 5, 6])('tells a split vote after its votes, and no lost refusal, with seed %i', (seed) => {
+it.each([
+  [1, true],
+  [2, true],
+  [3, true],
+  [4, true],
+  [5, false],
+  [6, false],
+])('tells a split vote after its votes, and no lost refusal, with seed %i', (seed, isSplit) => {
   const timers = { scriptMs: { S1: [10], S2: [10], S3: [10] } };
   const timeline = runTimeline(
     { raftlight: 1, seed, servers: 7, timers, network: { lossPercent: 5 } },
@@ -127,6 +134,7 @@ it.each([1, 2, 3, 4, 5, 6])('tells a split vote after its votes, and no lost ref
     if (kind === 'votes') expect(steps[0].step).toBeGreaterThan(splitStep);
     if (kind === 'replyLost') expect(steps[0].transit?.envelope.message).not.toMatchObject({ voteGranted: false });
   }
+  expect(splitStep > 0).toBe(isSplit);
 });
 
 it('leads from a row to its decision not to commit', () => {

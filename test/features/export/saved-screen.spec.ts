@@ -28,6 +28,7 @@ const squeeze = (text: string): string => text.replace(/\s/g, '');
 async function saveSvgText(page: Page): Promise<string> {
   const svg = await save(page, 'SVG');
   expect(svg, 'the file must not depend on the page').not.toMatch(/var\(--|class=|color\(|data-|foreignObject/);
+  expect(svg, 'SVG 1.1 has no translucent colours').not.toContain('rgba(');
   const texts = await page.evaluate((source) => {
     const file = new DOMParser().parseFromString(source, 'image/svg+xml');
     return [...file.querySelectorAll('text')].map(({ textContent }) => textContent);
@@ -98,4 +99,14 @@ test('the code is saved with the whole handler of the event, and says that a rul
   const saved = await saveSvgText(page);
   await expectAllIn(saved, page.locator('.code-path :is(.code-source, .code-values)'));
   expect(saved).toContain(squeeze(en.topbar.notRaft));
+});
+
+test('the translucent background of the debugger’s current row is saved with an opacity', async ({ page }) => {
+  await openPage(page, '#/run?at=300ms');
+  await page.getByText(en.topbar.debug, { exact: true }).click();
+  await openDialog(page);
+  const svg = await save(page, 'SVG');
+
+  expect(svg).not.toContain('rgba(');
+  expect(svg).toMatch(/<rect [^>]*fill-opacity="0\.\d+"/);
 });

@@ -35,6 +35,19 @@ function toPortableColour(colour: string): string {
   return `#${channels.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
 }
 
+/** Moves the alpha of an element's colours into `fill-opacity` and `stroke-opacity`, because SVG 1.1 has no `rgba()`. */
+function separateOpacity<Drawn extends Element>(element: Drawn): Drawn {
+  for (const paint of ['fill', 'stroke']) {
+    const [, channels, alpha] = /^rgba\((.+),(.+)\)$/.exec(element.getAttribute(paint) ?? '') ?? [];
+    if (channels === undefined) continue;
+
+    const opacity = Number(alpha) * Number(element.getAttribute(`${paint}-opacity`) ?? 1);
+    element.setAttribute(paint, toPortableColour(`rgb(${channels})`));
+    element.setAttribute(`${paint}-opacity`, String(Number(opacity.toFixed(3))));
+  }
+  return element;
+}
+
 /** Returns undefined for ordinary text, which inherits the file's font. */
 function toPortableFont(family: string): string | undefined {
   return family.includes('monospace') ? CODE_FONTS : undefined;
@@ -53,7 +66,7 @@ export function drawBox(style: CSSStyleDeclaration, box: DOMRect, scale: number,
   const drawRect = (area: Box, paint: SvgAttributes, inset = 0): Shape => ({
     box: area,
     isBlank: paint['fill'] === paper,
-    render: () => createSvgElement('rect', { ...toGeometry(area, inset), ...paint }),
+    render: () => separateOpacity(createSvgElement('rect', { ...toGeometry(area, inset), ...paint })),
   });
   const rx = roundToTenth(radius) || undefined;
   const drawOutline = (stroke: string, width: number, strokeDasharray?: string): Shape =>
@@ -114,7 +127,7 @@ export function drawText(node: Text, style: CSSStyleDeclaration, scale: number):
       });
       fixTextWidth(element, box.right - box.left);
       element.textContent = text;
-      return element;
+      return separateOpacity(element);
     },
   }));
 }
@@ -179,6 +192,7 @@ function tidyAttributes(element: Element): void {
     if (INTERACTIVE_ATTRIBUTE.test(name) || (!isText && TEXT_ATTRIBUTE.test(name))) element.removeAttribute(name);
     else if (name === 'fill' || name === 'stroke') element.setAttribute(name, toPortableColour(value));
   }
+  separateOpacity(element);
 
   const font = toPortableFont(element.getAttribute('font-family') ?? '');
   if (font === undefined) element.removeAttribute('font-family');
