@@ -70,3 +70,25 @@ test('there is no stroke while the ring is zoomed in', async ({ page }) => {
   await page.mouse.up();
   expect(await listActions(page)).toEqual([]);
 });
+
+test('a stroke may begin just outside the drawing', async ({ page }) => {
+  await openPage(page, '#/run?at=10ms');
+  const box = await page.locator('.cluster-drawing').boundingBox();
+  const [from, to] = [await findMiddle(page, 5, 1), await findMiddle(page, 2, 3)];
+  await page.mouse.move(from.x, (box?.y ?? 0) - 6);
+  await page.mouse.down();
+  for (const { x, y } of [from, to]) await page.mouse.move(x, y, { steps: 6 });
+  await page.mouse.up();
+
+  await expect.poll(() => listActions(page)).toMatchObject([{ do: 'partition' }]);
+  expect(await page.evaluate(() => String(getSelection()))).toBe('');
+});
+
+test('a stroke works while text around the drawing is selected', async ({ page }) => {
+  await openPage(page, '#/run?at=10ms');
+  await page.evaluate(() => getSelection()?.selectAllChildren(document.body));
+  await draw(page);
+  await page.mouse.up();
+
+  await expect.poll(() => listActions(page)).toMatchObject([{ do: 'partition' }]);
+});

@@ -63,7 +63,7 @@ export default function DragLayer(props: {
     const toPoint = ({ clientX, clientY }: PointerEvent): Point => toDrawing(drawing.current, clientX, clientY);
 
     return watchDrags(svg.current, (press) => {
-      const server = (press.target as Element).closest<SVGElement>('[data-server]')?.dataset['server'];
+      const server = (press.target as Element).closest<SVGElement>('svg [data-server]')?.dataset['server'];
       if (server !== undefined) return createServerGesture(layout, Number(server), toPoint, onDrag);
       return !isZoomed && mayStartStroke(press)
         ? createStrokeGesture(layout, toPoint(press), toPoint, setStroke)

@@ -16,7 +16,7 @@ import {
   pickLeader,
   suggestOperation,
 } from './client-commands.ts';
-import { chooseMinority } from './partition-groups.ts';
+import { canOthersElect, chooseMinority } from './partition-groups.ts';
 import { createSnapshotCommand, listServerCommands } from './server-commands.ts';
 import { listServerAddresses } from './topology.ts';
 
@@ -126,10 +126,13 @@ function partitionCommands(context: CommandContext): readonly UiCommand[] {
         label: (server === leader ? text.isolateLeader : text.isolate)(name(server)),
       }));
 
-  const minority = chooseMinority(new ClusterView(currentTimeline(context.store).spec, world), first);
+  const view = new ClusterView(currentTimeline(context.store).spec, world);
+  const minority = chooseMinority(view, first);
   const groups = [minority.toSorted((a, b) => a - b), servers.filter((server) => !minority.includes(server))];
   const splitLabel = (leader === null ? text.split : text.minority)(minority.map(name));
-  const split = createActionCommand(context, 'minority', splitLabel, [{ do: 'partition', groups }]);
+  const split = createActionCommand(context, 'minority', splitLabel, [{ do: 'partition', groups }], {
+    reasonIfNot: canOthersElect(view, minority) ? null : text.othersLackMajority,
+  });
 
   const commands = isolate(first);
   if (minority.length > 1) commands.push(split);

@@ -38,7 +38,7 @@ export function pickLeader(world: World, selection: Selection | null): Address |
 export function parseTypedOperation(text: string, { actionBar, betweenSentences }: Texts): Result<Operation, string> {
   if (text.trim() === '') return fail(actionBar.emptyCommand);
 
-  const withVerb = expandCommandLabel(text);
+  const withVerb = expandCommandLabel(text.normalize('NFKC'));
   const parsed = parseOperation(withVerb.replace(/\w+/, (verb) => verb.toLowerCase()));
   if (parsed.ok) return parsed;
 

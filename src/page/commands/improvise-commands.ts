@@ -20,7 +20,7 @@ import {
   type UiCommand,
   withOptions,
 } from '../store/command.ts';
-import { getCurrentRun, isSceneDraft } from '../store/current-run.ts';
+import { getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
 import { createInitialSnapshot } from '../store/new-place.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
 import { appStore, currentTimeline, isPresentationMode, keepEditedScene, seekToCursor } from '../store/store.ts';
@@ -36,7 +36,7 @@ import {
   requestChange,
 } from './server-commands.ts';
 import { findSplitVoteActions } from './split-vote.ts';
-import { listServerAddresses } from './topology.ts';
+import { findPartitionSides, listServerAddresses } from './topology.ts';
 
 /** What a lecturer asks for on the spur of the moment. Each is ordinary actions or settings, so a link carries it. */
 
@@ -168,10 +168,38 @@ function createLeaderSnapshotCommand(context: CommandContext): UiCommand {
   return { ...createSnapshotCommand(host, context), label: texts.actionBar.improvise.snapshot(name(host.address)) };
 }
 
+interface Arrival {
+  readonly actions: readonly ClusterAction[];
+  /** Tells the user where the server is, if any connection is cut. */
+  readonly report: () => void;
+}
+
+/** A new server is connected to all others, so it would bridge a partition. It goes to the leader's side instead. */
+function planArrival({ world, store, texts, name }: CommandContext, server: Address): Arrival {
+  const { joinsSide, joinsUncut } = texts.actionBar.improvise;
+  const actions: ClusterAction[] = [{ do: 'join', server }];
+  let text = world.links.some(({ cut }) => cut) ? joinsUncut(name(server)) : null;
+
+  const leader = findCurrentLeader(world)?.host.address;
+  // A script has one line for adding a server, which cannot name a side.
+  const sides = getRunRules(store).action === 'line' ? null : findPartitionSides(world);
+  const own = sides?.find((side) => leader !== undefined && side.includes(leader));
+  if (sides !== null && own !== undefined) {
+    actions.push({ do: 'partition', groups: sides.map((side) => (side === own ? [...side, server] : side)) });
+    text = joinsSide(name(server), own.map(name).join(texts.common.signs.name));
+  }
+
+  const report = (): void => {
+    if (text !== null) appStore.getState().setNotice({ kind: 'info', text });
+  };
+  return { actions, report };
+}
+
 function createAddServerCommand(context: CommandContext): UiCommand {
   const server: Address = listServerAddresses(context.world).length + 1;
-  const actions: ClusterAction[] = [{ do: 'join', server }, ...requestChange(context, { kind: 'addServer', server })];
-  const command = createMembershipCommand(context, 'newServer', context.texts.menus.newServer, actions);
+  const arrival = planArrival(context, server);
+  const actions = [...arrival.actions, ...requestChange(context, { kind: 'addServer', server })];
+  const command = createMembershipCommand(context, 'newServer', context.texts.menus.newServer, actions, arrival.report);
   return server > MAX_SERVERS ? { ...command, reasonIfNot: context.why.noMoreServers } : command;
 }
 
@@ -180,7 +208,12 @@ export function listWaitingServerCommands(context: CommandContext): readonly UiC
   if (!isMembershipChangeEnabled(context)) return [];
   const server: Address = listServerAddresses(context.world).length + 1;
   const reasonIfNot = server > MAX_SERVERS ? context.why.noMoreServers : replayBlockedReason(context);
-  return [context.item('newWaitingServer', () => performActions({ do: 'join', server }), { reasonIfNot })];
+  const run = (): void => {
+    const { actions, report } = planArrival(context, server);
+    performActions(...actions);
+    report();
+  };
+  return [context.item('newWaitingServer', run, { reasonIfNot })];
 }
 
 /**
@@ -220,12 +253,16 @@ function createMembershipCommand(
   id: string,
   label: string,
   actions: readonly ClusterAction[],
+  onDone?: () => void,
 ): UiCommand {
   const reasonIfNot =
     replayBlockedReason(context) ?? findActionRefusal(context, actions) ?? getChangeBlockedReason(context);
 
   const run = (): void => {
-    if (isMembershipChangeEnabled(context)) return actAndPlay(actions);
+    if (isMembershipChangeEnabled(context)) {
+      actAndPlay(actions);
+      return onDone?.();
+    }
     appStore.getState().pause();
     const state = appStore.getState();
     const variant = createVariant(state.scenario, currentTimeline(state), (scenario) => ({
@@ -241,6 +278,7 @@ function createMembershipCommand(
       const { branchName } = context.texts.shell;
       state.amendRun((now) => keepEditedScene(applyActionsAtCursor(now, actions, branchName, { mayJoin: true })));
       state.play();
+      onDone?.();
     });
   };
 

@@ -4,21 +4,36 @@ import { isQuorum, majorityOf, votersOf } from '#raft/configuration.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
 import { listServerAddresses } from './topology.ts';
 
-/** Returns `first` and as many of the servers after it on the ring as leave a majority of the voters to the others. */
+/**
+ * Returns `first` and as many of the servers after it on the ring as leave a majority of the voters to the others. If it
+ * can, it leaves them a majority that is running.
+ */
 export function chooseMinority(view: ClusterView, first: Address): Address[] {
   const servers = listServerAddresses(view.world);
-  const informed = view.findBestInformed();
   const start = servers.indexOf(first);
   const maxSize = servers.length - majorityOf(servers.length);
+  const needsRunning = canOthersElect(view, [first]);
 
   const minority = [first];
   for (const next of [...servers.slice(start + 1), ...servers.slice(0, start)]) {
-    const others = servers.filter((server) => server !== next && !minority.includes(server));
-    // The processes of a small protocol have no configuration.
-    const leavesMajority = informed === null || isQuorum(view.configurationOf(informed), others);
+    const larger = [...minority, next];
+    const others = servers.filter((server) => !larger.includes(server));
+    const leavesMajority = needsRunning ? canOthersElect(view, larger) : isMajority(view, others);
     if (minority.length < maxSize && leavesMajority) minority.push(next);
   }
   return minority;
+}
+
+/** Whether the running servers outside a group are a majority. */
+export function canOthersElect(view: ClusterView, group: readonly Address[]): boolean {
+  const others = listServerAddresses(view.world).filter((id) => !group.includes(id) && view.host(id)?.up === true);
+  return isMajority(view, others);
+}
+
+function isMajority(view: ClusterView, servers: readonly Address[]): boolean {
+  const informed = view.findBestInformed();
+  // The processes of a small protocol have no configuration.
+  return informed === null || isQuorum(view.configurationOf(informed), servers);
 }
 
 /** What the servers of one side of a partition can count among themselves. */

@@ -82,8 +82,11 @@ function parseField(field: FormFieldSpec, input: RawFieldInput): RawFieldInput |
 
 /** Parses the bounds of a range. A single number is used as both bounds. Invalid input gives NaN. */
 function parseBounds({ kind }: NumberField, input: RawFieldInput): readonly [low: number, high: number] {
-  const parseNumber = (text: string): number =>
-    text.trim() === '' ? Number.NaN : Number(kind === 'whole' ? text : text.replace(',', '.'));
+  const parseNumber = (text: string): number => {
+    // A Chinese keyboard types full-width digits, and its own full stop.
+    const plain = text.normalize('NFKC').trim();
+    return plain === '' ? Number.NaN : Number(kind === 'whole' ? plain : plain.replace(/[,。]/, '.'));
+  };
   const [low, high] = typeof input === 'object' ? input : [String(input), String(input)];
   return [parseNumber(low), parseNumber(high)];
 }

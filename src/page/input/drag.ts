@@ -1,6 +1,24 @@
 import { pageState } from '#scheduler/page-lifetime.ts';
 
 const DRAG_THRESHOLD_PX = 6;
+/** A line across a drawing often begins a little outside it. */
+const OUTER_MARGIN_PX = 80;
+/** A press on one of these has a meaning of its own. */
+const CONTROLS =
+  'a, button, input, select, textarea, label, svg, dialog, [popover], [contenteditable], [role=separator], [role=slider]';
+
+/** Whether a press is on the drawing, or with the mouse on the text or empty space just around it. */
+function isPressAt(svg: SVGSVGElement, { target, pointerType, clientX: x, clientY: y }: PointerEvent): boolean {
+  if (!(target instanceof Element)) return false;
+  if (svg.contains(target)) return true;
+  if (pointerType !== 'mouse' || target.closest(CONTROLS) !== null) return false;
+
+  const { left, top, right, bottom } = svg.getBoundingClientRect();
+  const isWithin = left <= x && x <= right && top <= y && y <= bottom;
+  const distance = Math.max(left - x, x - right, top - y, y - bottom);
+  // What covers the drawing, such as a card, is not around it.
+  return distance <= OUTER_MARGIN_PX && (!isWithin || target.contains(svg));
+}
 
 /** A drop changes the layout, which replaces the watcher before the click that ends the drag arrives. */
 const nextClick = pageState(() => ({ isSwallowed: false }));
@@ -15,7 +33,7 @@ export interface DragGesture {
 
 /**
  * Turns presses on a drawing into drags. `onPress` chooses the gesture, or null for none. A drag starts after a few
- * pixels, so that clicks still work, and Escape cancels it.
+ * pixels, so that clicks still work, and only once the pointer is on the drawing. Escape cancels it.
  */
 export function watchDrags(svg: SVGSVGElement, onPress: (event: PointerEvent) => DragGesture | null): () => void {
   let gesture: DragGesture | null = null;
@@ -31,7 +49,7 @@ export function watchDrags(svg: SVGSVGElement, onPress: (event: PointerEvent) =>
   const down = (event: PointerEvent): void => {
     nextClick().isSwallowed = false;
     if (event.button !== 0 || !event.isPrimary) return;
-    gesture = onPress(event);
+    gesture = isPressAt(svg, event) ? onPress(event) : null;
     start = { x: event.clientX, y: event.clientY };
   };
 
@@ -43,6 +61,8 @@ export function watchDrags(svg: SVGSVGElement, onPress: (event: PointerEvent) =>
 
     if (!isDragging) svg.setPointerCapture(event.pointerId);
     isDragging = true;
+    // A press outside the drawing has begun to select text.
+    getSelection()?.removeAllRanges();
     gesture.move(event);
   };
 
@@ -51,6 +71,7 @@ export function watchDrags(svg: SVGSVGElement, onPress: (event: PointerEvent) =>
     end();
     if (dropped === null) return;
     nextClick().isSwallowed = true;
+    getSelection()?.removeAllRanges();
     dropped.drop(event);
   };
 
@@ -65,17 +86,19 @@ export function watchDrags(svg: SVGSVGElement, onPress: (event: PointerEvent) =>
     nextClick().isSwallowed = false;
   };
   // `touch-action` has no effect on the shapes inside an SVG.
-  const preventScrolling = (event: TouchEvent): void => {
+  // And the browser would drag a selection that includes the drawing, which cancels the pointer.
+  const preventBrowserGesture = (event: Event): void => {
     if (gesture !== null && event.cancelable) event.preventDefault();
   };
 
   const controller = new AbortController();
   const { signal } = controller;
-  svg.addEventListener('pointerdown', down, { signal });
+  document.addEventListener('pointerdown', down, { signal });
   svg.addEventListener('pointermove', move, { signal });
   svg.addEventListener('pointerup', up, { signal });
   svg.addEventListener('pointercancel', end, { signal });
-  svg.addEventListener('touchmove', preventScrolling, { signal, passive: false });
+  svg.addEventListener('touchmove', preventBrowserGesture, { signal, passive: false });
+  document.addEventListener('dragstart', preventBrowserGesture, { signal });
   svg.addEventListener('click', click, { signal, capture: true });
   window.addEventListener('keydown', key, { signal, capture: true });
 

@@ -1,5 +1,6 @@
 import { weakMemoize } from '#base/memoize.ts';
 import { formatMs } from '#base/time.ts';
+import type { ClusterOrder } from '#engine/cluster/types.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { TranslatedTextJson } from '#scenario/types.ts';
 import { formatScriptLine } from '#texts/describe/phrases.ts';
@@ -46,14 +47,22 @@ export function createSceneTextLocalizer(
   };
 }
 
-const listJoins = weakMemoize(({ actions }: Timeline['spec']) => actions.filter(({ action }) => action.do === 'join'));
+const listMemberChanges = weakMemoize(({ actions }: Timeline['spec']) =>
+  actions.filter(({ action }) => action.do === 'join' || (action.do === 'tell' && mayRemoveServer(action.order))),
+);
 
-/** Returns the scenario's title. The default title counts the servers, so it is dropped once another one joins. */
+function mayRemoveServer(order: ClusterOrder): boolean {
+  return (
+    'type' in order && order.type === 'ChangeConfiguration' && ['removeServer', 'setVoters'].includes(order.change.kind)
+  );
+}
+
+/** Returns the scenario's title. The default title counts the servers, so it is dropped once one joins or is removed. */
 export function getScenarioTitle(state: AppState): string | undefined {
   if (state.source.kind === 'slide') return state.source.slide.title || getTexts(state.language).presentation.slide;
 
   const title = state.scenario.title ?? getCodeExercise(state)?.title;
-  const isOutdated = title === defaultScenario.title && listJoins(currentTimeline(state).spec).length > 0;
+  const isOutdated = title === defaultScenario.title && listMemberChanges(currentTimeline(state).spec).length > 0;
   return isOutdated ? undefined : title;
 }
 

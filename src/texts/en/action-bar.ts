@@ -27,6 +27,7 @@ export const actionBar = {
   isolateLeader: (leader: string) => `Isolate the leader ${leader}`,
   minority: (servers: readonly string[]) => `Leave the leader with a minority: ${servers.join(', ')}`,
   split: (servers: readonly string[]) => `Isolate a minority: ${servers.join(', ')}`,
+  othersLackMajority: 'too many servers have crashed for the other side to elect a leader',
   custom: 'Choose groups…',
   dragHint: 'Or drag a server away from the others.',
   drawHint: 'Or drag a server away, or draw a line between the servers.',
@@ -49,6 +50,9 @@ export const actionBar = {
     chooseSnapshot: 'Take a snapshot on…',
     remove: (server: string) => `Remove ${server} from the cluster`,
     shutDownAndRemove: (server: string) => `Shut down ${server} and remove it`,
+    joinsSide: (server: string, others: string) =>
+      `${server} is on the leader’s side of the partition, with ${others}.`,
+    joinsUncut: (server: string) => `None of the cut connections applies to ${server}. It can reach every server.`,
     withMembership: 'membership on',
     messyLogs: 'New cluster with divergent logs',
     cluster: (servers: number) => `New cluster with ${servers} servers`,

@@ -34,6 +34,7 @@ export const branches = {
     raftCode: 'Raft’s own code',
     customRules: 'Custom rules (clear one to use Raft’s own)',
     settingsLeftOut: (hosts: readonly string[]) => `The settings for ${hosts.join(', ')} were left out.`,
+    widenedPartition: 'Each new server is on the largest side of the partition.',
     startDoesNotFit: (servers: number) =>
       `This run’s starting state does not work with a cluster of ${servers}. Start a new cluster instead.`,
     stopDoesNotFit: (stop: number, reason: string) =>

@@ -36,6 +36,7 @@ export const branches: Texts['branches'] = {
     raftCode: 'Raft 自己的代码',
     customRules: '自定义规则（取消勾选即使用 Raft 自己的规则）',
     settingsLeftOut: (hosts) => `${hosts.join('、')} 的设置已被去掉。`,
+    widenedPartition: '新增的服务器都位于分区中最大的一侧。',
     startDoesNotFit: (servers) => `这次运行的初始状态不适用于 ${servers} 台服务器的集群。请改为新建集群。`,
     stopDoesNotFit: (stop, reason) => `第 ${stop} 站不适用于这些设置：${reason}。请先修改或删除这一站。`,
     lacks: {

@@ -20,6 +20,8 @@ export interface Variant {
   readonly leftOut: readonly ClusterAction[];
   /** The servers and clients that are gone, and whose settings have been left out. */
   readonly settingsLeftOut?: readonly Address[];
+  /** Whether new servers have been put on the largest side of a partition. */
+  readonly hasWidenedPartition?: boolean;
 }
 
 /** The actions as the user placed them, and the run in which their step numbers have their meaning. */
@@ -60,7 +62,8 @@ export function createVariant(
     ...added.flatMap(scheduledActionsFromJson),
     ...origin.actions.filter(({ action }) => !removed.has(action)),
   ];
-  const adapted = narrowPartitions(settings, wanted);
+  const widened = wanted.map((placed) => widenPartition(placed, serverCount(settings)));
+  const adapted = narrowPartitions(settings, widened);
   const fitting = selectFittingActions(settings, adapted);
   if (!fitting.ok) return fitting;
   const spec = { ...scenarioToSpec(checked.value), actions: fitting.value };
@@ -77,6 +80,7 @@ export function createVariant(
       .filter((placed, index) => !fits.has(at(adapted, index)) && placed.partOf === undefined)
       .map(({ action }) => action),
     settingsLeftOut,
+    hasWidenedPartition: widened.some((placed, index) => placed !== wanted[index] && fits.has(at(adapted, index))),
   });
 }
 
@@ -112,6 +116,20 @@ function withoutSettingsOfMissingHosts(scenario: Scenario): { settings: Scenario
     ...(messages && { messages: messages.filter(hasBothEnds) }),
   };
   return { settings, settingsLeftOut: [...missing].sort((a, b) => a - b) };
+}
+
+/** In a larger cluster, the new servers go to the largest side of a partition, so that a majority stays one. */
+function widenPartition(placed: ClusterPlacedAction, count: number): ClusterPlacedAction {
+  const { action } = placed;
+  if (action.do !== 'partition') return placed;
+
+  const named = action.groups.flat();
+  const newServers = Array.from({ length: count }, (_, index) => index + 1).filter((id) => !named.includes(id));
+  if (newServers.length === 0) return placed;
+
+  const largest = action.groups.toSorted((a, b) => a.length - b.length).at(-1);
+  const groups = action.groups.map((group) => (group === largest ? [...group, ...newServers] : group));
+  return { ...placed, action: { ...action, groups } };
 }
 
 /** In a smaller cluster, a partition applies to the servers that remain, if it still separates any. */

@@ -4,11 +4,12 @@ import { expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { getRestartCommand } from '#page/commands/bar-commands.ts';
-import { listServerAddresses } from '#page/commands/topology.ts';
+import { findPartitionSides, listServerAddresses } from '#page/commands/topology.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { serializeActions } from '#page/store/branches/scenario-actions.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { appStore } from '#page/store/store.ts';
+import { getScenarioTitle } from '#page/store/texts.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -92,6 +93,34 @@ it('lets the user choose the server for a snapshot if there is no leader', async
   await userEvent.click(screen.getByRole('menuitem', { name: en.actionBar.improvise.snapshot('S4') }));
   seekToMs(920);
   expect([3, 4].map((id) => getRaftState(id).log.baseIndex)).toEqual([0, 1]);
+});
+
+it('adds a server on the leader’s side of a partition, and says so', async () => {
+  open();
+  applyActions({
+    do: 'partition',
+    groups: [
+      [1, 2, 3],
+      [4, 5],
+    ],
+  });
+  await userEvent.keyboard('ma');
+  act(() => {
+    while (app().progress !== null) appStore.playhead.frame(0);
+  });
+
+  expect(findPartitionSides(world())).toEqual([
+    [1, 2, 3, 6],
+    [4, 5],
+  ]);
+  expect(app().notice?.text).toBe(en.actionBar.improvise.joinsSide('S6', 'S1, S2, S3'));
+});
+
+it('drops the title “Five servers” when one is removed', async () => {
+  open();
+  expect(getScenarioTitle(app())).toBe('Five servers');
+  await improvise('x', 100);
+  expect(getScenarioTitle(app())).toBeUndefined();
 });
 
 it('adds and removes a server in the run so far, however long, without a notice', async () => {

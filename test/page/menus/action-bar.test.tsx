@@ -1,9 +1,10 @@
-import { act, render, renderHook, screen } from '@testing-library/react';
+import { act, fireEvent, render, renderHook, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { PRACTISE_TASKS } from '#features/practise/model/tasks.ts';
+import { parseFormInput } from '#page/controls/form.ts';
 import { selectAndOpenMenu } from '#page/input/pointing.ts';
 import { ActionBar } from '#page/menus/action-bar.tsx';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
@@ -14,7 +15,17 @@ import { showInLanguage } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { getTexts, loadTexts } from '#texts/index.ts';
 import { anyOf, exactly } from '../../text-patterns.ts';
-import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs, select, timeline, world } from '../page.tsx';
+import {
+  app,
+  applyActions,
+  openDefaultRun,
+  replaceFieldText,
+  seekToMs,
+  select,
+  serverUpStates,
+  timeline,
+  world,
+} from '../page.tsx';
 
 function renderBar(isCompact = false): void {
   appStore.setState({
@@ -268,4 +279,49 @@ it('suggests no command that a log has, or that is on its way', async () => {
     expect(screen.getByRole('textbox')).toHaveValue(expected);
     await press(en.actionBar.send);
   }
+});
+
+it('leaves the other side a running majority, or says why it cannot', async () => {
+  openDefaultRun({}, 200);
+  applyActions({ do: 'crash', server: 5 });
+  renderBar();
+  await press(en.actionBar.partition);
+  await choose(en.actionBar.minority(['S1', 'S5']));
+  expect(lastAction()).toEqual({
+    do: 'partition',
+    groups: [
+      [1, 5],
+      [2, 3, 4],
+    ],
+  });
+
+  applyActions({ do: 'healAll' }, { do: 'crash', server: 4 });
+  await press(en.actionBar.partition);
+  expect(screen.getByRole('menu')).toHaveTextContent(new RegExp(en.actionBar.othersLackMajority, 'i'));
+});
+
+it('restarts one server for a double click', () => {
+  openDefaultRun({}, 200);
+  applyActions({ do: 'crash', server: 2 }, { do: 'crash', server: 3 });
+  renderBar();
+  const restart = button(en.actionBar.restart('S2'));
+  // In jsdom, no element has a box, which would count as having been removed.
+  restart.getClientRects = () => [restart.getBoundingClientRect()] as unknown as DOMRectList;
+
+  for (const detail of [1, 2]) fireEvent.click(restart, { detail, clientX: 50, clientY: 50 });
+  expect(serverUpStates()).toEqual([true, true, false, true, true]);
+});
+
+it('takes a command and a number from a Chinese keyboard', async () => {
+  openDefaultRun({}, 200);
+  renderBar();
+  await replaceFieldText(screen.getByRole('textbox'), 'x＝３{Enter}');
+  expect(lastAction()).toMatchObject({ order: { operation: { kind: 'set', key: 'x', value: 3 } } });
+
+  const fields = {
+    servers: { kind: 'whole', least: 1, most: 9 },
+    loss: { kind: 'number', least: 0, most: 9 },
+  } as const;
+  const parsed = parseFormInput(fields, { servers: '７', loss: '１。５' }, { servers: '', loss: '' }, en);
+  expect(parsed).toEqual({ values: { servers: 7, loss: 1.5 } });
 });

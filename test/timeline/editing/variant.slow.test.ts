@@ -81,8 +81,8 @@ it('keeps or lists every action of 200 random runs, and changing the setting bac
     expect(parseScenario(variant.scenario).ok).toBe(true);
     const lapsed = runToCompletion(findLapsedActions(original.timeline, variant.timeline)).map(({ action }) => action);
     const steps = getFirstStepByAction(variant.timeline);
-    // With three servers, a partition is replaced by a smaller one.
-    const isReplaced = (action: ClusterAction): boolean => action.do === 'partition' && variant.scenario.servers === 3;
+    // With another number of servers, a partition is replaced by one of that size.
+    const isReplaced = (action: ClusterAction): boolean => action.do === 'partition' && variant.scenario.servers !== 5;
     for (const { action } of original.timeline.spec.actions) {
       const isKept = variant.timeline.spec.actions.some((placed) => placed.action === action);
       expect(variant.leftOut.includes(action), `seed ${seed}`).toBe(!isKept && !isReplaced(action));
@@ -115,6 +115,35 @@ it.each([{ at: 300 }, { afterStep: 30 }])('applies a partition to the servers th
   expect([0, 1]).toContain(after - before);
   expect(hashAtEnd(vary(smaller, { servers: 5 }))).toBe(hashAtEnd(original));
   expect(vary(original, { servers: 2 }).leftOut).toMatchObject([{ do: 'partition' }]);
+});
+
+it('puts new servers on the largest side of a partition', () => {
+  const original = play({
+    actions: [
+      {
+        at: 300,
+        do: 'partition',
+        groups: [
+          ['S3', 'S4', 'S5'],
+          ['S1', 'S2'],
+        ],
+      },
+    ],
+  });
+  const larger = vary(original, { servers: 7 });
+
+  expect(larger).toMatchObject({ leftOut: [], hasWidenedPartition: true });
+  expect(larger.timeline.appliedActions).toMatchObject([
+    {
+      action: {
+        groups: [
+          [3, 4, 5, 6, 7],
+          [1, 2],
+        ],
+      },
+    },
+  ]);
+  expect(hashAtEnd(vary(larger, { servers: 5 }))).toBe(hashAtEnd(original));
 });
 
 it('lists an action whose event does not come', () => {

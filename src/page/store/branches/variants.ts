@@ -35,6 +35,7 @@ export function openVariant(change: ScenarioChange, name: string): readonly Scen
     const sentences = isCompared ? [] : [branches.variant.opened(original.name)];
     if (settingsLeftOut.length > 0)
       sentences.push(branches.variant.settingsLeftOut(settingsLeftOut.map(getHostNamer(scenario))));
+    if (variant.value.hasWidenedPartition === true) sentences.push(branches.variant.widenedPartition);
     sentences.push(...lapses);
     if (sentences.length === 0) return;
     const action = { label: branches.compare, run: () => compareWith(original.id) };
