@@ -166,3 +166,18 @@ test('reload, back and forward lose nothing, not even branches', async ({ page }
   const last = await getCursorStep(page);
   expect((await getEventsBetween(page, last - 1, last)).map(({ type }) => type)).toContain('Crashed');
 });
+
+test.describe('without a connection', () => {
+  test.use({ expectedErrors: [/Failed to load resource/] });
+
+  test('a change that has taken effect is not said to have failed', async ({ page }) => {
+    await openPage(page, '#/run?servers=3&do=crash-S3@900ms&at=1s');
+    await page.keyboard.press('Shift+ArrowLeft');
+    await page.route('**/assets/left-out-actions-*.js', (route) => route.abort());
+    await page.getByRole('button', { name: en.actionBar.crash('S1'), exact: true }).click();
+
+    await expect(page.locator('.server-node[data-server="1"]')).toHaveAttribute('aria-label', /crashed/);
+    await expect(page.getByText(en.missing.things.rest).first()).toBeVisible();
+    await expect(page.getByText(en.missing.things.file)).toHaveCount(0);
+  });
+});

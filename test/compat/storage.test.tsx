@@ -13,6 +13,7 @@ import { locateNote } from '#page/scene/note-moments.ts';
 import { openItem } from '#page/scene/playlist.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { serializeTab } from '#page/sharing/history-entry.ts';
+import { pickShareDrafts } from '#page/store/place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
@@ -29,6 +30,7 @@ import TAB_OF_0_11 from './records/4eb6c184-tab-storage.json' with { type: 'json
 import STORED_BY_0_9 from './records/928e9ab0-storage.json' with { type: 'json' };
 import TAB_OF_0_9 from './records/928e9ab0-tab-storage.json' with { type: 'json' };
 import TAB_OF_0_13 from './records/941c5397f-tab-storage.json' with { type: 'json' };
+import TAB_OF_0_15 from './records/0760ba453-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_12 from './records/6831a7f1-storage.json' with { type: 'json' };
 import TAB_OF_0_12 from './records/6831a7f1-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
@@ -124,6 +126,7 @@ it('keeps the edited code and its invalid draft when a tab of version 0.10.0 rel
 
   expect(app().scenario.code).toContain('# resetElectionTimer()');
   expect(findDraft()?.text).toContain('persits()');
+  expect(findDraft()?.isOpen).toBe(true);
   expect(serializeTab(app())).toMatchObject({
     breakpoints: [{ line: { id: 'vote.record', servers: [] }, isOn: true }],
     watches: [expect.stringContaining('S1.commitIndex')],
@@ -238,4 +241,11 @@ describe('a tab of version 0.14.0 that reloads into this version', () => {
     expect(app().sceneEditor?.openStop).toBe(0);
     expect(app().scenario.beats?.[0]?.text.en).toContain('Who leads?');
   });
+});
+
+it('keeps a received note and the draft of a reply when a tab of version 0.15.0 reloads into this version', async () => {
+  await reloadTabOfRelease(TAB_OF_0_15);
+
+  expect(app().notes.map(({ text }) => text)).toEqual(['Is k=7 safe here?']);
+  expect(JSON.stringify(pickShareDrafts(app()))).toMatch(/Half a reply.*My title/);
 });

@@ -48,6 +48,9 @@ const forbiddenImports: readonly (readonly [file: string, imported: string])[] =
   ['src/raft/valibot.ts', 'valibot'],
   ['src/timeline/node.ts', 'node:fs'],
   ['src/raft/test-library.ts', 'fast-check'],
+  ['src/page/sharing/write-link.ts', '../store/store.ts'],
+  ['src/page/sharing/link-part.ts', '../store/view/view-actions.ts'],
+  ['src/features/practise/state/task-hash.ts', '#page/store/hooks.ts'],
 ];
 
 const allowedImports: typeof forbiddenImports = [

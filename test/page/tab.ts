@@ -74,6 +74,13 @@ export class Tab {
     await this.startPage();
   }
 
+  /** Reloads a page that has had no chance to save anything. */
+  async reloadAfterCrash(): Promise<void> {
+    const reload = { type: 'reload' } as PerformanceNavigationTiming;
+    vi.spyOn(performance, 'getEntriesByType').mockReturnValueOnce([reload]);
+    await this.startPage();
+  }
+
   /** Goes back or forward. Returns false if there is no such entry. */
   async go(delta: number): Promise<boolean> {
     const entry = this.entries[this.index + delta];

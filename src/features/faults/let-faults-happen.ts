@@ -5,7 +5,6 @@ import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { appStore, currentBranch, currentTimeline, keepEditedScene } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
-import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { findAdjacentRowStep } from '#story/navigation.ts';
 import { planRandomFaults } from './model/random-faults.ts';
 import { findReachedOutcome, hasChangedRules } from './outcome.ts';
@@ -29,8 +28,7 @@ export function letFaultsHappen(): void {
       ...(outcome !== null && { faultOutcome: outcome }),
     };
 
-    before.reviseRun((_, now) => keepEditedScene(withNewBranch(now, whatIf, [])), false);
-    endFirstVisit();
+    before.reviseRun((_, now) => keepEditedScene(withNewBranch(now, whatIf, [])), false, { firstVisit: false });
     before.play();
     reportLeftOutActions(before);
   });

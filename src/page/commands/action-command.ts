@@ -10,6 +10,7 @@ import { type CommandContext, createCommand, createCommandContext, type UiComman
 import { findOriginalSceneBranch, getRunRules } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
+import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 
 /** Returns why the current task or edited code does not allow one of the actions, or null if all are allowed. */
@@ -28,7 +29,7 @@ export function changeRunAtCursor(change: () => void): void {
 
   const { branchId, editId } = appStore.getState();
   if (branchId === before.branchId) return;
-  void leftOutActions.load().then(({ reportLeftOutActions }) => {
+  void loadWithRetry('rest', leftOutActions.load).then(({ reportLeftOutActions }) => {
     if (appStore.getState().editId === editId) reportLeftOutActions(before);
   });
 }

@@ -31,10 +31,12 @@ export function useReceivedChanges(original: Branch): string {
   const context = useTextContext();
   const changed = useAppState(currentBranch);
   const runChanges = useBranchChanges(original, changed);
-  const textBefore = useBranchSetup(original).script?.text ?? '';
+  const scriptBefore = useBranchSetup(original).script;
+  const textBefore = scriptBefore?.text ?? original.writtenAs ?? '';
   const textAfter = useBranchSetup(changed).script?.text ?? '';
   const isVersion = changed.parent === null;
   const sentences = isVersion ? describeLineChanges(textBefore, textAfter, context.texts) : runChanges;
+  if (isVersion && scriptBefore === undefined) sentences.unshift(context.texts.branches.received.rewritten);
   return sentences.join(context.texts.betweenSentences);
 }
 

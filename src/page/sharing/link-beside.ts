@@ -5,6 +5,7 @@ import { applyScenarioPatch, createScenarioPatch, type LinkScreen } from '#scena
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { findMatchingStep } from '#timeline/editing/comparison.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
+import { findScriptEnd } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario, withBranchName, withVariantBranch } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
@@ -70,6 +71,10 @@ export async function* withBeside(place: Place, beside: Beside, { report, cause 
     names[1],
     cursor,
   );
-  if (isCurrent) return { ...place, ...second, besideId: first.id };
-  return { ...place, branches: second.branches, besideId: second.branchId };
+  // Edited code makes another version of a script, which plays its own lines.
+  const isVersion = 'code' in patch.members && findScriptEnd(timeline.spec) !== null;
+  const branches = isVersion ? second.branches.map((branch) => ({ ...branch, parent: null })) : second.branches;
+
+  if (isCurrent) return { ...place, ...second, branches, besideId: first.id };
+  return { ...place, branches, besideId: second.branchId };
 }

@@ -63,7 +63,10 @@ function* describeOriginal(state: Disclosed['state']): Work<LinkOriginal | null>
   const forkStep = findSharedStep(state, original);
   const { step, atUs, tie } = original.cursor;
   const cursor = { step, atUs, ...(tie !== undefined && { tie }) };
-  return { run, forkStep, cursor, fingerprint: yield* computeFingerprint(original.timeline, cursor) };
+  const described = { run, forkStep, cursor, fingerprint: yield* computeFingerprint(original.timeline, cursor) };
+
+  const { writtenAs } = original;
+  return writtenAs === undefined || state.scenario.script === undefined ? described : { ...described, writtenAs };
 }
 
 function describeRun(state: Disclosed['state'], original: Branch): LinkOriginal['run'] | null {
@@ -97,6 +100,7 @@ export interface OriginalRun {
   readonly timeline: Timeline;
   readonly cursor: RunCursor;
   readonly forkStep: number;
+  readonly writtenAs: string | undefined;
 }
 
 /** Restores the run that the sender had, unless this version cannot read it or runs it differently. */
@@ -104,7 +108,7 @@ export async function* loadOriginal(
   whatIf: Scenario,
   original: LinkOriginal,
 ): AsyncWork<OriginalRun | 'damaged' | 'differs', number | undefined> {
-  const { run, forkStep, cursor, fingerprint } = original;
+  const { run, forkStep, cursor, fingerprint, writtenAs } = original;
   const isScene = 'scene' in run;
   const parsed = await (isScene
     ? loadSceneScenario(run.scene, run.variant)
@@ -116,7 +120,14 @@ export async function* loadOriginal(
   if ((yield* computeFingerprint(timeline, cursor)) !== fingerprint) return 'differs';
 
   const source: ScenarioOrigin = isScene ? { kind: 'scene', id: run.scene, variant: run.variant } : { kind: 'link' };
-  return { scenario, source, timeline, forkStep, cursor: { ...cursor, ...clampCursorToRun(timeline, cursor) } };
+  return {
+    scenario,
+    source,
+    timeline,
+    forkStep,
+    writtenAs,
+    cursor: { ...cursor, ...clampCursorToRun(timeline, cursor) },
+  };
 }
 
 /** Adds the link's own run to the fresh place of its original, and switches to it. */
@@ -139,10 +150,10 @@ export function branchFromOriginal(
   const hasOwnSettings = Object.keys(members).some((name) => name !== 'beats');
 
   const { source } = opened;
-  const { cursor } = original;
+  const { cursor, writtenAs } = original;
   if (!hasOwnSettings) return withNewBranch({ ...opened, cursor }, whatIf, getStops(scenario));
 
-  const branches = [{ ...getSnapshotBranch(opened), setup: { scenario: original.scenario, source } }];
+  const branches = [{ ...getSnapshotBranch(opened), writtenAs, setup: { scenario: original.scenario, source } }];
   const setup: Branch['setup'] = { scenario, source: source.kind === 'link' ? source : { kind: 'link' } };
   const next = { ...withNewBranch({ ...opened, cursor, branches }, { ...whatIf, setup }), ...setup };
 

@@ -9,16 +9,19 @@ import { formatScenarioProblem } from '#scenario/problem.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts } from '#texts/index.ts';
+import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { findRangeProblem } from '../scene/item-stops.ts';
 import { openPlaylist } from '../scene/playlist.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
+import { getCurrentRun, getSnapshotBranch } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { createToolPlace } from '../store/new-place.ts';
+import { clampCursorToRun } from '../store/playback/playhead.ts';
 import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
-import type { ScenarioOrigin } from '../store/types.ts';
+import type { Place, ScenarioOrigin } from '../store/types.ts';
 import { type OpenLinkResult, SUPERSEDED } from './link-result.ts';
 import { findScenarioRefusal } from './scenario-refusal.ts';
 import { addWorkFile, isWorkFile } from './work-file.ts';
@@ -80,7 +83,8 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
 
   const problem = await runWork(findScenarioRefusal(scenario, language));
   if (problem !== null) return { kind: 'problem', message: problem };
-  if (!navigation.open(createToolPlace(appStore.getState(), 'scene', { scenario, source }))) return SUPERSEDED;
+  if (!navigation.open(withScriptInSight(createToolPlace(appStore.getState(), 'scene', { scenario, source }))))
+    return SUPERSEDED;
 
   const notice = [
     warnings.length === 0 ? '' : links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')),
@@ -90,6 +94,17 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
     .join(' ');
   if (notice !== '') appStore.getState().setNotice({ kind: 'info', text: notice });
   return { kind: 'fine' };
+}
+
+/** A saved script opens like its text: in the editor, at its last line. A frame has no editor. */
+function withScriptInSight(place: Place): Place {
+  const { script } = place.scenario;
+  if (script === undefined || getCurrentRun(place).base !== 'script' || place.view.mode === 'embed') return place;
+
+  const { timeline } = getSnapshotBranch(place);
+  const step = findLastScriptedStep(timeline.spec);
+  timeline.extendTo({ steps: step });
+  return { ...place, scriptDraft: script.text, cursor: clampCursorToRun(timeline, { step, atUs: 0 }) };
 }
 
 /**

@@ -156,6 +156,12 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   };
   addEventListener('pagehide', onPageHide, { signal });
 
+  // The page goes on after the back/forward cache, so a reload after a crash must not find the state in which it left.
+  const onPageShow = ({ persisted }: PageTransitionEvent): void => {
+    if (persisted) clearUnloadState();
+  };
+  addEventListener('pageshow', onPageShow, { signal });
+
   addEventListener(BEFORE_RELOAD_EVENT, () => rewriteEntry(entry), { signal });
 
   const saved = loadUnloadState();

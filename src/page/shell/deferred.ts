@@ -15,7 +15,7 @@ export { installConsoleApi } from './console.ts';
 
 /**
  * Shows a notice for unhandled load failures. A user action may need a scene, a language or a small protocol that is
- * loaded on demand; if that fails, the state is unchanged.
+ * loaded on demand.
  */
 export function reportFailedLoads(): void {
   // Vite emits an event for each failed import and then throws the same error object.
@@ -34,7 +34,8 @@ export function reportFailedLoads(): void {
 
 function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableResource | null {
   if (reason instanceof ResourceLoadError) return reason.resource;
-  return reason instanceof Error && failed.has(reason) ? 'file' : null;
+  // Whether the action took effect before its import failed is not known here.
+  return reason instanceof Error && failed.has(reason) ? 'rest' : null;
 }
 
 /** Opens files dropped anywhere on the page, as a scenario or with a feature that recognizes them. */

@@ -81,6 +81,7 @@ export const FIELDS = {
   table: row('view', 'owner', null),
   diagram: row('view', 'owner', null),
   timestamps: row('view', 'owner', null),
+  isEditingCode: row('view', 'owner', null),
   everyEvent: row('view', 'owner', null),
   lastJump: row('view', 'owner', null),
   arePanesCovered: row('view', 'owner', false),

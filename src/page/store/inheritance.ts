@@ -43,6 +43,6 @@ export function getInheritedFields(state: AppState, tool: Tool): Partial<Place> 
 
   // A link without the debugger stays without it in the scenes that follow, until the user chooses panes.
   const staysPlain = !state.firstVisit && state.panes?.isDebuggerOpen === false;
-  const { columns, everyEvent } = state;
-  return { view, panes: staysPlain ? withoutSavedDebugger(state) : null, columns, everyEvent };
+  const { columns, everyEvent, isEditingCode } = state;
+  return { view, panes: staysPlain ? withoutSavedDebugger(state) : null, columns, everyEvent, isEditingCode };
 }

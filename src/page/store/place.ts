@@ -16,6 +16,11 @@ export function pickWork(snapshot: UndoSnapshot): UndoSnapshot {
   return pickFields(snapshot, WORK_FIELDS);
 }
 
+/** Returns what the user has typed into *Share*, and not sent yet. */
+export function pickShareDrafts(place: Place): Partial<Place> {
+  return pickFields(place, ['noteDrafts', 'titleDraft']);
+}
+
 /** Returns the place of a state. `cursor` is exact, while the state's own lags behind playback. */
 export function toPlace(state: AppState, cursor: RunCursor): Place {
   // The saved panes may be others by the time the user returns.

@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { clamp } from '#base/clamp.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { usToMs } from '#base/time.ts';
 import type { ClusterAction, TraceEvent } from '#engine/cluster/types.ts';
 import { protocolTextsPort } from '#scenario/protocols.ts';
@@ -17,6 +18,8 @@ import { toDistinctName, withDistinctNames } from './branches/branch-names.ts';
 import {
   type ActionOptions,
   applyActionsAtCursor,
+  getBranchScenario,
+  keepConversation,
   withCurrentBranch,
   withNewBranch,
   withoutBranch,
@@ -25,6 +28,7 @@ import {
 import { findCodeRefusal } from './code-refusals.ts';
 import {
   findOriginalSceneBranch,
+  findReceivedBranch,
   getCurrentRun,
   getRunRules,
   getSnapshotBranch,
@@ -431,7 +435,10 @@ export function openNewPlace(place: Place, overrides: Partial<AppState> = {}): v
 
 /** Like `restore`, but adds an undo step. */
 function commit(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
-  restore(next, { ...overrides, ...pushUndoStep(true) });
+  // An edit that ends the first visit changes the whole screen, so undoing it restores the whole place.
+  const endsFirstVisit =
+    appStore.getState().firstVisit && (overrides.firstVisit === false || next.source.kind !== 'first');
+  restore(next, { ...overrides, ...pushUndoStep(!endsFirstVisit) });
 }
 
 /** Like `restore`, but continues the last `commit`, so that a whole drag is one undo step. */
@@ -520,6 +527,19 @@ function editLabels(next: UndoSnapshot, amends: boolean): void {
   apply(next, { hasStepped: appStore.getState().hasStepped });
 }
 
+/** A run under discussion starts again as it was received, unless the user has changed its settings, text or code. */
+function toRestartedRun(now: UndoSnapshot): UndoSnapshot {
+  const { scenario, source, scriptDraft, notes } = now;
+  const fresh = { ...createInitialSnapshot(scenario, source, shellTexts()), scriptDraft, notes };
+  const received = findReceivedBranch(now);
+  if (received === null || !isDeepEqual(getBranchScenario(now, received), scenario))
+    return keepConversation(now, fresh, shellTexts().branchName);
+
+  const { branches } = withCurrentBranch(now, received.id) ?? now;
+  const kept = branches.filter(({ id }) => id <= received.id);
+  return { ...fresh, sharedMoment: now.sharedMoment, branches: kept, branchId: received.id };
+}
+
 function editActions() {
   return {
     openScenario: (scenario, source, timeline, fields = getInheritedFields(appStore.getState(), 'scene')) => {
@@ -527,15 +547,12 @@ function editActions() {
       const place = createPlace({ scenario, source, timeline, fields }, state.language);
       openNewPlace(source.kind === 'first' ? { ...place, ...getFirstVisitFields(state) } : place);
     },
-    restartRun: () => {
-      const { scenario, source, scriptDraft, notes } = appStore.getState();
-      commit({ ...createInitialSnapshot(scenario, source, shellTexts()), scriptDraft, notes }, PAUSE_AND_DESELECT);
-    },
-    reviseRun: (revise, amends) => {
+    restartRun: () => commit(toRestartedRun(takeSnapshot()), PAUSE_AND_DESELECT),
+    reviseRun: (revise, amends, overrides) => {
       const now = takeSnapshot();
       const before = amends ? appStore.getState().undoStack.at(-1)?.place : undefined;
       const apply = before === undefined ? commit : amend;
-      apply(revise(before ?? now, now), PAUSE_AND_DESELECT);
+      apply(revise(before ?? now, now), { ...PAUSE_AND_DESELECT, ...overrides });
     },
     amendRun: (revise) => amend(revise(takeSnapshot()), PAUSE_AND_DESELECT),
     editRemarks: (change) => editLabels({ ...takeSnapshot(), ...change }, false),

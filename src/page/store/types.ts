@@ -37,6 +37,8 @@ export interface Branch {
   readonly leftOut?: readonly ClusterAction[];
   /** Whether it is a what-if, or a script's later version, that a link has brought together with its original. */
   readonly isReceived?: boolean;
+  /** For a received run that the user has turned into a script: the text before their edits. */
+  readonly writtenAs?: string | undefined;
   /** Whether it has nothing in common with its parent, like a counterexample in a lecture. Its link has no way back. */
   readonly isDetour?: boolean;
 }
@@ -262,7 +264,11 @@ export interface AppActions {
   /** Plays the open scenario from its start, without the user's actions and what-ifs. Undoable. */
   readonly restartRun: () => void;
   /** Changes scenario and branches as one undo step. With `amends`, it goes on with the latest step. */
-  readonly reviseRun: (revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot, amends: boolean) => void;
+  readonly reviseRun: (
+    revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot,
+    amends: boolean,
+    overrides?: { readonly firstVisit: false },
+  ) => void;
   /** Changes the run without an undo step or a history entry. */
   readonly amendRun: (revise: (now: UndoSnapshot) => UndoSnapshot) => void;
   /** Changes the notes or the moment's title as one undo step. */

@@ -68,7 +68,7 @@ const FORMS: readonly (readonly [string, FormParser])[] = [
     ([server]) => ({ ...action, server: normalizeName(server) }),
   ]),
   [
-    `cut ?off ${SERVERS}`,
+    `(?:cut ?off|partition) ${SERVERS}`,
     ([some], servers) => {
       const group = normalizeNames(some);
       return { do: 'partition', groups: [group, servers.filter((server) => !group.includes(server))] };
@@ -78,7 +78,7 @@ const FORMS: readonly (readonly [string, FormParser])[] = [
     'partition ([^/]+(?:/[^/]+)+)',
     ([groups = '']) => ({ do: 'partition', groups: groups.split('/').map(normalizeNames) }),
   ],
-  ['(?:restore|heal) ?all', () => ({ do: 'healAll' })],
+  ['(?:restore|heal)(?: ?all)?', () => ({ do: 'healAll' })],
   [
     `(cut|restore|heal) ${SERVER}( to)? ${SERVER}`,
     ([word = '', from, oneWay, to]) => ({

@@ -23,6 +23,7 @@ const count = integerSchema(0, MAX_STEP);
 const entry = { index: count, term: count };
 const message = { ref: objectSchema({ from: count, to: count, ordinal: count, copy: count }) };
 const MAX_PATCHED_ACTIONS = 100_000;
+const MAX_WRITTEN_LENGTH = 1_000_000;
 
 const scenarioPatchSchema = objectSchema({
   /** The members that differ from the first run's scenario. Null removes one. */
@@ -106,6 +107,8 @@ export const linkOriginalSchema = objectSchema({
   /** Where the way back leads, and the `stateHash` there. */
   cursor: cursorSchema,
   fingerprint: textSchema(16),
+  /** If the reply has turned the run into a script: the text before the sender's edits. */
+  writtenAs: v.exactOptional(textSchema(MAX_WRITTEN_LENGTH)),
 });
 
 const MAX_QUERIES = 1_000;

@@ -52,6 +52,7 @@ export const branches = {
   received: {
     tag: 'Changed in this what-if',
     scriptTag: 'Changed in this script',
+    rewritten: 'This script takes the place of the earlier run.',
     list: (items: readonly string[], more: number) => items.join('; ') + (more > 0 ? `; and ${more} more` : ''),
     repeated: (action: string, fromMs: string, everyMs: number) => `${action} every ${everyMs} ms from ${fromMs} ms`,
     settings: (settings: string) => `It runs with “${settings}”.`,

@@ -51,6 +51,7 @@ export const branches: Texts['branches'] = {
   received: {
     tag: '这个“假如”的改动',
     scriptTag: '这个脚本的改动',
+    rewritten: '这个脚本取代了先前的运行。',
     list: (items, more) => items.join('；') + (more > 0 ? `；另有 ${more} 项` : ''),
     repeated: (action, fromMs, everyMs) => `从 ${fromMs} ms 起每 ${everyMs} ms 一次：${action}`,
     settings: (settings) => `运行时采用“${settings}”。`,

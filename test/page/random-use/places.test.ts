@@ -49,7 +49,7 @@ const SEQUENCE = fc.record({
 });
 
 /** What a scene or a tool may take over from the place in which it is opened. A link takes over nothing. */
-const INHERITED = ['view', 'panes', 'columns', 'everyEvent'];
+const INHERITED = ['view', 'panes', 'columns', 'everyEvent', 'isEditingCode'];
 
 const without = (place: PlainPlace, ...names: readonly string[]): PlainPlace => omit(place, ...names);
 

@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
+import { buildScenarioFile } from '#page/sharing/save-file.ts';
+import { getScriptLine } from '#page/store/script/script.ts';
 import { en } from '#texts/en/index.ts';
+import { app, openDefaultRun } from '../page.tsx';
 
 const { notAScenario } = en.links;
 
@@ -27,4 +30,16 @@ it('also says what another JSON object lacks', async () => {
 
 it('gives only the position of the mistake in a scenario', async () => {
   expect(await readProblem('mine.json', '{ "raftlight": 1, "servers": }')).toMatch(/^line 1, column 30: [^\n]+$/);
+});
+
+it('opens a saved script with its text in the editor, at its last line', async () => {
+  const script = 'S1 wins\nS1 commits x=1\nS1 crashes';
+  await openScenarioFile(new File([script], 'crash.raft'));
+  const { cursor } = app();
+  const { name, text } = buildScenarioFile();
+  openDefaultRun();
+
+  expect(await openScenarioFile(new File([text], name))).toEqual({ kind: 'fine' });
+  expect(app()).toMatchObject({ scriptDraft: script, cursor });
+  expect(getScriptLine(app())).toBe(3);
 });

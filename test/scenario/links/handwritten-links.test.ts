@@ -68,7 +68,7 @@ describe('a hand-written link', () => {
     ['#/run?seed=7&servers=12', '“servers=12”', 'from 1 to 9'],
     ['#/run?seed=7&do=crash-S7@1s', '“crash-S7@1s”', 'there is no server S7'],
     ['#/run?seed=7&do=crahs-S1@1s', '“crahs-S1@1s”', en.links.slips.act],
-    ['#/run?seed=7&do=heal@900ms', '“heal@900ms”', 'restore-all'],
+    ['#/run?seed=7&do=reconnect@900ms', '“reconnect@900ms”', 'restore-all'],
     ['#/run?seed=7&do=Restore-network', '“Restore-network”', 'restore-all'],
     ['#/run?seed=7&do=pause-S2@1s', '“pause-S2@1s”', fillTemplate(en.links.meant, { meant: 'freeze' })],
     ['#/run?seed=7&seed=8', '“seed=8”', en.links.slips.twice],
@@ -120,6 +120,21 @@ describe('a hand-written link', () => {
     });
     await fc.assert(answers, { seed: 1, numRuns: 300 });
   });
+});
+
+it('takes the names of the buttons Partition and Heal', () => {
+  const { opens, slips } = read('#/run?do=partition-S1-S2@600ms,heal@1s');
+  const groups = [
+    ['S1', 'S2'],
+    ['S3', 'S4', 'S5'],
+  ];
+  expect(opens).toMatchObject({
+    actions: [
+      { at: 600, do: 'partition', groups },
+      { at: 1000, do: 'healAll' },
+    ],
+  });
+  expect(slips).toEqual([]);
 });
 
 it('formats every action as it is parsed', () => {

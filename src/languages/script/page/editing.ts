@@ -1,15 +1,16 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getSourceSceneRef } from '#page/scene/playlist.ts';
 import { getInheritedScenario, inheritsOpenRun, openTool } from '#page/scene/tools.ts';
-import { withCurrentBranch } from '#page/store/branches/branching.ts';
-import { getCurrentRun, listLineage } from '#page/store/current-run.ts';
+import { keepConversation, withCurrentBranch } from '#page/store/branches/branching.ts';
+import { findReceivedBranch, getCurrentRun, listLineage } from '#page/store/current-run.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import type { Tool } from '#page/store/inheritance.ts';
-import { createInitialSnapshot } from '#page/store/new-place.ts';
+import { createInitialSnapshot, type ToolRun } from '#page/store/new-place.ts';
+import { pickShareDrafts } from '#page/store/place.ts';
 import { saveScript } from '#page/store/saved-work.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
-import type { AppState, ScenarioOrigin, UndoSnapshot, WayBack } from '#page/store/types.ts';
+import { appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
+import type { AppState, Place, ScenarioOrigin, UndoSnapshot, WayBack } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
@@ -51,22 +52,46 @@ export function offerWayBack(text: string, action: { readonly label: string; rea
 
 export function openEditorWithLogs(): void {
   const logs = inheritsOpenRun('scriptEditor') ? writeStartingLogs(getWorldAtCursor(appStore.getState())) : null;
-  openText(logs ?? getExample('logs'));
+  openText(logs ?? getExample('logs'), 'otherScript', { continuesRun: logs !== null });
 }
 
 export type ScriptTool = Extract<Tool, 'scriptEditor' | 'otherScript'>;
 
+interface TextOptions {
+  readonly wayBack?: WayBack | null;
+  readonly under?: CodeOwner;
+  /** Whether the script takes over a conversation about the open run. */
+  readonly continuesRun?: boolean;
+  /** Whether the text was written from the open run, so that a reply names only the lines that differ from it. */
+  readonly isWritten?: boolean;
+}
+
 /** Opens a text in the editor. By default it is a script of its own, which runs under Raft's code. */
-export function openText(
-  text: string,
-  tool: ScriptTool = 'otherScript',
-  wayBack: WayBack | null = null,
-  under: CodeOwner = getInheritedScenario(tool),
-): void {
+export function openText(text: string, tool: ScriptTool = 'otherScript', options: TextOptions = {}): void {
+  const { wayBack = null, continuesRun = tool === 'scriptEditor', isWritten = false } = options;
+  const { under = getInheritedScenario(tool) } = options;
   const { scenario } = getDraft(text, appStore.getState().language, under);
-  openTool(tool, { scenario, source: { kind: 'custom' }, fields: { wayBack } });
+  const run: ToolRun = { scenario, source: { kind: 'custom' } };
+  const conversation = continuesRun ? continueConversation(run, isWritten ? text : undefined) : {};
+
+  openTool(tool, { ...run, fields: { ...conversation, wayBack } });
   showScriptDraft(text);
   goToLine(text.split('\n').length);
+}
+
+function getVersionName(number: number): string {
+  return fillTemplate(getTexts(appStore.getState().language).scriptEditor.version, { number });
+}
+
+/** Returns the fields with which a script's place goes on with a received run, its notes and the reply's draft. */
+function continueConversation({ scenario, source }: ToolRun, writtenAs: string | undefined): Partial<Place> {
+  const before = capturePlace();
+  const received = findReceivedBranch(before);
+  if (received === null) return {};
+
+  const branches = before.branches.map((branch) => (branch === received ? { ...branch, writtenAs } : branch));
+  const fresh = createInitialSnapshot(scenario, source, getTexts(appStore.getState().language).shell);
+  return { ...keepConversation({ ...before, branches }, fresh, getVersionName), ...pickShareDrafts(before) };
 }
 
 /** The checksums cover the start and the actions, but not what a custom rule or edited code says. */
@@ -142,7 +167,7 @@ function reviseScript(revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoS
 
 function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   const { scenario } = getDraft(text);
-  const { shell, scriptEditor } = getTexts(appStore.getState().language);
+  const { shell } = getTexts(appStore.getState().language);
   const version = { ...withoutWhatIf(snapshot), scriptDraft: text };
 
   // The scene of a playlist stays as it was saved, and stops belong to the earlier text. Undo brings both back.
@@ -150,7 +175,8 @@ function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   if (isSaved || getCurrentRun(version).kind === 'scene') {
     const editOf = getCurrentRun(version).kind === 'script' ? getSourceSceneRef(version.source) : null;
     const source: ScenarioOrigin = editOf === null ? { kind: 'custom' } : { kind: 'custom', editOf };
-    return { ...createInitialSnapshot(scenario, source, shell), scriptDraft: text, notes: snapshot.notes };
+    const fresh = { ...createInitialSnapshot(scenario, source, shell), scriptDraft: text, notes: snapshot.notes };
+    return keepConversation(version, fresh, getVersionName);
   }
 
   // The guesses belong to the questions of the earlier text.
@@ -158,7 +184,7 @@ function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   version.firstGuesses = {};
 
   if (isRunOf(text, version)) return { ...version, scenario };
-  return withScriptVersion(version, scenario, (number) => fillTemplate(scriptEditor.version, { number }));
+  return withScriptVersion(version, scenario, getVersionName);
 }
 
 /** Shows the run of a text. One that is already on show is not played again. */

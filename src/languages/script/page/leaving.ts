@@ -1,4 +1,6 @@
-import { getCurrentRun } from '#page/store/current-run.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { findReceivedBranch, getCurrentRun } from '#page/store/current-run.ts';
+import { pickShareDrafts } from '#page/store/place.ts';
 import { closeScriptEditor } from '#page/store/script/script.ts';
 import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
@@ -7,11 +9,17 @@ import { pageState } from '#scheduler/page-lifetime.ts';
 
 /** Closes the editor without losing its text, or the run that its script has replaced. */
 
-/** Whether the script has replaced a run, and the user has made nothing of it: no edit, no what-if and no stop. */
+/** Whether the script has replaced a run, and the user has made nothing of it: no edit, what-if, stop or reply. */
 function returnsToRun(state: AppState): boolean {
   const { wayBack, scriptDraft, branches } = state;
-  const isUntouched = branches.length === 1 && getCurrentRun(state).kind === 'script';
-  return isUntouched && wayBack?.reason === 'script' && wayBack.text === scriptDraft;
+  if (wayBack?.reason !== 'script' || wayBack.text !== scriptDraft || getCurrentRun(state).kind !== 'script')
+    return false;
+  if (findReceivedBranch(state) === null) return branches.length === 1;
+
+  // A run under discussion has stayed among the branches.
+  const { place } = wayBack;
+  const hasReplied = !isDeepEqual([state.notes, pickShareDrafts(state)], [place.notes, pickShareDrafts(place)]);
+  return branches.length === place.branches.length + 1 && !hasReplied;
 }
 
 /** The editor's text when it closed. The run lacks a line that was half typed. */

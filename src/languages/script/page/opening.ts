@@ -6,7 +6,7 @@ import { withProgressBar } from '#page/store/resource-loading.ts';
 import { savedScripts } from '#page/store/saved-work.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
 import { appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
-import type { AppState } from '#page/store/types.ts';
+import type { AppState, WayBack } from '#page/store/types.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { describeRunDifferences } from '../describe/written-run.ts';
@@ -92,8 +92,8 @@ function openEditor(opening: Result<InitialEditorText, Unwritable>, tool: Script
     return showScriptDraft(text);
   }
 
-  const toEarlierPlace = tool === 'scriptEditor' ? ({ reason: 'script', text, place: capturePlace() } as const) : null;
-  openText(text, tool, toEarlierPlace, getCodeOwner(opening.value, tool));
+  const toRun: WayBack | null = tool === 'scriptEditor' ? { reason: 'script', text, place: capturePlace() } : null;
+  openText(text, tool, { wayBack: toRun, under: getCodeOwner(opening.value, tool), isWritten: origin === 'run' });
   // The script takes the run's place, so the user's earlier work would seem lost.
   const wayBack = { label: scriptEditor.backToRun, run: undo };
   const differences = written === undefined ? [] : describeRunDifferences(written, texts);

@@ -6,7 +6,7 @@ import type { Variant } from '#timeline/editing/variant.ts';
 import { findScriptEnd, listScriptReleases } from '#timeline/source-map.ts';
 import { isWithinSteering, listSteeringReleases } from '#timeline/steering.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { getCurrentRun, getSnapshotBranch, type RunState } from '../current-run.ts';
+import { findReceivedBranch, getCurrentRun, getSnapshotBranch, type RunState } from '../current-run.ts';
 import { withStopsOrNone } from '../scene/stop-list.ts';
 import type { Branch, RunCursor, UndoSnapshot } from '../types.ts';
 import { getNextBranchName } from './branch-names.ts';
@@ -190,6 +190,25 @@ export function withDetour(snapshot: UndoSnapshot, detour: UndoSnapshot, name: s
     isDetour: true,
   };
   return { ...withNewBranch({ ...lecture, branches }, branch), ...setup };
+}
+
+/**
+ * Returns `fresh`, which is about to replace the run. A run under discussion stays beside it instead, with its notes and
+ * its title, so that the notes keep their moments and a reply has its original.
+ */
+export function keepConversation(
+  before: UndoSnapshot,
+  fresh: UndoSnapshot,
+  getName: (id: number) => string,
+): UndoSnapshot {
+  if (findReceivedBranch(before) === null) return fresh;
+
+  const { scenario, source, notes, sharedMoment } = before;
+  const earlier = saveCurrentBranch(before).map((branch) => ({ setup: { scenario, source }, ...branch }));
+  const id = getNextBranchId(before);
+  const setup = { scenario: fresh.scenario, source: fresh.source };
+  const added = { ...getSnapshotBranch(fresh), id, name: getName(id), setup };
+  return { ...fresh, notes, sharedMoment, branches: [...earlier, added], branchId: id };
 }
 
 /** Renames the current branch. An empty name changes nothing. */

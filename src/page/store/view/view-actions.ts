@@ -126,6 +126,10 @@ export function unfoldActions(): void {
   appStore.setState({ areActionsUnfolded: true });
 }
 
+export function setEditingCode(isEditingCode: boolean): void {
+  if (appStore.getState().isEditingCode !== isEditingCode) appStore.setState({ isEditingCode });
+}
+
 /** Opening the editor folds the action bar again. */
 export function setCodeEditorOpen(isCodeEditorOpen: boolean): void {
   appStore.setState({ isCodeEditorOpen });

@@ -51,6 +51,8 @@ export interface PlaceView {
   /** The columns of the server table that the user has switched on or off. They override those of the scene. */
   readonly columns: ColumnChoices;
 
+  /** Whether the code's pane is an editor. Null until the user or a tool decides, and only an exercise's is one then. */
+  readonly isEditingCode: boolean | null;
   /** Whether the story lists every event. That reveals a script's scaffolding in every view. Null follows the link. */
   readonly everyEvent: boolean | null;
   /** In the debugger, stepping skips the events of other servers. Empty to step through all events. */
@@ -87,6 +89,7 @@ export interface ViewState extends PlaceView {
   readonly dialog: DialogRequest | null;
   readonly menu: MenuRequest | null;
   readonly isLegendOpen: boolean;
+  /** Whether the code editor is on the screen. It is not behind another tab, or while its program is not the run's. */
   readonly isCodeEditorOpen: boolean;
   /** In a scene, the action bar is folded until the user asks for it. */
   readonly areActionsUnfolded: boolean;

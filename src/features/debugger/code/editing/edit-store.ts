@@ -12,7 +12,8 @@ import { savedPrograms } from '#page/store/saved-work.ts';
 import { sessionValue } from '#page/store/session-value.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState, CodeExercise } from '#page/store/types.ts';
-import { onPageStart } from '#scheduler/page-lifetime.ts';
+import { setEditingCode } from '#page/store/view/view-actions.ts';
+import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
 import type { EditEffect } from '../../model/edit-effect.ts';
 import { getProgramText, getProgramTitle, getRaftText } from '../../model/text-edits.ts';
 import { EXERCISE_PROGRAM_ID, editProgram, findProgram, identifyProgram } from './programs.ts';
@@ -25,13 +26,16 @@ declare module '#page/store/types.ts' {
 }
 
 /** Which program this tab is editing. The text is in the program's record. */
-interface OpenProgram {
+interface TabProgram {
   readonly programId: string;
   /** The row of the caret. */
   readonly row: number;
   /** The code of the runs that the program is edited in. The exercise's program belongs to its runs, whatever their code. */
   readonly running: string;
-  /** False while the user reads the code. */
+}
+
+interface OpenProgram extends TabProgram {
+  /** False while the user reads the code. The place holds this, as `isEditingCode`. */
   readonly isOpen: boolean;
 }
 
@@ -49,7 +53,7 @@ interface LastEdit extends EditEffect {
 }
 
 interface EditState {
-  readonly program: OpenProgram | null;
+  readonly program: TabProgram | null;
   /** Whether the user has asked for the editor. One that merely comes into sight leaves the focus where it is. */
   readonly wantsFocus: boolean;
   readonly lastEdit: LastEdit | null;
@@ -59,24 +63,39 @@ const storedDraft = sessionValue<Partial<CodeDraft>>(getStorageKey('codeDraft'))
 
 export const editStore = createPageStore<EditState>(() => ({ program: null, wantsFocus: false, lastEdit: null }));
 
-/** Older releases stored the text in place of an ID, and version 0.10 had no `isOpen`. */
+/** Older releases stored the text in place of an ID, and `isOpen` here. Version 0.10 had only the text. */
 function restoreOpenProgram(): void {
-  const { programId, text, running, row = 1, isOpen = true } = storedDraft.get() ?? {};
+  const { programId, text, running, row = 1, isOpen = text !== undefined } = storedDraft.get() ?? {};
   if (typeof running !== 'string') return;
 
   const isExercise = findProgram(EXERCISE_PROGRAM_ID)?.text === (text ?? running);
   const id = programId ?? (isExercise ? EXERCISE_PROGRAM_ID : identifyProgram(text ?? running));
   if (text !== undefined && findProgram(id) === undefined && text !== running)
     editProgram(id, { text, title: getTitle(text) });
-  setOpenProgram({ programId: id, running, row, isOpen });
+  setTabProgram({ programId: id, running, row });
+  if (isOpen) openEditorInFirstPlace();
+}
+
+function openEditorInFirstPlace(): void {
+  const stop = onPageEnd(
+    appStore.subscribe((state, before) => {
+      if (state.runId === before.runId) return;
+      stop();
+      setEditingCode(true);
+    }),
+  );
 }
 
 onPageStart(restoreOpenProgram);
 
-export function setOpenProgram({ programId, row, running, isOpen }: OpenProgram): void {
-  const program = { programId, row, running, isOpen };
+function setTabProgram(program: TabProgram): void {
   editStore.setState({ program });
   storedDraft.set(program);
+}
+
+export function setOpenProgram({ programId, row, running, isOpen }: OpenProgram): void {
+  setTabProgram({ programId, row, running });
+  setEditingCode(isOpen);
 }
 
 export function setWantsFocus(wantsFocus: boolean): void {
@@ -84,16 +103,20 @@ export function setWantsFocus(wantsFocus: boolean): void {
 }
 
 function findProgramOfRun(
-  program: OpenProgram | null,
+  program: TabProgram | null,
   spec: ClusterSpec,
   exercise: CodeExercise | undefined,
+  isEditingCode: AppState['isEditingCode'],
 ): OpenProgram | null {
   const running = getProgramText(spec);
   const isExerciseOpen = program?.programId === EXERCISE_PROGRAM_ID;
-  if (exercise?.isReceived === false)
-    return { programId: EXERCISE_PROGRAM_ID, row: 1, isOpen: true, ...(isExerciseOpen && program), running };
+  if (exercise?.isReceived === false) {
+    const row = isExerciseOpen ? program.row : 1;
+    return { programId: EXERCISE_PROGRAM_ID, row, running, isOpen: isEditingCode ?? true };
+  }
 
-  return !isExerciseOpen && program?.running === running && listGaps(spec).length === 0 ? program : null;
+  const isOfRun = !isExerciseOpen && program?.running === running && listGaps(spec).length === 0;
+  return isOfRun ? { ...program, isOpen: isEditingCode ?? false } : null;
 }
 
 function toDraft(program: OpenProgram | null, programs = savedPrograms.get()): CodeDraft | null {
@@ -102,7 +125,8 @@ function toDraft(program: OpenProgram | null, programs = savedPrograms.get()): C
 
 export function findDraft(): CodeDraft | null {
   const state = appStore.getState();
-  return toDraft(findProgramOfRun(editStore.getState().program, currentTimeline(state).spec, getCodeExercise(state)));
+  const { program } = editStore.getState();
+  return toDraft(findProgramOfRun(program, currentTimeline(state).spec, getCodeExercise(state), state.isEditingCode));
 }
 
 /** Like `useDraft`, but does not render again for each key. */
@@ -110,7 +134,8 @@ export function useOpenProgram(): OpenProgram | null {
   const program = useStore(editStore, (state) => state.program);
   const spec = useAppState((state) => currentTimeline(state).spec);
   const exercise = useAppState(getCodeExercise);
-  return useMemo(() => findProgramOfRun(program, spec, exercise), [program, spec, exercise]);
+  const isEditing = useAppState((state) => state.isEditingCode);
+  return useMemo(() => findProgramOfRun(program, spec, exercise, isEditing), [program, spec, exercise, isEditing]);
 }
 
 export function useDraft(): CodeDraft | null {
