@@ -24,7 +24,7 @@ import { hideSecretRules } from './secret-rules.ts';
 /** Turns a link into a place. Nothing here changes the page: open-link.ts does that. */
 
 /** What a link asks of the whole page, even if its run cannot be opened. */
-export type LinkSettings = Pick<AppState, 'view'> & Partial<Pick<AppState, 'language' | 'languageOfLink'>>;
+type LinkSettings = Pick<AppState, 'view'> & Partial<Pick<AppState, 'language' | 'languageOfLink'>>;
 
 export interface LinkReading {
   readonly place: Place;

@@ -123,7 +123,7 @@ export function seekToCursor({ step, atUs, tie }: RunCursor): void {
 }
 
 /** Moves to one of the stops that share the cursor's moment. */
-export function chooseStopAtMoment(tie: number): void {
+function chooseStopAtMoment(tie: number): void {
   appStore.setState(({ cursor }) => ({ cursor: toCursor({ ...cursor, tie }) }));
 }
 

@@ -53,7 +53,7 @@ export function showTest({ name, scenario, finding }: CodeTestResult): void {
 }
 
 /** Opens a run in place of the user's own, beside its code. An exercise that is open stays so. */
-export function openExample(example: Example): void {
+function openExample(example: Example): void {
   replaceRunByExample(example);
   openPane('code');
 }
