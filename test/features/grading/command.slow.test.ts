@@ -184,8 +184,8 @@ it.each([
   [1, []],
   [2, ['All links were made at step 1, but they are graded up to step 2.']],
 ])('says whether any link was made at the due step %i', async (step, notes) => {
-  const files = { 'list.txt': `Name Link\nAda ${await handIn(getSolution(1), 1)}` };
-  const { output } = await runCliInMemory(`check list.txt --step ${step} --json`, files);
+  const files = { 'list.csv': `Ada,${await handIn(getSolution(1), 1)}` };
+  const { output } = await runCliInMemory(`check list.csv --step ${step} --json`, files);
 
   expect(JSON.parse(output)).toMatchObject({ notes });
 });
