@@ -180,7 +180,8 @@ function isRoutine({ kind, steps }: StoryRow): boolean {
     isCommitRefused(step) ||
     commitsOlderTerm(step) ||
     step.transit?.isByUser === true ||
-    step.facts.some(({ type }) => REMARKABLE_FACTS.has(type));
+    step.repeatsCommand === true ||
+    step.facts.some((fact) => REMARKABLE_FACTS.has(fact.type) || (fact.type === 'Did' && fact.deed === 'dropsKeys'));
   const isClientTimeout = steps.every(({ after }) => after?.state.kind === 'client');
   return (ROUTINE_KINDS.has(kind) || (kind === 'local' && isClientTimeout)) && !steps.some(isRemarkable);
 }

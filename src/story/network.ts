@@ -44,6 +44,7 @@ export function listUnexplainedLosses({ kind, steps, losses }: StoryRow): StoryS
     const reason = findFact(step, 'MessageLost')?.reason;
     // Clients have no lane, so nothing else would show why their message did not arrive.
     if (isClient(from) || isClient(to) || reason === 'dropped') return true;
+    if (message.type === 'Telling' && message.name === 'PAY') return true;
     if (step.transit.isLostToFormerCut === true) return false;
     // The next heartbeat follows anyway, and the small protocols react to a crash by the message that it loses.
     if (message.type === 'AppendEntriesRequest' && message.entries.count === 0 && kind !== 'read') return false;

@@ -92,5 +92,7 @@ function isSignificantTransit(step: StoryStep): boolean {
   const isScriptedRequest = step.scriptLine !== null && message.type === 'AppendEntriesRequest';
   if (fate !== 'lost') return isSmallProtocol || isScriptedRequest || isByUser || getRequestOutcome(step) === 'refused';
   const hasPayload = message.type === 'AppendEntriesRequest' ? message.entries.count > 0 : isSmallProtocol;
+  // Nothing else says that the money is gone.
+  if (message.type === 'Telling' && message.name === 'PAY') return true;
   return hasPayload && findFact(step, 'MessageLost')?.reason === 'loss';
 }

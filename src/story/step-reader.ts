@@ -74,6 +74,8 @@ export class StepReader {
       differsFromEngine: differs || isOverruled,
       difference,
       deviation,
+      repeatsCommand: this.timeline.repeatedCommands.some((repeat) => repeat.step === run.step),
+      wrongMatch: deviation === null ? this.findWrongMatch(run) : undefined,
       violations: [...selectByStep(timeline.violations, step), ...selectByStep(timeline.staleReads, step)],
     };
   }
@@ -96,6 +98,29 @@ export class StepReader {
     const differs = !toldDifferences.has(topic) || selectByStep(timeline.violations, run.step).length > 0;
     toldDifferences.add(topic);
     return { differs, difference };
+  }
+
+  /** No invariant checks the matchIndex of edited code, yet a wrong one is where a wrong commit begins. Told once a term. */
+  private findWrongMatch({ record: { before, after, envelope }, hosts }: ClusterRun): StoryStep['wrongMatch'] {
+    if (this.timeline.spec.code?.isOwn !== false || envelope?.message.type !== 'AppendEntriesResponse')
+      return undefined;
+
+    const was = getRaftState(before);
+    const leader = getRaftState(after);
+    const follower = getRaftState(hosts.find(({ address }) => address === envelope.from));
+    // A newer leader may have overwritten what the follower has rightly acknowledged.
+    if (was?.role !== 'leader' || leader?.role !== 'leader' || follower?.currentTerm !== leader.currentTerm)
+      return undefined;
+
+    const index = leader.matchIndex[follower.id] ?? 0;
+    const isNew = index > Math.max(was.matchIndex[follower.id] ?? 0, leader.log.baseIndex, follower.log.baseIndex);
+    const term = leader.log.termAt(index);
+    const topic = `wrongMatch ${leader.currentTerm}`;
+    if (!isNew || (term !== undefined && term === follower.log.termAt(index)) || this.toldDifferences.has(topic))
+      return undefined;
+
+    this.toldDifferences.add(topic);
+    return { follower: follower.id, index };
   }
 
   private readTransit(run: ClusterRun, facts: readonly Fact[]): Transit | null {

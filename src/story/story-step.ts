@@ -40,6 +40,10 @@ export interface StoryStep {
   readonly difference: DifferenceFromRaft | null;
   /** What edited code does against the paper here, unless the story has told that before. */
   readonly deviation: Deviation | null;
+  /** Whether a command runs a second time, which the settings allow. */
+  readonly repeatsCommand?: boolean;
+  /** Set if edited code makes a leader believe that a follower has entries of its log which the follower lacks. */
+  readonly wrongMatch?: { readonly follower: Address; readonly index: number } | undefined;
   /** The invariants that the step violated, and the stale reads that the settings allow. */
   readonly violations: readonly Violation[];
 }
@@ -126,8 +130,8 @@ export function getSenderChange(step: StoryStep): SenderChange | null {
   return isFromLeader && (sender.role !== 'leader' || sender.currentTerm !== message.term) ? 'deposed' : null;
 }
 
-export function isWrongStep({ differsFromEngine, violations }: StoryStep): boolean {
-  return differsFromEngine || violations.length > 0;
+export function isWrongStep({ differsFromEngine, wrongMatch, violations }: StoryStep): boolean {
+  return differsFromEngine || wrongMatch !== undefined || violations.length > 0;
 }
 
 export function changesTermOrRole(step: StoryStep): boolean {

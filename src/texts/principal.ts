@@ -1,4 +1,4 @@
-import type { FactType, TraceEvent } from '#engine/cluster/types.ts';
+import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
 
 /** Event types from most to least significant for describing a step. Unlisted types come last, in trace order. */
 const EVENT_PRIORITY: readonly FactType[] = [
@@ -48,6 +48,7 @@ const EVENT_PRIORITY: readonly FactType[] = [
   'SnapshotSendingStarted',
   'SnapshotIgnored',
   'SnapshotChunkReceived',
+  'SnapshotChunkAnswered',
   'LogDiscarded',
   'VoteCounted',
   'PreVoteCounted',
@@ -65,7 +66,13 @@ const EVENT_PRIORITY: readonly FactType[] = [
   'TermChanged',
 ];
 
-function getRank({ fact }: TraceEvent): number {
+/** What a leader also looks into whenever its log grows. */
+function isSideIssue(fact: Fact): boolean {
+  return (fact.type === 'CommitDecided' && fact.from === fact.to) || fact.type === 'SnapshotSendingStarted';
+}
+
+function getRank({ fact }: TraceEvent, appends: boolean): number {
+  if (appends && isSideIssue(fact)) return EVENT_PRIORITY.length;
   // Becoming leader outranks the vote that caused it.
   if (fact.type === 'RoleChanged' && fact.to === 'leader') return -1;
   const index = EVENT_PRIORITY.indexOf(fact.type);
@@ -74,7 +81,8 @@ function getRank({ fact }: TraceEvent): number {
 
 /** Returns the most significant event of a step, which is used to describe the step. Null if there are no events. */
 export function pickPrincipalEvent(events: readonly TraceEvent[]): TraceEvent | null {
+  const appends = events.some(({ fact }) => fact.type === 'EntriesAppended');
   let best: TraceEvent | null = null;
-  for (const event of events) if (best === null || getRank(event) < getRank(best)) best = event;
+  for (const event of events) if (best === null || getRank(event, appends) < getRank(best, appends)) best = event;
   return best;
 }

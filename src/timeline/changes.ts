@@ -1,13 +1,4 @@
-import {
-  type ClusterAction,
-  type ClusterHost,
-  type ClusterMember,
-  type ClusterStep,
-  isDecideOrder,
-  isEditOrder,
-  type TraceEvent,
-  type WireMessage,
-} from '#engine/cluster/types.ts';
+import type { ClusterHost, ClusterMember, ClusterStep, TraceEvent, WireMessage } from '#engine/cluster/types.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
 import type { Address, NetworkLink } from '#engine/simulation/types.ts';
 import type { Role, Server } from '#raft/server.ts';
@@ -178,10 +169,4 @@ export function getServerPairKey(a: Address, b: Address): string {
 export function isActionRefusal({ fact }: TraceEvent): boolean {
   if (fact.type === 'ChangeAnswered') return fact.status !== 'OK';
   return fact.type === 'ActionIgnored' || fact.type === 'EditRefused';
-}
-
-export function isStateTamperingAction(action: ClusterAction): boolean {
-  return action.do === 'tell'
-    ? isEditOrder(action.order) || isDecideOrder(action.order)
-    : action.do === 'wipe' || action.do === 'decide';
 }

@@ -23,3 +23,20 @@ export const listRemovedServers = weakMemoize((world: World): readonly ServerId[
     .filter((server) => lists(server, server.id) && ![newest, ...running].some((other) => lists(other, server.id)))
     .map(({ id }) => id);
 });
+
+/**
+ * Lists the removed servers that are down, and those that run on without knowing it: the running server that has
+ * committed the most has committed a configuration without them.
+ */
+export const listFormerMembers = weakMemoize((world: World): readonly ServerId[] => {
+  const running = listServerHosts(world).flatMap(({ up, state }) => (up ? state.raft : []));
+  const [witness] = running.toSorted((a, b) => b.commitIndex - a.commitIndex);
+  if (witness === undefined || witness.configurationIndex === 0 || witness.commitIndex < witness.configurationIndex)
+    return listRemovedServers(world);
+
+  const isUnaware = ({ id, configuration, configurationIndex }: Server): boolean =>
+    configurationIndex < witness.configurationIndex &&
+    membersOf(configuration).includes(id) &&
+    !membersOf(witness.configuration).includes(id);
+  return [...listRemovedServers(world), ...running.filter(isUnaware).map(({ id }) => id)];
+});

@@ -7,7 +7,7 @@ import {
   isWorthCheckpointing,
 } from '#engine/cluster/cluster.ts';
 import { highestTerm } from '#engine/cluster/leader.ts';
-import { canFailAtRunTime } from '#engine/cluster/run-traits.ts';
+import { canFailAtRunTime, isStateTamperingAction } from '#engine/cluster/run-traits.ts';
 import type {
   ClusterAction,
   ClusterPlacedAction,
@@ -18,6 +18,7 @@ import type {
 } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '#engine/safety/monitor.ts';
+import type { AppendedRequest, RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
 import { computePlanProgress, listTakenActions, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { resolveCauses } from './causality/causes.ts';
 import {
@@ -27,7 +28,6 @@ import {
   getLaneState,
   getSendStepOfDelivery,
   isIdleHeartbeatStep,
-  isStateTamperingAction,
   type LaneChange,
   listCutPairs,
   mayChangeLinks,
@@ -92,6 +92,10 @@ export class Timeline {
   readonly violations: Violation[];
   /** Stale values returned to clients, where the settings permit them. */
   readonly staleReads: readonly Violation[];
+  /** The further runs of commands, where the settings permit them. */
+  readonly repeatedCommands: readonly RepeatedCommand[];
+  /** The entries for requests that a leader had appended before, in step order. */
+  readonly reappendedRequests: readonly AppendedRequest[];
   /** The steps of the answers whose linearizability is neither proved nor refuted. */
   readonly uncheckedAnswers: readonly number[];
   readonly termChanges: TermChange[];
@@ -126,6 +130,8 @@ export class Timeline {
     this.segments = segments;
     this.monitor = monitor;
     this.staleReads = monitor.staleReads;
+    this.repeatedCommands = monitor.repeatedCommands;
+    this.reappendedRequests = monitor.reappendedRequests;
     this.uncheckedAnswers = monitor.uncheckedAnswers;
     this.frontier = last.engine.open(last.world, false);
     this.replayRun = last.engine.open(last.world, false);

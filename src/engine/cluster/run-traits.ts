@@ -1,4 +1,5 @@
 import type { ClusterSpec } from './types.ts';
+import { type ClusterAction, isDecideOrder, isEditOrder } from './types.ts';
 
 /** What the other layers may assume about a run, depending on whether its servers run the engine's Raft or edited code. */
 
@@ -33,4 +34,11 @@ export function allowsDirectReads({ code }: RunDefinition): boolean {
 /** Whether a handler can fail, which crashes its server, or flood the network. */
 export function canFailAtRunTime({ code }: RunDefinition): boolean {
   return code !== undefined;
+}
+
+/** Whether an action is outside Raft's fault model: a wiped disk, a manual edit or a forced decision. */
+export function isStateTamperingAction(action: ClusterAction): boolean {
+  return action.do === 'tell'
+    ? isEditOrder(action.order) || isDecideOrder(action.order)
+    : action.do === 'wipe' || action.do === 'decide';
 }

@@ -187,7 +187,18 @@ export function handleKeyTransfer(turn: ChordTurn, from: Address, keys: readonly
   turn.acknowledge(from, 'ACK', { of: 'KEYS' });
   const own = turn.values.keys;
   turn.storeKeys([...own, ...keys.filter(([key]) => own.every(([other]) => other !== key))]);
-  turn.note('getsKeys', { from, keys });
+
+  const isOverruled = ([key, value]: ChordKeyValue): boolean =>
+    own.some(([other, kept]) => other === key && kept !== value);
+  const dropped = keys.filter(isOverruled);
+  const taken = keys.filter((each) => !isOverruled(each));
+  if (dropped.length > 0)
+    turn.note('dropsKeys', {
+      from,
+      keys: dropped,
+      kept: own.filter(([key]) => dropped.some(([other]) => other === key)),
+    });
+  if (taken.length > 0) turn.note('getsKeys', { from, keys: taken });
   handOverKeys(turn);
 }
 

@@ -63,6 +63,7 @@ export type ProcessEventKind =
   | 'takesPredecessor'
   | 'getsPredecessor'
   | 'getsKeys'
+  | 'dropsKeys'
   | 'losesNode'
   | 'asksHub'
   | 'knowsQuestion'

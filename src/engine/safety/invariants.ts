@@ -7,6 +7,7 @@ import { DISK_INVARIANTS } from './invariants/disks.ts';
 import { ELECTION_INVARIANTS } from './invariants/elections.ts';
 import { LOG_INVARIANTS } from './invariants/logs.ts';
 import { STATE_MACHINE_INVARIANTS } from './invariants/machines.ts';
+import type { SettingsCause } from './unsafe-settings.ts';
 
 const ALL = {
   ...ELECTION_INVARIANTS,
@@ -88,6 +89,11 @@ export function listCountedInvariants({ code }: Pick<ClusterSpec, 'code'>): read
   return code === undefined ? ALL_NAMES : NAMES_UNDER_CODE;
 }
 
+/** Lists the invariants that are checked in a run. Without sessions or a search of the log, a command may run twice. */
+export function listCheckedInvariants(spec: Pick<ClusterSpec, 'code' | 'raft'>): readonly InvariantName[] {
+  return listCountedInvariants(spec).filter((name) => name !== 'exactlyOnce' || spec.raft.sessions !== 'off');
+}
+
 /** An invariant violation: what was found, where and when. It is reported as data, never thrown. */
 export interface Violation extends Counterexample {
   readonly invariant: InvariantName;
@@ -95,4 +101,6 @@ export interface Violation extends Counterexample {
   readonly step: number;
   /** Virtual time of that step, microseconds. */
   readonly atUs: number;
+  /** Set if the run's settings have made Raft unsafe. It is not published. */
+  readonly cause?: SettingsCause | undefined;
 }

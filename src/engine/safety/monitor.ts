@@ -1,6 +1,7 @@
 import { restoreFromDisk, type Server } from '#raft/server.ts';
 import { createBlankDisk } from '../cluster/initial-world.ts';
 import { createServerMember } from '../cluster/member.ts';
+import { isStateTamperingAction } from '../cluster/run-traits.ts';
 import {
   type ClusterAction,
   type ClusterHost,
@@ -17,6 +18,13 @@ import { RewindableList } from './facts/journal.ts';
 import { recordLeaseAssumptions } from './facts/leases.ts';
 import type { Counterexample } from './invariant.ts';
 import { INVARIANTS_IN_CHECK_ORDER, type InvariantName, listCountedInvariants, type Violation } from './invariants.ts';
+import {
+  type AppendedRequest,
+  type RepeatedCommand,
+  recordAppendedRequest,
+  recordRepeatedCommands,
+} from './outcomes/repeated-commands.ts';
+import { findSettingsCause, recordEarlyChange } from './unsafe-settings.ts';
 
 /** A point in a monitor's history that it can rewind to or fork from. */
 export interface MonitorMark {
@@ -86,6 +94,7 @@ export class InvariantMonitor {
   observe(run: ClusterRun): readonly Violation[] {
     const { record } = run;
     const { before, after, sent } = record;
+    if (record.action !== null && isStateTamperingAction(record.action)) this.facts.tamperingSteps.add(record.step);
     if (before === after && sent.length === 0 && this.openEdit === null) return NO_VIOLATIONS;
 
     this.step = record.step;
@@ -115,6 +124,16 @@ export class InvariantMonitor {
   /** The stale reads so far that the settings permit. They are not violations. */
   get staleReads(): readonly Violation[] {
     return this.stale.all;
+  }
+
+  /** The further runs of commands so far that the settings permit. They are not violations either. */
+  get repeatedCommands(): readonly RepeatedCommand[] {
+    return this.facts.repeatedCommands.all;
+  }
+
+  /** The entries so far for requests that a leader had appended before. */
+  get reappendedRequests(): readonly AppendedRequest[] {
+    return this.facts.reappendedRequests.all;
   }
 
   /** The steps of the answers so far whose linearizability is neither proved nor refuted. */
@@ -217,7 +236,12 @@ export class InvariantMonitor {
     const ran = before.up && after.up && before.life === after.life;
     const firstNew = firstChangedLogIndex(was.log, is.log);
     const change: ServerChange = { before, after, was, is, ran, firstNew, hosts, step: record };
+    const { facts } = this;
+    const firstUnapplied = facts.applied.count + 1;
+    recordAppendedRequest(change, facts);
+    recordEarlyChange(change, facts);
     this.check(change, this.checks.changes);
+    recordRepeatedCommands(change, firstUnapplied, facts);
   }
 
   private checkAnswers(before: ClusterHost, after: ClusterHost, { hosts, record }: ClusterRun): void {
@@ -261,8 +285,10 @@ export class InvariantMonitor {
     this.known.add(key);
     this.reported.push(key);
     const violation: Violation = { invariant, ...example, step, atUs };
-    if (example.allowedBy === undefined) this.found.push(violation);
-    else this.stale.add(violation);
+    if (example.allowedBy !== undefined) return this.stale.add(violation);
+
+    const cause = findSettingsCause(invariant, this.facts);
+    this.found.push(cause === undefined ? violation : { ...violation, cause });
   };
 }
 

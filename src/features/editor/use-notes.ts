@@ -189,7 +189,9 @@ function useViolationNotes(): LineNote[] {
     return [...timeline.violations, ...timeline.staleReads];
   });
 
-  const byLine = describeLineViolations({ spec, violations }, name, texts);
+  const repeatedCommands = useAppStateShallow((state) => [...currentTimeline(state).repeatedCommands]);
+
+  const byLine = describeLineViolations({ spec, violations, repeatedCommands }, name, texts);
   return [...byLine].map(([line, message]) => ({ line, kind: 'violation', message }));
 }
 

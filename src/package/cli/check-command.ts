@@ -247,7 +247,7 @@ function buildJsonReport(
     failures: failures.map(({ seed, violations, healing, codeFailure }) => ({
       seed,
       codeFailure,
-      violations: violations.map(({ clause: _, ...violation }) => ({
+      violations: violations.map(({ clause: _, cause: __, ...violation }) => ({
         ...violation,
         invariant: INVARIANTS[violation.invariant].code,
         servers: violation.servers.map((id) => `S${id}`),

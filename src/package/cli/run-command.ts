@@ -6,7 +6,9 @@ import { joinLines } from '#base/escape-controls.ts';
 import { formatFixedMs } from '#base/time.ts';
 import type { DecideOrder } from '#engine/broken-rules/forced-answer.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { formatOperation } from '#engine/cluster/command-text.ts';
 import { encodeWorld, stateHash } from '#engine/cluster/encode.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
 import { canFailAtRunTime } from '#engine/cluster/run-traits.ts';
 import {
   type ClusterAction,
@@ -20,6 +22,7 @@ import {
 } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
+import { countRepeatedCommands, type RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
 import type { DescribedLine } from '#languages/script/describe/script.ts';
 import { formatOnOneLine } from '#scenario/conditions/tokens.ts';
 import { scheduledActionsFromJson, triggerFromJson } from '#scenario/json/action-json.ts';
@@ -28,7 +31,7 @@ import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
-import { describeViolationDetails } from '#texts/describe/violations.ts';
+import { describeRepeatedCommand, describeViolationDetails } from '#texts/describe/violations.ts';
 import { en as texts } from '#texts/en/index.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -156,6 +159,7 @@ async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Pr
   const found: RunFindings = {
     violations,
     staleReads: monitor.staleReads,
+    repeatedCommands: monitor.repeatedCommands,
     uncheckedAnswers: monitor.uncheckedAnswers,
     broken,
     codeFailures,
@@ -228,6 +232,7 @@ function formatUnfinished({
 interface RunFindings {
   readonly violations: readonly Violation[];
   readonly staleReads: readonly Violation[];
+  readonly repeatedCommands: readonly RepeatedCommand[];
   readonly uncheckedAnswers: readonly number[];
   readonly broken: readonly string[];
   readonly codeFailures: readonly CodeFailure[];
@@ -245,9 +250,9 @@ interface Intervention {
 function buildJsonReport(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, uncheckedAnswers, broken, codeFailures, interventions }: RunFindings,
+  { violations, staleReads, repeatedCommands, uncheckedAnswers, broken, codeFailures, interventions }: RunFindings,
 ): { readonly [member: string]: Json | undefined } {
-  const withNames = ({ otherStep: _, clause: __, ...violation }: Violation): Json => {
+  const withNames = ({ otherStep: _, clause: __, cause: ___, ...violation }: Violation): Json => {
     return { ...violation, servers: violation.servers.map((id) => `S${id}`) };
   };
 
@@ -264,6 +269,12 @@ function buildJsonReport(
     interventions: interventions.map(({ message }) => message),
     violations: violations.map(withNames),
     staleReads: staleReads.map(withNames),
+    repeatedCommands: repeatedCommands.map((repeat) => ({
+      ...repeat,
+      client: formatAddress(repeat.client),
+      operation: formatOperation(repeat.operation),
+      server: formatAddress(repeat.server),
+    })),
     uncheckedAnswers: uncheckedAnswers.length > 0 ? uncheckedAnswers : undefined,
     servers: serversToJson(world),
     processes: isSmallProtocol(scenario) ? processesToJson(world) : undefined,
@@ -277,7 +288,16 @@ function buildJsonReport(
 function formatReport(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, uncheckedAnswers, broken, codeFailures, interventions, name }: RunFindings,
+  {
+    violations,
+    staleReads,
+    repeatedCommands,
+    uncheckedAnswers,
+    broken,
+    codeFailures,
+    interventions,
+    name,
+  }: RunFindings,
   state: boolean,
 ): string[] {
   const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
@@ -307,7 +327,12 @@ function formatReport(
   if (!isScripted) summary.push(`${formatFixedMs(world.nowUs)} ms`);
   summary.push(`stateHash ${stateHash(world)}`);
 
-  return [...lines, ...formatStaleReads(staleReads, name), summary.join(', ')];
+  return [
+    ...lines,
+    ...formatStaleReads(staleReads, name),
+    ...formatRepeatedCommands(repeatedCommands, name),
+    summary.join(', '),
+  ];
 }
 
 function formatIntervention({ event, message }: Intervention, name: HostNamer): string {
@@ -321,6 +346,15 @@ function formatStaleReads([first, ...others]: readonly Violation[], name: HostNa
   const more = others.length === 0 ? '' : ` Further stale answers: ${others.length}.`;
   return [
     `One answer was stale. ${describeViolationDetails(first, name, texts)} ${texts.allowances[first.allowedBy]}${more}`,
+  ];
+}
+
+/** Counts the commands that ran twice, as the settings permit, and describes the first. */
+function formatRepeatedCommands(repeats: readonly RepeatedCommand[], name: HostNamer): string[] {
+  const [first] = repeats;
+  if (first === undefined) return [];
+  return [
+    `${texts.narration.repeatedCommands(countRepeatedCommands(repeats))}. ${describeRepeatedCommand(first, name, texts)}`,
   ];
 }
 

@@ -10,7 +10,7 @@ import {
 import { buildHostFigure, type ClusterDrawContext } from '#picture/cluster/hosts.ts';
 import type { Size } from '#picture/layout/point.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
-import { listRemovedServers } from '#timeline/removed-servers.ts';
+import { listFormerMembers } from '#timeline/removed-servers.ts';
 import type { RenderedStep } from '../hooks/displayed-step.ts';
 import { findSelectionForElement } from '../input/pointing.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
@@ -58,7 +58,7 @@ export function ClusterRing({ drawn, layout, parts, isDragging = false, focus = 
   const name = useHostNamer();
   const { spec } = drawn.timeline;
   const hidden = useAppState(getHiddenValues);
-  const removedKey = listRemovedServers(drawn.world).join();
+  const removedKey = listFormerMembers(drawn.world).join();
   const removed = useMemo(() => (removedKey === '' ? [] : removedKey.split(',').map(Number)), [removedKey]);
   const context = useMemo(
     (): ClusterDrawContext => ({ layout, spec, name, texts, hidden, removed }),

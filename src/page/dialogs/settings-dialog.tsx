@@ -1,4 +1,4 @@
-import { type SubmitEvent, useState } from 'react';
+import { Fragment, type SubmitEvent, useState } from 'react';
 import {
   BROKEN_RULE_GROUPS,
   BROKEN_RULE_NAMES,
@@ -31,7 +31,10 @@ const GROUPS = {
   cluster: ['servers', 'clients', 'load', 'seed'],
   timers: ['election', 'heartbeat', 'clientTimeout', 'frozen', 'hold'],
   network: ['latency', 'loss', 'duplicates', 'write'],
-  rules: SWITCH_NAMES,
+  // A safeguard stands next to the choice that needs it.
+  rules: SWITCH_NAMES.filter((name) => name !== 'stickiness').flatMap((name) =>
+    name === 'reads' ? [name, 'stickiness' as const] : name,
+  ),
 } as const;
 
 /** The settings that are shown at once. The others are folded away. */
@@ -47,9 +50,23 @@ const COMMON_SETTINGS: ReadonlySet<keyof typeof CLUSTER_SETTINGS_FIELDS> = new S
   'preVote',
 ]);
 
+/** The choices that are unsafe without another switch. */
+const SAFEGUARDS = [
+  { setting: 'membership', choice: 'single', safeguard: 'commitBeforeChange' },
+  { setting: 'reads', choice: 'lease', safeguard: 'stickiness' },
+] as const;
+
+type Form = RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>;
+
+/** Ticks the safeguard of a choice that has just been made. It can be cleared again. */
+function withSafeguards(before: Form, after: Form): Form {
+  const made = SAFEGUARDS.filter(({ setting, choice }) => after[setting] === choice && before[setting] !== choice);
+  return { ...after, ...Object.fromEntries(made.map(({ safeguard }) => [safeguard, true])) };
+}
+
 interface FormProps {
-  readonly form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>;
-  readonly onChange: (form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>) => void;
+  readonly form: Form;
+  readonly onChange: (form: Form) => void;
 }
 
 function useLabels() {
@@ -85,7 +102,7 @@ export default function ClusterSettingsDialog() {
     });
   };
 
-  const formProps: FormProps = { form, onChange: setForm };
+  const formProps: FormProps = { form, onChange: (changed) => setForm(withSafeguards(form, changed)) };
   return (
     <ModalDialog title={labels.title} wide>
       <form onSubmit={apply}>
@@ -193,7 +210,16 @@ function Group({ name, isCommon, ...formProps }: GroupsProps & { readonly name: 
     <fieldset className="window-group">
       <legend>{labels[name]}</legend>
       {name === 'rules' && isCommon && <PresetField {...formProps} />}
-      <FormFields fields={CLUSTER_SETTINGS_FIELDS} names={names} labels={labels} {...formProps} />
+      {names.map((setting) => {
+        const guarded = SAFEGUARDS.find(({ safeguard }) => safeguard === setting);
+        const isNeeded = guarded !== undefined && formProps.form[guarded.setting] === guarded.choice;
+        return (
+          <Fragment key={setting}>
+            <FormFields fields={CLUSTER_SETTINGS_FIELDS} names={[setting]} labels={labels} {...formProps} />
+            {isNeeded && <p className="window-note">{labels.safeguards[guarded.choice]}</p>}
+          </Fragment>
+        );
+      })}
     </fieldset>
   );
 }

@@ -1,3 +1,4 @@
+import type { SettingsCause } from '#engine/safety/unsafe-settings.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { compareWith } from '../store/branches/comparison.ts';
@@ -5,24 +6,27 @@ import { openVariant } from '../store/branches/variants.ts';
 import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 
-/** The no-op gives a new leader the entry from its own term that the fix waits for. */
-function withMembershipFix(scenario: Scenario): Scenario {
-  return { ...scenario, raft: { ...scenario.raft, noOpOnElection: true, commitBeforeChange: true } };
-}
+/** The switches that prevent each cause. The no-op gives a new leader the entry of its own term that it then waits for. */
+const FIXES = {
+  changeBeforeCommit: { noOpOnElection: true, commitBeforeChange: true },
+  scanLogAfterSnapshot: { sessions: 'sessions' },
+} as const satisfies Record<SettingsCause['kind'], Scenario['raft']>;
 
-/** Replays a run of single-server changes with the 2015 fix, beside the run that lacks it. */
-export default function CompareWithFix() {
+/** Replays a run whose settings make Raft unsafe with the switches that prevent it, beside the run that lacks them. */
+export default function CompareWithFix({ cause }: { readonly cause: SettingsCause['kind'] }) {
   const { narration } = useTexts();
+  const isAboutMembers = cause === 'changeBeforeCommit';
+  const title = isAboutMembers ? narration.withFix : narration.withSessions;
 
   const compare = (): void => {
     const { branchId } = appStore.getState();
-    openVariant((scenario) => ({ ...withMembershipFix(scenario), title: narration.withFix }), narration.withFix);
+    openVariant((scenario) => ({ ...scenario, raft: { ...scenario.raft, ...FIXES[cause] }, title }), title);
     compareWith(branchId);
   };
 
   return (
     <Button variant="quiet" onClick={compare}>
-      {narration.compareWithFix}
+      {isAboutMembers ? narration.compareWithFix : narration.compareWithSessions}
     </Button>
   );
 }

@@ -14,6 +14,7 @@ import { openRoute } from '../store/view/route.ts';
 import {
   chooseInvitation,
   findFirstElection,
+  findShortestArcWinner,
   findWorkingLeader,
   type Invitation,
   listReachableServers,
@@ -29,14 +30,15 @@ export function FirstSteps() {
   const favourite = useAppState((state) => getPredictedLeader(state, bet));
   const leader = findWorkingLeader(world);
   const result = leader === favourite ? 'won' : 'lost';
-  const outcome = leader === null ? 'placed' : result;
+  const reason = favourite !== null && leader === findShortestArcWinner(timeline, step) ? 'ByArc' : '';
+  const outcome = leader === null ? 'placed' : (`${result}${reason}` as const);
   const hasTakenOver = leader !== null && findFirstElection(timeline, step) !== null;
   return (
     <fieldset className="first-steps" aria-label={firstSteps.region} {...useFocusKeeper()}>
       {favourite === null ? (
         <p className="first-purpose">{firstSteps.purpose}</p>
       ) : (
-        <p>{fillTemplate(firstSteps.bet[outcome], { who: name(favourite) })}</p>
+        <p>{fillTemplate(firstSteps.bet[outcome], { who: name(favourite), winner: name(leader ?? favourite) })}</p>
       )}
       {isAsking && leader !== null && <Bet leader={leader} servers={listReachableServers(world, leader)} />}
       {!isAsking && <NextSteps next={chooseInvitation(timeline, step)} hasTakenOver={hasTakenOver} />}

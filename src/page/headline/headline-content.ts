@@ -334,7 +334,9 @@ function describeFreePlay(state: AppStore, context: PageTextContext, moment: Tim
   // Why a new leader waits for an entry of its own term is too hard for a first visit.
   const isTooHard = state.firstVisit && offer === 'send';
   const isNews = isRemarkable && !isTooHard;
-  const below = chooseLineBelow(fact, isTooHard ? '' : sentence, isNews || explainsLock);
+  // Below a commit, a later entry that its leader does not know to be committed would read as a contradiction.
+  const isLockNews = explainsLock && fact.kind !== 'commits';
+  const below = chooseLineBelow(fact, isTooHard ? '' : sentence, isNews || isLockNews);
   return { kind: 'row', ...common, main: fact.main, below: join(below, recorded), isBelowOptional: !isNews };
 }
 

@@ -4,6 +4,7 @@ import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { isQuorum } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { listCrashedMembers } from '../commands/bar-commands.ts';
 import { buildSendActions, pickClient, suggestOperation } from '../commands/client-commands.ts';
@@ -48,6 +49,18 @@ export function findFirstElection(timeline: Timeline, step: number): number | nu
   const acted = timeline.appliedActions.findLast((action) => action.step <= step)?.step ?? 0;
   const start = timeline.laneChanges.find((change) => change.step > acted && change.role === 'candidate');
   return start !== undefined && start.step <= step ? start.step : null;
+}
+
+/** Returns the server that had the least time left at the last action, if it was also the first to time out after it. */
+export function findShortestArcWinner(timeline: Timeline, step: number): Address | null {
+  const election = findFirstElection(timeline, step);
+  const acted = timeline.appliedActions.findLast((action) => action.step <= step);
+  if (election === null || acted === undefined) return null;
+
+  const view = new ClusterView(timeline.spec, timeline.worldAt(acted.step));
+  const getDueUs = (server: Address): number => view.electionDueUs(server) ?? Infinity;
+  const first = timeline.index.server(election);
+  return first !== null && view.serverIds.every((other) => getDueUs(first) <= getDueUs(other)) ? first : null;
 }
 
 /** Returns whether the user's last action has played out: the servers follow the leader, and a command is answered. */

@@ -1,5 +1,6 @@
 import { type ToggleEvent, useId, useRef, useState } from 'react';
-import { INVARIANTS, type InvariantName, listCountedInvariants, type Violation } from '#engine/safety/invariants.ts';
+import { INVARIANTS, type InvariantName, listCheckedInvariants, type Violation } from '#engine/safety/invariants.ts';
+import { countRepeatedCommands, type RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { type Departures, deviationNotesPort } from '#story/deviations.ts';
 import { Button } from '../controls/button.tsx';
@@ -18,6 +19,10 @@ function findFirstViolationSteps(state: AppState): { readonly [R in InvariantNam
 
 function listStaleReads(state: AppState): readonly Violation[] {
   return currentTimeline(state).staleReads.filter(({ step }) => step <= state.cursor.step);
+}
+
+function listRepeatedCommands(state: AppState): readonly RepeatedCommand[] {
+  return currentTimeline(state).repeatedCommands.filter(({ step }) => step <= state.cursor.step);
 }
 
 function listUncheckedAnswers(state: AppState): readonly number[] {
@@ -40,12 +45,13 @@ function hasVerdict(state: AppState, violationCount: number): boolean {
 
 /** Button that shows whether all invariants hold and opens their list. */
 export function InvariantStatus() {
-  const { narration, invariants } = useTexts();
+  const { narration, invariants, allowances, betweenNames } = useTexts();
   const broken = useAppStateShallow(findFirstViolationSteps);
   const staleReads = useAppStateShallow(listStaleReads);
+  const repeats = useAppStateShallow(listRepeatedCommands);
   const uncheckedAnswers = useAppStateShallow(listUncheckedAnswers);
   const departures = useAppStateShallow(getDepartures);
-  const rules = useAppState((state) => listCountedInvariants(currentTimeline(state).spec));
+  const rules = useAppStateShallow((state) => listCheckedInvariants(currentTimeline(state).spec));
   const hasEditedCode = useAppState((state) => currentTimeline(state).spec.code !== undefined);
   const list = useId();
   const button = useRef<HTMLButtonElement>(null);
@@ -54,6 +60,7 @@ export function InvariantStatus() {
   const count = Object.keys(broken).length;
   const isHidden = useAppState((state) => !hasVerdict(state, count));
   const [stale] = staleReads;
+  const [repeat] = repeats;
   const getStatus = (): { readonly label: string; readonly short: string; readonly className: string } => {
     if (count > 0)
       return {
@@ -61,9 +68,11 @@ export function InvariantStatus() {
         short: narration.brokenShort(count),
         className: 'safety broken',
       };
-    // The settings allow the read, so it breaks no rule. But a tick beside it would say that all is well.
-    const stales = narration.staleReads(staleReads.length);
-    if (stale !== undefined) return { label: stales, short: stales, className: 'safety broken' };
+    // The settings allow these harms, so they break no rule. But a tick beside them would say that all is well.
+    const harms: string[] = [];
+    if (stale !== undefined) harms.push(narration.staleReads(staleReads.length));
+    if (repeat !== undefined) harms.push(narration.repeatedCommands(countRepeatedCommands(repeats)));
+    if (harms[0] !== undefined) return { label: harms.join(betweenNames), short: harms[0], className: 'safety broken' };
     const unchecked = narration.unchecked(uncheckedAnswers.length);
     if (uncheckedAnswers.length > 0) return { label: unchecked, short: unchecked, className: 'safety broken' };
     if (departures !== null && departures.count > 0) {
@@ -77,12 +86,14 @@ export function InvariantStatus() {
   const item = (rule: InvariantName) => {
     const allowed = broken[rule] === undefined && stale?.invariant === rule ? stale : undefined;
     const uncheckedStep = rule === 'linearizability' ? uncheckedAnswers[0] : undefined;
-    const step = broken[rule] ?? allowed?.step ?? uncheckedStep;
+    const repeated = rule === 'exactlyOnce' ? repeat : undefined;
+    const step = broken[rule] ?? allowed?.step ?? repeated?.step ?? uncheckedStep;
     const { title, statement } = invariants[rule];
     return (
       <li key={rule} className={step === undefined ? undefined : 'broken'}>
         <span>
           <b className="safety-name">{title}</b> {statement} {allowed !== undefined && narration.staleAllowed}{' '}
+          {repeated !== undefined && allowances[repeated.allowedBy]}
           {uncheckedStep !== undefined && narration.uncheckedWhy}
         </span>
         {step !== undefined && (
@@ -132,7 +143,10 @@ export function InvariantStatus() {
           </p>
         )}
         <h2>{narration.guarantees}</h2>
-        <ul>{guarantees.map(item)}</ul>
+        <ul>
+          {repeat !== undefined && item('exactlyOnce')}
+          {guarantees.map(item)}
+        </ul>
         <h2>{narration.safetyRules}</h2>
         <ul>{rules.filter((rule) => !guarantees.includes(rule)).map(item)}</ul>
       </div>

@@ -2,7 +2,7 @@ import { clamp } from '#base/clamp.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
-import { listRemovedServers } from '#timeline/removed-servers.ts';
+import { listFormerMembers } from '#timeline/removed-servers.ts';
 import type { FigureInput } from '../figure-input.ts';
 import { ORIGIN, type Size } from '../layout/point.ts';
 import { type Figure, type FigureMark, groupAt } from '../marks/mark.ts';
@@ -43,7 +43,7 @@ export function buildClusterFigure(
   const addresses = world.hosts.map(({ address }) => address);
   const whole = layOutCluster(addresses, world.links, size, hasTable);
   const layout = idleClients === undefined ? whole : simplifyForScene(whole, idleClients);
-  const context = { layout, spec, name, texts, hidden, omits, removed: listRemovedServers(world) };
+  const context = { layout, spec, name, texts, hidden, omits, removed: listFormerMembers(world) };
 
   const network = buildNetworkFigure(world.links, context);
   const { lines, annotations } = buildClusterAnnotations(world, network, context, {

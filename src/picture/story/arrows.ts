@@ -1,12 +1,7 @@
-import { groupBy } from '#base/arrays.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
-import { type Address, isClient } from '#engine/simulation/types.ts';
-import { getRequestOutcome, isReply, type RequestOutcome } from '#story/exchanges.ts';
-import { listUnexplainedLosses } from '#story/network.ts';
-import { isRefusal } from '#story/reasons.ts';
-import type { StoryRow } from '#story/rows.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { isSignificant } from '#story/significance.ts';
-import { getReceived, getSenderChange, type StoryStep, startsElection, startsPreVote } from '#story/story-step.ts';
+import { type StoryStep, startsElection } from '#story/story-step.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { Box, Point } from '../layout/point.ts';
 import {
@@ -22,54 +17,7 @@ import {
 } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import { getLaneX, type Handled, type StoryHandle, type StoryLayout } from './layout.ts';
-
-/** A request between two servers, or a lost message. Replies are not drawn. */
-export interface Arrow {
-  readonly from: Address;
-  readonly to: Address;
-  readonly outcome: RequestOutcome | 'lost';
-  readonly isWrong: boolean;
-  /** A small protocol's reply, which passes below the row's line to keep clear of its request. */
-  readonly isReturn?: boolean;
-  /** The step in which it arrives or is lost. */
-  readonly step: number;
-  /** The step that sent the message, if it is late or its sender has since crashed or stepped down. */
-  readonly lateSince: number | null;
-}
-
-export function listArrows(row: StoryRow): Arrow[] {
-  const received = row.steps.flatMap((step): Arrow[] => {
-    const envelope = getReceived(step);
-    if (envelope === null || !isDrawn(step, row)) return [];
-    const outcome = isRefusal(step) ? 'refused' : (getRequestOutcome(step) ?? 'unanswered');
-    const wasSentEarlier = step.transit?.isLate === true || getSenderChange(step) !== null;
-    const lateSince = wasSentEarlier ? envelope.sentStep : null;
-    const { from, to, message, sentStep } = envelope;
-    const isReturn =
-      message.type === 'Telling' &&
-      row.steps.some((other) => other.step === sentStep && getReceived(other)?.from === to);
-    return [{ from, to, outcome, isReturn, isWrong: step.differsFromEngine, step: step.step, lateSince }];
-  });
-  const lost = listUnexplainedLosses(row).flatMap(({ transit, step }): Arrow[] =>
-    transit === null ? [] : [{ ...transit.envelope, outcome: 'lost', isWrong: false, step, lateSince: null }],
-  );
-  // A lane has room for one outcome: the wrong one, or else the last.
-  return groupBy([...lost, ...received], ({ from, to }) => `${from}>${to}`)
-    .map((arrows) => arrows.find(({ isWrong }) => isWrong) ?? arrows.at(-1) ?? arrows[0])
-    .filter(({ from, to }) => from !== to && !isClient(from) && !isClient(to));
-}
-
-function isDrawn(step: StoryStep, { kind, steps }: StoryRow): boolean {
-  const message = getReceived(step)?.message;
-  if (message === undefined || (message.type === 'Telling' && message.isQuiet)) return false;
-  // A reply is drawn only if it is the point that it comes late or twice.
-  const isUnusual = step.transit?.isLate === true || step.transit?.isByUser === true;
-  if (isReply(message)) return isUnusual && isSignificant(step) && !startsElection(step);
-  // Beside votes, the tick of a heartbeat would look like one.
-  const isVote = (other: StoryStep): boolean => getReceived(other)?.message.type === 'RequestVoteRequest';
-  if (kind === 'election' && !isVote(step) && steps.some(isVote)) return false;
-  return kind === 'read' || isSignificant(step);
-}
+import type { Arrow, RowMarks } from './row-marks.ts';
 
 const RADIUS = 9;
 const RETURN_DIP = 13;
@@ -208,17 +156,17 @@ const EXCLAMATION = 'M0 -4.5V1M0 4.3V4.5';
  * Draws one sign on each lane that takes part: a diamond where an election starts, the outcome at each receiver, and a
  * dot at the sender. A server that goes against Raft is red.
  */
-export function drawSigns({ steps }: StoryRow, arrows: readonly Arrow[], y: number, layout: StoryLayout): Handled {
+export function drawSigns(steps: readonly StoryStep[], rowMarks: RowMarks, y: number, layout: StoryLayout): Handled {
   const signs = layout.servers.map((server) => ({
     x: getLaneX(layout, server),
     ...chooseSign(
       server,
       steps.filter(({ host }) => host === server),
-      arrows,
+      rowMarks,
     ),
   }));
   const toHandle = (x: number, step: number): StoryHandle => ({ kind: 'sign', step, ...getBoxAround({ x, y }) });
-  const losses = arrows.filter(({ outcome }) => outcome === 'lost');
+  const losses = rowMarks.arrows.filter(({ outcome }) => outcome === 'lost');
   return {
     marks: signs.flatMap(({ x, marks }) => (marks.length === 0 ? [] : groupAt({ x, y }, marks))),
     handles: [
@@ -236,13 +184,13 @@ function getBoxAround({ x, y }: Point): Box {
 export function chooseSign(
   server: Address,
   own: readonly StoryStep[],
-  arrows: readonly Arrow[],
+  { arrows, campaigns }: RowMarks,
   isSmall = false,
 ): { readonly marks: readonly FigureMark[]; readonly step?: number; readonly isSender?: boolean } {
   const wrong = own.find(({ differsFromEngine }) => differsFromEngine);
   const isWrong = wrong !== undefined;
 
-  const start = own.find((step) => startsElection(step) || startsPreVote(step));
+  const start = campaigns.find(({ host }) => host === server);
   if (start !== undefined)
     return { marks: drawElectionStart(server, start, { isWrong, isSmall }), step: (wrong ?? start).step };
   const arrival = arrows.findLast(({ to, outcome }) => to === server && outcome !== 'lost');

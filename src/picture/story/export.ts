@@ -6,7 +6,7 @@ import { fillTemplate } from '#texts/template.ts';
 import type { FigureInput } from '../figure-input.ts';
 import type { Figure } from '../marks/mark.ts';
 import { formatNotRaftWarning } from '../not-raft.ts';
-import type { StoryHeading } from './painter.ts';
+import type { StoryHeading } from './drawing.ts';
 import { drawStory } from './story-figure.ts';
 
 /** A picture is built at once, so it tells at most this many steps, and shows at most this many items. */

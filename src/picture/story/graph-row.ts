@@ -1,21 +1,15 @@
 import { type Address, isClient } from '#engine/simulation/types.ts';
+import { tellBriefly } from '#story/facts/telling.ts';
 import type { StoryRow } from '#story/rows.ts';
-import { getLeaderCommit, getReceived, type StoryStep, startsElection, startsPreVote } from '#story/story-step.ts';
+import { getLeaderCommit, getReceived, type StoryStep } from '#story/story-step.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { drawLock } from '../logs/log-counts.ts';
 import { circleMark, type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
-import {
-  type Arrow,
-  chooseSign,
-  drawLostMessageStub,
-  drawRailArrow,
-  drawStraightArrow,
-  listArrows,
-  RAIL_HEIGHT,
-} from './arrows.ts';
+import { chooseSign, drawLostMessageStub, drawRailArrow, drawStraightArrow, RAIL_HEIGHT } from './arrows.ts';
 import { drawLaneEntries, ENTRY_LINE_HEIGHT, findLaneEntries, type LaneEntries } from './graph-entries.ts';
 import { getLaneX, type StepMarks, type StoryHandle, type StoryLayout } from './layout.ts';
-import { drawTags, listTags, TAG_HEIGHT, type Tag } from './tags.ts';
+import { type Arrow, listRowMarks, type RowMarks } from './row-marks.ts';
+import { drawTags, getGraphTagStyle, listTags, TAG_HEIGHT, type Tag } from './tags.ts';
 
 /** The lanes of a row in a graph. Each has at most one mark: an election, a commit, new entries, or else an answer. */
 
@@ -56,19 +50,20 @@ export interface GraphRow {
 
 /** Chooses the marks of a row, and measures them. */
 export function planGraphRow(row: StoryRow, layout: StoryLayout, context: StoryTextContext): GraphRow {
-  const arrows = listArrows(row).map(simplifyLateRefusal);
+  const { arrows: listed, campaigns } = listRowMarks(row, tellBriefly(row, context.timeline));
+  const arrows = listed.map(simplifyLateRefusal);
   const signs: LaneSign[] = [];
   const entries: LaneEntries[] = [];
 
   for (const server of layout.servers) {
     const own = row.steps.filter(({ host }) => host === server);
-    const campaigns = own.some((step) => startsElection(step) || startsPreVote(step));
-    const commit = campaigns ? undefined : own.findLast((step) => getLeaderCommit(step) !== null);
-    const changed = campaigns || commit !== undefined ? null : findLaneEntries(context.timeline, own);
+    const hasDiamond = campaigns.some(({ host }) => host === server);
+    const commit = hasDiamond ? undefined : own.findLast((step) => getLeaderCommit(step) !== null);
+    const changed = hasDiamond || commit !== undefined ? null : findLaneEntries(context.timeline, own);
 
     if (commit !== undefined) signs.push(createCommitSign(server, commit));
     else if (changed !== null) entries.push(changed);
-    else signs.push(...listAnswerSign(server, own, arrows));
+    else signs.push(...listAnswerSign(server, own, { arrows, campaigns }));
   }
 
   const marked = [...signs, ...entries];
@@ -98,8 +93,8 @@ function isToldByMark(tag: Tag, row: StoryRow, marked: readonly (LaneSign | Lane
   return isRequest ? 'entries' in mark : mark.step === tag.step;
 }
 
-function listAnswerSign(server: Address, own: readonly StoryStep[], arrows: readonly Arrow[]): LaneSign[] {
-  const { marks, step, isSender } = chooseSign(server, own, arrows, true);
+function listAnswerSign(server: Address, own: readonly StoryStep[], rowMarks: RowMarks): LaneSign[] {
+  const { marks, step, isSender } = chooseSign(server, own, rowMarks, true);
   if (marks.length === 0) return [];
   // A sender's sign leads to a later step, but stands for the request, which has left.
   if (isSender === true) return [{ server, marks, radius: SENDER_RADIUS, step, since: 0 }];
@@ -141,7 +136,7 @@ export function drawGraphRow(
     step: since,
     marks: [groupAt({ x: getLaneX(layout, server), y }, marks, { scale })],
   }));
-  const drawnTags = drawTags(tags, y - tagRise, networkX, layout);
+  const drawnTags = drawTags(tags, y - tagRise, networkX, layout, getGraphTagStyle(layout));
 
   const toHandle = (server: Address, step: number): StoryHandle => {
     const width = Math.min(HANDLE_SIZE, laneWidth);

@@ -1,8 +1,10 @@
 import type { Story } from '#story/story.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { type Figure, groupAt } from '../marks/mark.ts';
+import type { StoryPaintOptions } from './drawing.ts';
+import { listHeadings } from './header.ts';
 import { computeStoryLayout, MARGIN } from './layout.ts';
-import { listHeadings, paintStory, type StoryPaintOptions } from './painter.ts';
+import { paintStory } from './painter.ts';
 import { drawParagraph } from './words.ts';
 
 export interface StoryFigureOptions extends Omit<StoryPaintOptions, 'getGap'> {

@@ -102,13 +102,32 @@ function fitLabel(label: string, width: number): string {
   return truncateWithEllipsis(label, letters);
 }
 
+/** The horizontal span that tags may take, and their colour. */
+interface TagStyle {
+  readonly minX: number;
+  readonly maxX: number;
+  readonly isGrey: boolean;
+}
+
+function getWideTagStyle({ lanesLeft, width }: StoryLayout): TagStyle {
+  return { minX: lanesLeft - MARGIN + 1, maxX: width - 1, isGrey: false };
+}
+
+/** A graph reserves the accent colour for the current row. */
+export function getGraphTagStyle({ timeRight, textLeft }: StoryLayout): TagStyle {
+  return { minX: timeRight + MIN_TAG_GAP, maxX: textLeft - MIN_TAG_GAP, isGrey: true };
+}
+
 /** Draws tags on one line. Those that would overlap become one. `networkX` is for tags without a server. */
-export function drawTags(tags: readonly Tag[], y: number, networkX: number, layout: StoryLayout): Handled {
-  const { isGraph = false, timeRight, lanesLeft, textLeft } = layout;
-  const minX = isGraph ? timeRight + MIN_TAG_GAP : lanesLeft - MARGIN + 1;
-  const maxX = isGraph ? textLeft - MIN_TAG_GAP : layout.width - 1;
+export function drawTags(
+  tags: readonly Tag[],
+  y: number,
+  networkX: number,
+  layout: StoryLayout,
+  { minX, maxX, isGrey } = getWideTagStyle(layout),
+): Handled {
   const boxes = tags.map(({ server, step, label: whole }): TagBox => {
-    const label = isGraph ? fitLabel(whole, maxX - minX) : truncateWithEllipsis(whole, MAX_TAG_LETTERS);
+    const label = fitLabel(whole, maxX - minX);
     const width = measureTag(label);
     const middle = server === null || !layout.servers.includes(server) ? networkX : getLaneX(layout, server);
     const left = clamp(middle - width / 2, minX, maxX - width);
@@ -133,13 +152,12 @@ export function drawTags(tags: readonly Tag[], y: number, networkX: number, layo
   });
   return {
     marks: merged.flatMap((tag) =>
-      withMeaning({ kind: 'action', value: tag.label }, drawTag(tag.label, toBox(tag), isGraph)),
+      withMeaning({ kind: 'action', value: tag.label }, drawTag(tag.label, toBox(tag), isGrey)),
     ),
     handles: merged.map((tag) => ({ kind: 'tag', step: tag.step, ...toBox(tag) })),
   };
 }
 
-/** `isGrey` is for the graph layout, which reserves the accent colour for the current row. */
 export function drawTag(label: string, box: Box, isGrey = false): FigureMark[] {
   const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const edge = isGrey

@@ -5,13 +5,22 @@ import { type Address, isClient, LEADER_PLACEHOLDER } from '#engine/simulation/t
 import { findFact, getLogChange, getReceived, type StoryStep } from '../story-step.ts';
 import type { Statement } from './types.ts';
 
-/** Reads that a command for the leader is not sent, because there is none. */
+/** Reads that a command or an order for the leader is not sent, because there is none. */
 export function readUnsentCommand(step: StoryStep): Statement | null {
   const { action } = step;
-  if (action?.do !== 'tell' || !isClientOrder(action.order) || findFact(step, 'ActionIgnored') === undefined)
-    return null;
-  if (action.order.server !== LEADER_PLACEHOLDER || findCurrentLeader(step) !== null) return null;
-  return { kind: 'cannotSend', client: action.address, operations: [action.order.operation], cause: 'noLeader' };
+  if (action?.do !== 'tell' || findFact(step, 'ActionIgnored') === undefined) return null;
+  if (findCurrentLeader(step) !== null) return null;
+
+  const { address, order } = action;
+  if (isClientOrder(order)) {
+    const isForLeader = order.server === LEADER_PLACEHOLDER;
+    return isForLeader
+      ? { kind: 'cannotSend', client: address, operations: [order.operation], cause: 'noLeader' }
+      : null;
+  }
+  const isAdministrative =
+    order.type === 'ChangeConfiguration' || order.type === 'TransferLeadership' || order.type === 'TakeSnapshot';
+  return isAdministrative && address === LEADER_PLACEHOLDER ? { kind: 'noLeaderForOrder', order } : null;
 }
 
 /** Reads the requests that a client sends, and those that a server receives or turns away. */

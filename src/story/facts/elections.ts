@@ -1,6 +1,6 @@
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
-import { countVotersAmong, majority } from '#raft/configuration.ts';
+import { countVotersAmong, isVoter, majority } from '#raft/configuration.ts';
 import type { PreVoteRequest, RequestVoteRequest } from '#raft/messages.ts';
 import { isRuleReplaced } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -40,7 +40,10 @@ export function readNewFollower(step: StoryStep): StatementOf<'stepsDown' | 'fol
   }
 
   const sender = getReceived(step)?.from ?? null;
-  if (term > was.currentTerm && sender !== null) return [{ kind: 'stepsDown', cause: 'newerTerm', term, sender }];
+  if (term > was.currentTerm && sender !== null) {
+    const isOutsider = getVoteRequest(step) !== null && !isVoter(was.configuration, sender);
+    return [{ kind: 'stepsDown', cause: isOutsider ? 'outsider' : 'newerTerm', term, sender }];
+  }
   const rule = findFact(step, 'RoleChanged')?.decision?.rule;
   if (rule === 'checkQuorumRule') return [{ kind: 'stepsDown', cause: 'noQuorum', term, sender: null }];
   return [{ kind: 'stepsDown', cause: rule === 'removedLeaderRule' ? 'removed' : 'other', term, sender: null }];

@@ -9,6 +9,7 @@ import { findFact, findFault, getLeaderCommit, getLogChange, type StoryStep } fr
 import { readDetails } from './details.ts';
 import { readCommit } from './logs.ts';
 import { toFact } from './merge.ts';
+import { readCrashLosses } from './process-losses.ts';
 import type { Statement, StatementOf, StoryFact } from './types.ts';
 
 /** Reads a row of faults or repairs, which all have the same type and time. */
@@ -71,7 +72,7 @@ function readFault(step: StoryStep, { spec }: Timeline): Statement[] {
   switch (fault?.type) {
     case 'Crashed': {
       const { removed } = getLogChange(step);
-      if (removed === null) return readCrash(step);
+      if (removed === null) return [...readCrash(step), ...readCrashLosses(step)];
       // A broken rule or edited code can also lose what was written.
       const mayHaveWritten = step.differsFromEngine || !hasKnownHandlers(spec);
       return [...readCrash(step), { kind: mayHaveWritten ? 'losesInCrash' : 'unwritten', entries: removed }];

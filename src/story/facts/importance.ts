@@ -23,7 +23,16 @@ const OUTCOMES: ReadonlySet<Kind> = new Set<Kind>([
 ]);
 const ROUTINE: ReadonlySet<Kind> = new Set<Kind>([
   ...(['campaigns', 'takesRole', 'follows', 'stores', 'appends', 'receivesSnapshot', 'takesSnapshot'] as const),
-  ...(['sends', 'cannotSend', 'turnsAway', 'event', 'rejects', 'mismatches', 'countsReply'] as const),
+  ...([
+    'sends',
+    'cannotSend',
+    'noLeaderForOrder',
+    'turnsAway',
+    'event',
+    'rejects',
+    'mismatches',
+    'countsReply',
+  ] as const),
 ]);
 
 export function isTurningFact({ kind }: Statement): boolean {

@@ -76,7 +76,8 @@ function readLogChange(step: StoryStep, timeline: Timeline): Statement[] {
   if (added !== null && !isCopy && envelope?.message.type !== 'InstallSnapshotRequest') {
     // The entries of a recorded trace are no-ops too, where it does not give their commands.
     const isNoOp = added.first === added.last && added.log.entryAt(added.first)?.command.kind === 'noop';
-    statements.push({ kind: 'appends', entries: added, isElectionNoOp: isNoOp && winsElection(step) });
+    const isRepeat = timeline.reappendedRequests.some((appended) => appended.step === step.step);
+    statements.push({ kind: 'appends', entries: added, isElectionNoOp: isNoOp && winsElection(step), isRepeat });
   }
   return statements;
 }

@@ -77,7 +77,7 @@ function concatenate(earlier: StoryFact, later: StoryFact): Statement | null {
   }
   if (earlier.kind === 'edited' && later.kind === 'edited')
     return { ...earlier, edits: [...earlier.edits, ...later.edits] };
-  if (earlier.kind !== 'appends' || later.kind !== 'appends') return null;
+  if (earlier.kind !== 'appends' || later.kind !== 'appends' || earlier.isRepeat || later.isRepeat) return null;
 
   const isNext = later.entries.first === earlier.entries.last + 1;
   return isNext ? { ...later, entries: { ...later.entries, first: earlier.entries.first } } : null;

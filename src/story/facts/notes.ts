@@ -4,6 +4,7 @@ import type { TaggedUnion } from '#base/variants.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
+import type { RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { type Decision, evaluate } from '#raft/rules.ts';
 import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
@@ -38,6 +39,8 @@ interface Remarks {
   /** `rule` is null if it is secret or unknown. */
   deviates: { rule: Decision['rule'] | null };
   losesCommitted: { entries: EntrySpan };
+  wrongMatch: { follower: Address; index: number };
+  repeatsCommand: { repeat: RepeatedCommand };
   /** `isRestated`: the note before it has already said what the server did. */
   violation: { violation: Violation; isRestated: boolean };
 }
@@ -61,6 +64,7 @@ export function listNotes(steps: readonly StoryStep[], timeline: Timeline, rules
 
   return steps.flatMap((step) => {
     const remarks = [...readCauses(step, timeline, rules), ...readLoss(step, timeline)];
+    if (step.wrongMatch !== undefined) remarks.push({ kind: 'wrongMatch', ...step.wrongMatch });
     const isSecondVote = remarks.some((remark) => remark.kind === 'raftRefuses' && remark.objection?.kind === 'voted');
     for (const violation of step.violations.filter((each) => told.includes(each)))
       remarks.push({
@@ -68,6 +72,8 @@ export function listNotes(steps: readonly StoryStep[], timeline: Timeline, rules
         violation,
         isRestated: isSecondVote && violation.invariant === 'termsAndVotes',
       });
+    for (const repeat of timeline.repeatedCommands)
+      if (repeat.step === step.step) remarks.push({ kind: 'repeatsCommand', repeat });
     return remarks.map((remark) => ({ ...remark, step }));
   });
 }

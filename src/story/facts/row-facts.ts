@@ -1,5 +1,7 @@
 import { createWeakCache } from '#base/memoize.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
+import type { Address } from '#engine/simulation/types.ts';
+import { isQuorum, votersOf } from '#raft/configuration.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { isRuleReplaced } from '#timeline/decisions.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
@@ -110,7 +112,7 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
 
   // The row already names the servers that store the entry, so the commit needs no count of copies.
   if (fact.kind === 'commits' && stepFacts.some(({ kind }) => kind === 'stores' || kind === 'erases'))
-    return { ...fact, count: null };
+    return { ...fact, count: null, earlierHolders: listEarlierHolders(fact, stepFacts) };
 
   // Only Raft's own handler is known to reject because of the mismatch.
   if (fact.kind !== 'rejects' || !isLogMismatch(fact.steps[0]) || runsEditedCode(fact.steps[0])) return fact;
@@ -119,6 +121,27 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
   const mismatches = stepFacts.filter(({ kind, steps }) => kind === 'rejects' && isLogMismatch(steps[0]));
   const areDifferent = new Set(mismatches.map(getContentKey)).size > 1;
   return areDifferent ? toFact({ kind: 'mismatches', leader: fact.leader }, fact.steps[0]) : fact;
+}
+
+/** Lists the other followers that a commit counts, unless the leader and the row's copies are a majority without them. */
+function listEarlierHolders(
+  commit: Extract<StoryFact, { kind: 'commits' }>,
+  stepFacts: readonly StoryFact[],
+): Address[] {
+  const [step] = commit.steps;
+  const leader = getRaftState(step.before);
+  if (leader?.role !== 'leader') return [];
+
+  const { last } = commit.entries;
+  const named = stepFacts.flatMap((fact) => {
+    const copied =
+      fact.kind === 'erases' ? fact.replacement?.entries : fact.kind === 'stores' ? fact.entries : undefined;
+    return copied !== undefined && copied.last >= last ? fact.hosts : [];
+  });
+  if (isQuorum(leader.configuration, [leader.id, ...named])) return [];
+
+  const isCounted = (id: Address): boolean => (leader.matchIndex[id] ?? 0) >= last || id === getReceived(step)?.from;
+  return votersOf(leader.configuration).filter((id) => id !== leader.id && !named.includes(id) && isCounted(id));
 }
 
 /** If several servers erase the same entries, only the first fact notes that they were uncommitted. */
@@ -145,7 +168,9 @@ function canBeMainStep(step: StoryStep, { steps, nextRowStep = Infinity }: Story
 export function findMainFact(row: StoryRow, timeline: Timeline): StoryFact | undefined {
   const facts = listRowFacts(row, timeline).filter(({ steps }) => canBeMainStep(steps[0], row));
   // A win or a commit decision takes precedence, even over a fact with a higher importance, such as an erasure.
-  const decision = facts.findLast(({ kind }) => kind === 'commits' || kind === 'withholdsCommit' || kind === 'wins');
+  const decision =
+    facts.findLast(({ kind }) => kind === 'commits' || kind === 'wins') ??
+    facts.findLast(({ kind }) => kind === 'withholdsCommit');
   const highest = Math.max(...facts.map(getImportance));
   return decision ?? facts.findLast((fact) => getImportance(fact) === highest);
 }

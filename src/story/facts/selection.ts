@@ -106,6 +106,7 @@ function isNews(fact: StoryFact, facts: readonly StoryFact[], row: StoryRow): bo
       return !facts.some(({ kind, steps }) => kind === 'servesRead' && steps[0].step < step.step);
     case 'askedForReadIndex':
     case 'tooFewVotes':
+    case 'losesData':
     case 'event':
       return true;
     default:

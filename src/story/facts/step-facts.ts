@@ -12,6 +12,7 @@ import { readElection, readNewFollower } from './elections.ts';
 import { readReplication, readSnapshots } from './logs.ts';
 import { toFact } from './merge.ts';
 import { getDeliveryKind, readMishap, readQuietOutcome } from './messages.ts';
+import { readLostPayment } from './process-losses.ts';
 import type { Statement, StoryFact } from './types.ts';
 
 /** The headline asks for the same steps again after every event. */
@@ -25,7 +26,7 @@ export function listStepFacts(step: StoryStep, timeline: Timeline): readonly Sto
 function readStep(step: StoryStep, timeline: Timeline): Statement[] {
   const effects = isSmallProtocol(timeline.spec) ? readEvents(step, isProtocolEvent) : readRaftEffects(step, timeline);
   const envelope = getReceived(step);
-  if (envelope === null) return [...readMishap(step), ...effects];
+  if (envelope === null) return [...readMishap(step), ...readLostPayment(step), ...effects];
 
   const { from, message } = envelope;
   const manner = getDeliveryKind(step);

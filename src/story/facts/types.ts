@@ -1,7 +1,7 @@
 import type { TaggedUnion } from '#base/variants.ts';
 import type { Fact, FinishedOperation, WireMessage } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
-import type { Operation } from '#raft/command.ts';
+import type { Operation, Order } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
 import type { Role } from '#raft/server.ts';
 import type { Objection } from '../reasons.ts';
@@ -28,6 +28,8 @@ interface FaultStatements {
   hostFault: { type: 'Crashed' | 'Restarted' | 'Paused' | 'Resumed' | 'Joined' | 'DiskWiped' };
   codeFails: { event: FactOf<'CodeFailed'> };
   unwritten: { entries: EntrySpan };
+  /** A process of a small protocol loses data in a crash, or misses a payment. The `value` of a queue is its length. */
+  losesData: { what: 'keys' | 'balance' | 'queue' | 'x' | 'payment'; value: string };
   partition: { groups: readonly (readonly Address[])[] };
   healed: object;
   links: {
@@ -56,7 +58,12 @@ interface ElectionStatements {
   decidingVote: { voter: Address };
   /** `outranked` are voters whose logs are at least as long as the winner's, but end before its `lastTerm`. */
   wins: { term: number; lastTerm: number; outranked: readonly Address[] };
-  stepsDown: { cause: 'newerTerm' | 'noQuorum' | 'removed' | 'other'; term: number; sender: Address | null };
+  /** An `outsider` is a candidate with a newer term that is not in the leader's configuration. */
+  stepsDown: {
+    cause: 'newerTerm' | 'outsider' | 'noQuorum' | 'removed' | 'other';
+    term: number;
+    sender: Address | null;
+  };
   /** Edited code makes a server candidate or leader of a term, without starting or winning an election. */
   takesRole: { role: Role; term: number };
   /** `refuser` is the server whose refusal carried the new term. */
@@ -69,7 +76,8 @@ export interface CopyCount {
 }
 
 interface LogStatements {
-  appends: { entries: EntrySpan; isElectionNoOp: boolean };
+  /** With `isRepeat`, a leader has appended the same request before. */
+  appends: { entries: EntrySpan; isElectionNoOp: boolean; isRepeat: boolean };
   stores: { leader: Address; entries: EntrySpan; senderChange: SenderChange | null };
   erases: {
     entries: EntrySpan;
@@ -85,7 +93,14 @@ interface LogStatements {
   /** A follower acknowledges entries that it already has. With `isRetry`, the leader asks again within the row. */
   acknowledgesCopy: { leader: Address; entries: EntrySpan; isRetry: boolean };
   /** `inherited` are entries of older terms that are committed by the leader's own `entries`. */
-  commits: { entries: EntrySpan; inherited: EntrySpan | null; wasInheritedCommitted: boolean; count: CopyCount | null };
+  commits: {
+    entries: EntrySpan;
+    inherited: EntrySpan | null;
+    wasInheritedCommitted: boolean;
+    count: CopyCount | null;
+    /** The followers that complete the majority, if the copies that the row tells are too few for one. */
+    earlierHolders?: readonly Address[];
+  };
   /** A majority stores the entry, and the leader leaves its commitIndex below it. */
   withholdsCommit: { entries: EntrySpan; stored: number; term: number; cause: 'oldTerm' | 'cannotKnow' | 'rule' };
   /**
@@ -126,6 +141,7 @@ interface MessageStatements {
 interface ClientStatements {
   sends: { server: Address; operations: readonly Operation[]; isRetry: boolean };
   cannotSend: { client: Address; operations: readonly Operation[]; cause: 'noLeader' | 'noSession' };
+  noLeaderForOrder: { order: Order };
   receivesCommand: { client: Address; operations: readonly Operation[] };
   asksForSession: { client: Address; server: Address; isRenewal: boolean };
   turnsAway: { status: 'redirect' | 'refused' | 'transferring'; leader: Address | null };

@@ -95,10 +95,14 @@ export function describeServerOrder(
   }
 }
 
-export function getTimerLabel(timer: number, { self, name, texts: { timers } }: Omit<EventTextContext, 'who'>): string {
+export function getTimerLabel(
+  timer: number,
+  { self, name, role, texts: { timers } }: Omit<EventTextContext, 'who'>,
+): string {
   if (name.isSmallProtocol === true) return timers.any;
   if (self !== null && isClient(self)) return timers.client;
-  return timer === ELECTION_TIMER ? timers.election : timers.heartbeat;
+  if (timer === ELECTION_TIMER) return timers.election;
+  return role === 'candidate' || role === 'pre-candidate' ? timers.resend : timers.heartbeat;
 }
 
 /** Describes a clock's rate: `runs true`, `runs 10% fast` or `runs 2.5% slow`. */

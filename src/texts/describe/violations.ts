@@ -1,18 +1,34 @@
 import { BROKEN_RULES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
+import type { RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
+import type { SettingsCause } from '#engine/safety/unsafe-settings.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../template.ts';
 import type { Texts } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { formatListWithAnd } from './events/event-context.ts';
+import { nameOperation } from './phrases.ts';
 import { formatLineOf, toTemplateValues } from './template-values.ts';
 
-/** Describes an invariant violation, with the order of its events where their times are equal. */
+/** Describes an invariant violation, with the order of its events where their times are equal, and its cause. */
 export function describeViolationDetails(violation: Violation, name: HostNamer, texts: Texts): string {
-  const found = describeViolationFinding(violation, name, texts);
-  if (!('askedStep' in violation.values) || name.script !== undefined) return found;
-  return (
-    found + texts.betweenSentences + fillTemplateUnchecked(texts.findings.sameTime, getValues(violation, name, texts))
-  );
+  const sentences = [describeViolationFinding(violation, name, texts)];
+  if ('askedStep' in violation.values && name.script === undefined)
+    sentences.push(fillTemplateUnchecked(texts.findings.sameTime, getValues(violation, name, texts)));
+  if (violation.cause !== undefined) sentences.push(describeSettingsCause(violation.cause, name, texts));
+  return sentences.join(texts.betweenSentences);
+}
+
+/** Says how the settings have led to a violation, and which switch prevents it. */
+export function describeSettingsCause(cause: SettingsCause, name: HostNamer, { settingsCauses }: Texts): string {
+  if (cause.kind === 'scanLogAfterSnapshot') return settingsCauses.scanLogAfterSnapshot;
+  return fillTemplate(settingsCauses.changeBeforeCommit, { server: name(cause.server), term: cause.term });
+}
+
+/** Says that a command has run again, and which setting allows that. */
+export function describeRepeatedCommand(repeat: RepeatedCommand, name: HostNamer, texts: Texts): string {
+  const { client, operation, firstIndex, index, allowedBy } = repeat;
+  const values = { client: name(client), command: nameOperation(operation), firstIndex, index };
+  return fillTemplate(texts.repeatedCommand, values) + texts.betweenSentences + texts.allowances[allowedBy];
 }
 
 /** Describes what violates the invariant. */

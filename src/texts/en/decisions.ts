@@ -1,11 +1,12 @@
 /** Explanations of rule decisions. The placeholders are the values that the rule compared, named as in the trace. */
 const whys = {
   newerTerm:
-    'The message is from term {messageTerm}, and {who} is in term {currentTerm}. A server adopts a newer term before it does anything else. It starts that term with no vote cast and no known leader.',
+    'The message is from term {messageTerm}, and {who} was in term {currentTerm}. A server adopts a newer term before it does anything else. It starts that term with no vote cast and no known leader.',
   oldRequest:
     'The request is from term {requestTerm}, but {who} is in term {currentTerm}. A server rejects requests from older terms and replies with the newer term.',
   oldResponse:
     'The reply is from term {responseTerm}, but {who} is now in term {currentTerm}, so the reply no longer matters.',
+  oldPreVote: '{who} asked for this pre-vote before it entered term {currentTerm}, so the reply no longer matters.',
   roleHasChanged: '{who}’s role has changed since it sent the request, so the reply has no effect.',
   termHasLeader:
     'Term {leaderTerm} already has a leader. There can be only one per term, so {who} can no longer win and becomes a follower.',
@@ -44,6 +45,7 @@ const whys = {
     '{candidateId} asks about term {requestTerm}, but {who} is in term {currentTerm}. Its reply carries the current term, and {candidateId} adopts it.',
   leaderWorks:
     '{who} would vote for {candidateId}, but it heard from a leader [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]], so an election would only disrupt that leader.',
+  leaderRefusesPreVote: '{who} is the leader itself, so it does not support a new election.',
   wouldVote:
     '{who} has not heard from a leader for a full election timeout, and {candidateId}’s log is at least as up to date as its own. So it would vote for {candidateId}. Granting a pre-vote does not change {who}’s state.',
   votesAreForgotten:
@@ -52,6 +54,7 @@ const whys = {
     '{who} lost its disk, and may already have voted in this term. It can vote again in the next term.',
   candidateDisturbs:
     '{who} either restarted or heard from a leader [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]], so a leader may still be active. {who} ignores both the candidate and its term.',
+  leaderIgnoresCandidate: '{who} is the leader itself, so it ignores both the candidate and its term.',
 
   startOfLog: 'No entry comes before index 1, so entries that start there always pass the consistency check.',
   previousEntryMatches:
@@ -102,6 +105,7 @@ const whys = {
     '{who} has {applied} applied entries in its log. It takes a snapshot when that number reaches {snapshotFactor} times the size of its last snapshot ({previousSize}).',
   entryWasDiscarded:
     'The follower needs index {nextIndex} next, but {who} has discarded its log up to index {discardedTo}. Those entries are now covered only by the snapshot.',
+  chunkIsFirst: 'This is the first part of the snapshot.',
   chunkFits: 'This part of the snapshot comes right after the {received} {received:item|items} that {who} already has.',
   chunkIsKnown: '{who} already has this part of the snapshot.',
   chunkIsTooFar:
@@ -163,7 +167,7 @@ const whys = {
   sessionExpired:
     'The session is no longer open, and {who} has forgotten which commands ran in it. This command may already have run, so it must not run again.',
   responseForgotten:
-    'The client has acknowledged the replies to all requests below {firstKept}, so {who} has forgotten them. Request {sequence} is one of these and may have run, so it must not run again.',
+    'The client no longer waits for any request below {firstKept}, so {who} has forgotten them. Request {sequence} is one of these and may have run, so it must not run again.',
   commandIsKnown:
     'A client that gets no reply sends its command again. {who} already has this command at index {copyAt}, so it does not append it again.',
   tooManySessions:

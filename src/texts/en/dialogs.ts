@@ -92,6 +92,10 @@ export const dialogs = {
     more: 'More settings: clients, disks, membership, reads, snapshots',
     etcdDifferences:
       'The real etcd behaves differently. Its followers forward writes, and a leader with a stalled disk is replaced. It refuses to add a voter if that would break the quorum, and uses a configuration only once it is applied. Its defaults are a heartbeat every 100 ms and an election timeout of 1,000 ms; this preset leaves the timers as they are.',
+    safeguards: {
+      single: 'Without this, single-server changes can lose a committed entry.',
+      lease: 'Without this, a lease can give a stale answer.',
+    },
     ownChoice: 'custom',
     /** Labels of the switches, in the order of raft/switches.ts. */
     switches: {

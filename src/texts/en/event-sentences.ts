@@ -55,8 +55,9 @@ export const eventSentences = {
   linkNowRanges:
     'A message from {from} to {to} now takes {shortest} to {longest}. {loss}% of the messages are lost, and {duplicates}% arrive twice.',
   OrderGiven: '{who} is told to {order}.',
-  commandNotSent: 'The command cannot be sent: there is no leader.',
+  commandNotSent: 'The request is for the leader, but there is no leader.',
   ActionIgnored: '“{action}” does nothing: {reason}.',
+  orderIgnored: 'The instruction to {who} has no effect: {reason}.',
   ignoredOnServer: '“{action}” on {who} does nothing: {reason}.',
   EditedByHand: 'You set {who}’s {edit}. A server would never do this on its own, so what follows is not Raft.',
   CodeFailed: '{who} crashes at line {line}, “{source}”. {problem}',
@@ -64,9 +65,10 @@ export const eventSentences = {
 
   asksForPreVotes:
     '{who} has not heard from a leader in time. It stays in term {term} and asks the others whether they would vote for it.',
-  asksForPreVotesAgain: 'No majority replied in time. {who} asks again and stays in term {term}.',
+  asksForPreVotesAgain:
+    '{who} has neither won nor heard from a leader in time. It asks again and stays in term {term}.',
   timesOut: '{who} has not heard from a leader in time, so it starts an election for term {term}.',
-  timesOutAgain: 'No server won the last election in time. {who} starts another one, for term {term}.',
+  timesOutAgain: '{who} has neither won nor heard from a winner in time. It starts another election, for term {term}.',
   timesOutByHand: '{who}’s election timer [[was fired by hand||runs out]], so it starts an election for term {term}.',
   asksForPreVotesByHand:
     '{who}’s election timer [[was fired by hand||runs out]]. It stays in term {term} and asks the others whether they would vote for it.',
@@ -131,17 +133,22 @@ export const eventSentences = {
 
   OperationStarted: '{who} sends {operation} to {to}.',
   OperationRedirected: '{who} was told that {to} is the leader, so it asks {to}.',
-  OperationRetried: '{who} got no reply. It now tries {to} (retry {retries}). The first attempt may still take effect.',
+  OperationRetried:
+    '{who} has no result yet, so it now tries {to} (retry {retries}). If an earlier attempt was appended, that one may still take effect.',
   OperationRests: 'The attempt failed: {reason}. {who} waits briefly and retries.',
   writeDone: '{who} is told that {operation} is done.',
   operationDone: '{who} has the answer to {operation}: {result}.',
   operationFailed: '{operation} did not take effect: {reason}.',
   operationUnknown: 'The outcome of {operation} is unknown: {reason}.',
+  earlierAttemptUnknown:
+    'The outcome of {operation} is unknown, because an earlier attempt may have taken effect. The last attempt failed: {reason}.',
 
   ReadForwarded:
     '{who} may be behind, so it asks its leader {leader} how much of the log must be applied before the read can be answered.',
   ReadStarted:
     '{who} records its commitIndex. It will answer once a majority has acknowledged round {round} of AppendEntries, which begins after the read arrives.',
+  readAwaitsCommit:
+    'The read has to wait: {who} has not committed anything in its own term yet, so its commitIndex may be out of date.',
   RoundBegun:
     'The messages that {who} sends from now on belong to round {round}. Each reply shows that {who} was still the leader when the round began.',
   RoundAnswered: 'Too few voters have acknowledged round {round} so far, so {who} keeps waiting.',

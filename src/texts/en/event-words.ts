@@ -31,7 +31,13 @@ export const eventWords = {
     KeepAliveRequest: 'keep-alive',
     ClientResponse: 'reply',
   },
-  timers: { any: 'timer', client: 'timeout', election: 'election timer', heartbeat: 'heartbeat timer' },
+  timers: {
+    any: 'timer',
+    client: 'timeout',
+    election: 'election timer',
+    heartbeat: 'heartbeat timer',
+    resend: 'resend timer',
+  },
   commands: {
     noop: 'the no-op',
     configuration: 'the configuration in which {configuration}',
@@ -69,7 +75,8 @@ export const eventWords = {
     tooManyRedirects: 'it was redirected too many times, so nothing was appended',
     leadershipLost: 'the leader was replaced before it could confirm the command',
     timeout: 'no reply arrived in time, so the command may or may not have taken effect',
-    sessionExpired: 'its session has expired, so no server can tell whether the command took effect',
+    sessionExpired:
+      'its session has expired or has forgotten the request, so no server can tell whether the command took effect',
     noSession: 'the client could not get a session, so it did not send the request',
   },
   clocks: { true: 'runs at normal speed', fast: 'runs {percent}% fast', slow: 'runs {percent}% slow' },

@@ -188,6 +188,8 @@ export const firstSteps = {
     on: 'Bet on {who}',
     placed: 'You bet on {who}.',
     won: 'You won your bet on {who}. It was luck: each server waits for a random time.',
+    lostByArc: 'You bet on {who}. But {winner}’s arc was the shortest, so it timed out first.',
+    wonByArc: 'You won your bet on {who}. Its arc was the shortest, so it timed out first.',
     lost: 'You bet on {who}. It was bad luck: each server waits for a random time.',
     again: 'Place a bet',
   },

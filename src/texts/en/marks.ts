@@ -8,6 +8,7 @@ export const marks = {
   unknown: 'not known',
   learner: 'learner',
   outside: 'non-member',
+  removed: 'removed',
   slowConnections: 'slow connections',
   slow: 'slow',
   timerFrozen: 'timer frozen',

@@ -25,6 +25,7 @@ export const narration = {
   brokenShort: (count: number) => `${count} violated`,
   broken: (count: number, all: number) => `${count} of ${all} safety rules violated`,
   staleReads: (count: number) => fillTemplate('{count} {count:read was|reads were} stale', { count }),
+  repeatedCommands: (count: number) => fillTemplate('{count} {count:command|commands} ran twice', { count }),
   staleAllowed: 'The settings of this run allow stale reads.',
   unchecked: (count: number) => fillTemplate('{count} {count:answer|answers} not fully checked', { count }),
   uncheckedWhy: 'The requests could have run in too many orders to try them all, so a violation may have been missed.',
@@ -66,6 +67,8 @@ export const narration = {
   event: (step: number) => `Event ${step}`,
   compareWithFix: 'Try the 2015 fix',
   withFix: 'With the 2015 fix',
+  withSessions: 'With sessions',
+  compareWithSessions: 'Try it with sessions',
   goThere: 'Show why',
 };
 

@@ -18,6 +18,7 @@ export const story = {
 
   entries: {
     repeated: 'another {command} as {entry}',
+    again: '{command} again, as {entry}',
     noop: 'a no-op as {entry}',
     configuration: 'the configuration {voters}',
     joint: 'the joint configuration {old} | {voters}',
@@ -32,6 +33,13 @@ export const story = {
     Joined: '{who} {count:starts|start} with an empty log.',
     DiskWiped: '{who} {count:loses its disk|lose their disks}.',
     unwritten: '{who} had not written {entries} to disk.',
+    losesData: {
+      keys: '{who} {count:loses|lose} these keys: {value}.',
+      balance: '{who} {count:loses its|lose their} balance of {value}.',
+      queue: '{who} {count:forgets|forget} the waiting requests ({value}).',
+      x: '{who} {count:loses|lose} x={value}.',
+      payment: 'The {value} paid to {who} is gone: it has left the payer’s account, and never arrives.',
+    },
     split: 'The network splits: {sides}.',
     healed: 'The network heals.',
     cutOff: '{who} is cut off from all other servers.',
@@ -65,6 +73,8 @@ export const story = {
     ignores: '{who} {count:ignores|ignore} {candidate}',
     stepsDown: {
       newerTerm: '{who} {count:learns|learn} of term {term} from {sender} and {count:steps|step} down.',
+      outsider:
+        '{who} {count:learns|learn} of term {term} from {sender} and {count:steps|step} down: {sender} is not a voter in {count:its|their} configuration, but still starts elections.',
       noQuorum: '{who} steps down because it has not heard from a majority.',
       removed: '{who} steps down because it is no longer a voter.',
       other: '{who} {count:steps|step} down.',
@@ -114,11 +124,12 @@ export const story = {
     erasedUncommitted: '{removed} {size:was|were} not committed.',
     committedErased: '{who} {count:loses|lose} {entries}, which {size:was|were} committed.',
     asksAgain: '{leader} asks {who} again, and {who} {count:replies that it has|reply that they have} {entries}.',
-    hasAsked: '{who} {count:has|have} answered {leader}’s request: {count:it already has|they already have} {entries}.',
+    hasAsked: '{who} had {entries} when {count:it|they} answered {leader}’s request.',
     commits: '{leader} commits {entries}.',
     commitsAlong: '{leader} commits {entries}, and {inherited} along with {size:it|them}.',
     commitsAndLearns: '{leader} commits {entries}, and now knows that {inherited} {size:is|are} committed too.',
     commitsWithCount: '{leader} commits {entries}: it counts copies on {stored} of {voters} servers.',
+    countsEarlier: '{leader} also counts the earlier {count:copy|copies} on {who}.',
     /** `{stored}` is what the leader has counted, and `{holders}` what the logs show. */
     tooFew: {
       counted: '{leader} counts {entries} on {stored} of {voters} servers, too few to commit.',
@@ -188,6 +199,7 @@ export const story = {
     several: '{size} commands',
     noSession: '{client} needs a session before it can send {command}.',
     noLeader: '{client} cannot send {command}: there is no leader.',
+    noLeaderForOrder: 'There is no leader that could be told to {order}.',
     registers: '{client} asks {server} for a session.',
     keepsAlive: '{client} asks {server} to renew its session.',
     redirect: '{server} redirects the client to {leader}.',
@@ -219,6 +231,7 @@ export const story = {
     stopsWaiting: '{client} stops waiting, and does not know whether {command} took effect.',
     unknown: '{client} does not know whether {command} took effect.',
     unanswered: '{client} gets no reply to {command}.',
+    noResult: '{client} gets no result for {command}.',
   },
 
   /** Changes that a story leaves out, unless they go against Raft or violate a safety rule. */
@@ -403,11 +416,13 @@ export const story = {
     winReason: 'A majority has voted for it.',
     stepDownReasons: {
       newerTerm: 'It has seen a newer term.',
+      outsider: '{sender} is not a voter in its configuration, but has started an election.',
       noQuorum: 'It has not heard from a majority.',
       removed: 'It is no longer a voter.',
     },
-    copiesToAll: '{leader} copies {entries} to all followers.',
-    copiesToSeveral: '{leader} copies {entries} to several followers.',
+    copiesToAll: '{leader} sends {entries} to all followers.',
+    copiesToSeveral: '{leader} sends {entries} to several followers.',
+    sendsTo: '{leader} sends {entries} to {who}.',
     stores: '{who} stores {entries}.',
     sentEarlier: {
       crashed: '{leader} sent the request before it crashed.',

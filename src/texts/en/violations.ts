@@ -108,10 +108,22 @@ export const findings = {
     '{first}’s snapshot up to index {index} has a configuration that was not committed up to that index.',
 } as const;
 
-/** Explains why a stale read does not violate any guarantee under these settings. */
+export const repeatedCommand =
+  '{client}’s command {command} runs again at index {index}, after it ran at index {firstIndex}.';
+
+/** How the settings have led to a violation, and the switch that prevents it. */
+export const settingsCauses = {
+  changeBeforeCommit:
+    'The settings cause this: {server} changed the configuration before it had committed an entry of its term {term}. The switch “commitBeforeChange” prevents it.',
+  scanLogAfterSnapshot:
+    'The settings cause this: with “scanLog”, a leader cannot find a command that a snapshot has replaced. Setting “sessions” to “sessions” prevents it.',
+} as const;
+
+/** Explains why a stale read or a repeated command does not violate any guarantee under these settings. */
 export const allowances = {
   localRead: 'The settings allow this: a local read is answered without asking a majority.',
   leaseWithoutStickiness: 'The settings allow this: a lease needs the switch “stickiness”, which was off.',
   leaseByWrongClocks: 'The settings allow this: a clock was set back, or drifted more than the lease allows.',
   leaseWithEarlyElection: 'The settings allow this: a lease needs full election timeouts, and one was cut short.',
-} as const satisfies { readonly [name in StaleReadExcuse]: string };
+  noSessions: 'The settings allow this: “sessions” is off, so servers cannot tell a repeated request from a new one.',
+} as const satisfies { readonly [name in StaleReadExcuse | 'noSessions']: string };

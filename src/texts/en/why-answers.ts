@@ -22,6 +22,7 @@ const fate = {
     'Without commitBeforeChange, two single-server changes by different leaders can lose even a committed entry.',
   unprovable: 'Nothing can be proved here, because a disk was lost or a rule of Raft does not hold.',
   inFlight: 'no log has it, but a message in flight or a disk does',
+  replaced: '{entry} is doomed as things stand: {holders}.',
   alreadyCommitted: 'It is committed already.',
   alreadyReplaced: 'A conflicting entry is committed already.',
   /** Why an entry is safe or doomed. The number of its copies decides neither. */

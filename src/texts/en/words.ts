@@ -1,7 +1,7 @@
 /** Describes each message with its key fields. Included in the initial bundle. */
 const things = {
   RequestVoteRequest: 'a RequestVote for term {term}',
-  requestVoteByTransfer: 'a RequestVote for term {term}, because the leader told it to take over',
+  requestVoteByTransfer: 'a RequestVote for term {term} (a leadership transfer)',
   vote: 'a vote for term {term}',
   refusedVote: 'a refusal to vote in term {term}',
   PreVoteRequest: 'a PreVote for term {term}',
@@ -18,8 +18,8 @@ const things = {
   wholeSnapshot: 'an InstallSnapshot with the whole snapshot up to index {lastIndex}',
   snapshotItem: 'an InstallSnapshot with item {first} of the snapshot up to index {lastIndex}',
   snapshotItems: 'an InstallSnapshot with items {first} to {last} of the snapshot up to index {lastIndex}',
-  installedSnapshot: 'a reply saying that it has everything up to index {matchIndex}',
-  receivedItems: 'a reply saying that it has {received} {received:item|items} of the snapshot up to index {lastIndex}',
+  installedSnapshot: 'a confirmation of everything up to index {matchIndex}',
+  receivedItems: 'a confirmation of {received} {received:item|items} of the snapshot up to index {lastIndex}',
   TimeoutNowRequest: 'a TimeoutNow for term {term}',
   ClientRequest: 'the request {operation}',
   RegisterClientRequest: 'a RegisterClient',

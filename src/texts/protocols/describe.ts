@@ -35,7 +35,8 @@ const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: Text
     formatList(context, value as readonly [Value, readonly number[]][], ([peer, parts]) =>
       parts.length === 0 ? formatAddress(peer, context) : `${formatAddress(peer, context)} (${parts.join(' ')})`,
     ),
-  keys: (value, context) => formatList(context, value as readonly (readonly string[])[], (item) => item.join(' = ')),
+  keys: formatKeys,
+  kept: formatKeys,
   fingers: (value, context) =>
     formatList(context, value as readonly [number, Value][], ([key, node]) =>
       fillTemplate(context.texts.protocolTexts.finger, { key, node: formatAddress(node, context) || '–' }),
@@ -200,4 +201,8 @@ export function describeMoneyTotals(
   return writtenDown === null
     ? fillTemplate(protocolTexts.money, values)
     : fillTemplate(protocolTexts.moneyWithRecord, { ...values, writtenDown });
+}
+
+function formatKeys(value: Value, context: Parameters<typeof formatList>[0]): string {
+  return formatList(context, value as readonly (readonly string[])[], (item) => item.join(' = '));
 }

@@ -1,10 +1,11 @@
 /** 规则为什么这样决定。花括号中是规则所比较的值，名称与追踪记录中相同。 */
 const whys = {
   newerTerm:
-    '消息属于任期 {messageTerm}，而 {who} 在任期 {currentTerm}。服务器首先采用更新的任期：它在其中还没有投票，也不知道领导者。',
+    '消息属于任期 {messageTerm}，而 {who} 原先在任期 {currentTerm}。服务器首先采用更新的任期：它在其中还没有投票，也不知道领导者。',
   oldRequest:
     '请求属于任期 {requestTerm}，而 {who} 在任期 {currentTerm}。服务器拒绝较旧任期的请求，并在应答中告知更新的任期。',
   oldResponse: '应答属于任期 {responseTerm}，而 {who} 已在任期 {currentTerm}。当时所问的已不重要。',
+  oldPreVote: '{who} 是在进入任期 {currentTerm} 之前请求这张预投票的，所以这个应答已不重要。',
   roleHasChanged: '{who} 已不是提问时的角色，所以这个应答不再决定什么。',
   termHasLeader: '任期 {leaderTerm} 已有领导者。一个任期最多有一个领导者，所以 {who} 不再能胜出，改为跟随。',
 
@@ -36,6 +37,7 @@ const whys = {
     '{candidateId} 询问任期 {requestTerm}，但 {who} 在任期 {currentTerm}。它的拒绝会告知这个任期，{candidateId} 随即采用它。',
   leaderWorks:
     '{who} 本愿意投票给 {candidateId}，但它在[[ {sinceContactUs} 之前听到过领导者。这短于选举超时 ({electionTimeoutUs})||不到一个选举超时之前听到过领导者]]，所以选举只会打扰那个领导者。',
+  leaderRefusesPreVote: '{who} 自己就是领导者，所以不支持新的选举。',
   wouldVote:
     '{who} 已有一个选举超时没有听到领导者，而 {candidateId} 的日志至少和自己的一样新。所以它愿意投票给 {candidateId}。这样说不会改变 {who} 的任何状态。',
   votesAreForgotten:
@@ -43,6 +45,7 @@ const whys = {
   voteMayBeForgotten: '{who} 丢失了磁盘，也许就在这个任期投过票。它从下一任期起重新投票。',
   candidateDisturbs:
     '{who} 在[[ {sinceContactUs} ||不到一个选举超时]]之前听到过领导者，或在那时重启[[。这短于选举超时 ({electionTimeoutUs})]]，所以可能仍有领导者。{who} 不理会这个候选人，也不理会它的任期。',
+  leaderIgnoresCandidate: '{who} 自己就是领导者，所以不理会这个候选人及其任期。',
 
   startOfLog: '索引 1 之前没有条目，所以从那里开始的条目总是吻合。',
   previousEntryMatches:
@@ -88,6 +91,7 @@ const whys = {
     '{who} 的日志中有 {applied} 个已应用的条目。上一份快照有 {previousSize} 项，条目达到其 {snapshotFactor} 倍时就生成快照。',
   entryWasDiscarded:
     '跟随者接下来需要索引 {nextIndex}，但 {who} 已丢弃到索引 {discardedTo} 的日志。只有快照还保有这些条目的结果。',
+  chunkIsFirst: '这是快照的第一部分。',
   chunkFits: '快照的这一部分紧接在 {who} 已有的 {received} 项之后。',
   chunkIsKnown: '{who} 已有快照的这一部分。',
   chunkIsTooFar: '{who} 只有快照的 {received} 项，而这一部分在第 {offset} 项之后。这样会留下空缺。',
@@ -143,7 +147,7 @@ const whys = {
 
   sessionExpired: '会话已不再有效，{who} 已忘掉其中哪些命令执行过。这条命令可能执行过，所以不能再执行。',
   responseForgotten:
-    '客户端说过，它已有编号小于 {firstKept} 的全部请求的应答，所以 {who} 已忘掉它们。请求 {sequence} 就是其中之一，可能执行过，所以不能再执行。',
+    '客户端已不再等待编号小于 {firstKept} 的任何请求，所以 {who} 已忘掉它们。请求 {sequence} 就是其中之一，可能执行过，所以不能再执行。',
   commandIsKnown: '客户端得不到应答就会重发命令。{who} 在索引 {copyAt} 处已有这条命令，所以不再追加。',
   tooManySessions:
     '服务器保留 {sessionLimit} 个会话，这个会是多出的一个。最久未用的会话结束。是哪一个只由日志决定，所以每台服务器结束的都是同一个。',

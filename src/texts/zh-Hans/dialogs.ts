@@ -85,6 +85,10 @@ export const dialogs: Texts['dialogs'] = {
     more: '更多设置：客户端、磁盘、成员、读请求、快照',
     etcdDifferences:
       '真实的 etcd 有所不同。它的跟随者会转发写请求，磁盘卡住的领导者会被替换。它拒绝会使集群失去多数派的新投票者，并且配置在应用之后才生效。它默认每 100 ms 发送一次心跳，选举超时为 1,000 ms；这个预设不改变定时器。',
+    safeguards: {
+      single: '不勾选这一项，单服务器变更可能丢失已提交的条目。',
+      lease: '不勾选这一项，租约可能给出陈旧的应答。',
+    },
     ownChoice: '自选',
     switches: {
       maxEntriesPerAppend: '一个 AppendEntries 最多的条目数',

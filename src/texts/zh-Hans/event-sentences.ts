@@ -49,17 +49,18 @@ export const eventSentences = {
   linkNowRanges:
     '从 {from} 到 {to} 的消息现在需要 {shortest} 至 {longest}。{loss}% 的消息丢失，{duplicates}% 到达两次。',
   OrderGiven: '{who} 受命{order}。',
-  commandNotSent: '命令无法发送：没有领导者。',
+  commandNotSent: '这个请求是给领导者的，但现在没有领导者。',
   ActionIgnored: '“{action}”不起作用：{reason}。',
+  orderIgnored: '给 {who} 的指令没有效果：{reason}。',
   ignoredOnServer: '“{action}”对 {who} 不起作用：{reason}。',
   EditedByHand: '您设置了 {who} 的{edit}。没有服务器会自己这样做，所以此后不是 Raft。',
   CodeFailed: '{who} 在第 {line} 行“{source}”处崩溃。{problem}',
   EditRefused: '什么也没有设置。{problem}',
 
   asksForPreVotes: '{who} 没有及时听到领导者。它留在任期 {term}，询问其他服务器是否愿意投票给它。',
-  asksForPreVotesAgain: '没有及时得到多数派的应答。{who} 再问一次，仍在任期 {term}。',
+  asksForPreVotesAgain: '{who} 没有及时胜出，也没有听到领导者。它再问一次，仍在任期 {term}。',
   timesOut: '{who} 没有及时听到领导者，于是在任期 {term} 参选，成为候选人 (candidate)。',
-  timesOutAgain: '上一次选举没有服务器及时胜出。{who} 在任期 {term} 再次参选。',
+  timesOutAgain: '{who} 没有及时胜出，也没有听到胜出者。它在任期 {term} 再次参选。',
   timesOutByHand: '{who} 的选举定时器[[被手动触发||到期]]，于是它在任期 {term} 参选。',
   asksForPreVotesByHand: '{who} 的选举定时器[[被手动触发||到期]]。它留在任期 {term}，询问其他服务器是否愿意投票给它。',
   winsPreVotes: '多数派愿意投票给 {who}，于是它在任期 {term} 参选。预投票不计入其中。',
@@ -116,16 +117,19 @@ export const eventSentences = {
 
   OperationStarted: '{who} 向 {to} 发送 {operation}。',
   OperationRedirected: '{who} 被告知领导者是 {to}，于是向 {to} 请求。',
-  OperationRetried: '{who} 没有得到应答。它再次请求，这次向 {to}（第 {retries} 次重试）。第一次尝试仍可能生效。',
+  OperationRetried:
+    '{who} 还没有得到结果，于是改向 {to} 请求（第 {retries} 次重试）。如果先前的尝试已被追加，它仍可能生效。',
   OperationRests: '这次尝试失败了：{reason}。{who} 稍候再请求。',
   writeDone: '{who} 得知 {operation} 已完成。',
   operationDone: '{who} 得到 {operation} 的应答：{result}。',
   operationFailed: '{operation} 没有生效：{reason}。',
   operationUnknown: '{operation} 的结果未知：{reason}。',
+  earlierAttemptUnknown: '{operation} 的结果未知，因为之前的某次尝试可能已经生效。最后一次尝试失败了：{reason}。',
 
   ReadForwarded: '{who} 可能落后，所以询问领导者 {leader}：应用到哪个索引才可以应答。',
   ReadStarted:
     '{who} 记住自己的 commitIndex。多数派应答第 {round} 轮 AppendEntries 后，它才应答；这一轮在提问之后才开始。',
+  readAwaitsCommit: '读请求必须等待：{who} 在自己的任期内还没有提交任何条目，所以它的 commitIndex 可能已过时。',
   RoundBegun: '{who} 从现在起发送的消息都属于第 {round} 轮。每个应答都说明这一轮开始时 {who} 仍在领导。',
   RoundAnswered: '应答第 {round} 轮的投票者还不够，{who} 继续等待。',
   roundConfirmed: '应答第 {round} 轮的投票者已经足够。所以这一轮开始时 {who} 仍在领导。',

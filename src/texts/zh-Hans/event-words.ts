@@ -27,7 +27,13 @@ export const eventWords = {
     KeepAliveRequest: '保活',
     ClientResponse: '应答',
   },
-  timers: { any: '定时器', client: '超时定时器', election: '选举定时器', heartbeat: '心跳定时器' },
+  timers: {
+    any: '定时器',
+    client: '超时定时器',
+    election: '选举定时器',
+    heartbeat: '心跳定时器',
+    resend: '重发定时器',
+  },
   commands: {
     noop: 'no-op',
     configuration: '配置（{configuration}）',
@@ -62,7 +68,7 @@ export const eventWords = {
     tooManyRedirects: '它被转来转去太多次，什么也没有追加',
     leadershipLost: '领导者还没确认这条命令就被取代了',
     timeout: '没有及时得到应答，命令可能已生效，也可能没有',
-    sessionExpired: '它的会话已过期，没有服务器说得清命令是否已生效',
+    sessionExpired: '它的会话已过期或已忘掉这个请求，没有服务器说得清命令是否已生效',
     noSession: '客户端没能取得会话，因此没有发出请求',
   },
   clocks: { true: '走得准', fast: '快 {percent}%', slow: '慢 {percent}%' },

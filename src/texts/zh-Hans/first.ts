@@ -177,6 +177,8 @@ export const firstSteps: Texts['firstSteps'] = {
     on: '看好 {who}',
     placed: '您看好 {who}。',
     won: '您看好 {who}，猜对了。这是运气：每台服务器等待的时间是随机的。',
+    lostByArc: '您看好 {who}。但 {winner} 的弧最短，所以它最先超时。',
+    wonByArc: '您看好 {who}，猜对了。它的弧最短，所以最先超时。',
     lost: '您看好 {who}。只是运气不好：每台服务器等待的时间是随机的。',
     again: '猜下一轮',
   },

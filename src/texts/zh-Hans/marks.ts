@@ -9,6 +9,7 @@ export const marks: Texts['marks'] = {
   unknown: '未知',
   learner: '学习者',
   outside: '非成员',
+  removed: '已移除',
   slowConnections: '链路很慢',
   slow: '慢',
   timerFrozen: '定时器已冻结',

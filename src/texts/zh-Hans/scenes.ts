@@ -15,6 +15,7 @@ export const narration: Texts['narration'] = {
   firstDeparture: (step) => `第一个是事件 ${step}`,
   brokenShort: (count) => `违反 ${count} 条`,
   staleReads: (count) => `${count} 次读取得到了旧值`,
+  repeatedCommands: (count) => `${count} 条命令执行了两次`,
   staleAllowed: '这次运行的设置允许读到旧值。',
   unchecked: (count) => `${count} 个应答未能完全检查`,
   uncheckedWhy: '这些请求可能的执行顺序太多，没有全部尝试，因此可能漏掉了违规。',
@@ -51,6 +52,8 @@ export const narration: Texts['narration'] = {
   event: (step) => `事件 ${step}`,
   compareWithFix: '试试 2015 年的修正',
   withFix: '包含 2015 年的修正',
+  withSessions: '使用会话',
+  compareWithSessions: '试试使用会话',
   goThere: '查看原因',
 };
 

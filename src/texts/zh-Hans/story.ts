@@ -11,6 +11,7 @@ export const story = {
 
   entries: {
     repeated: '另一个 {command} 作为{entry}',
+    again: '重发的 {command} 作为{entry}',
     noop: '一个 no-op 作为{entry}',
     configuration: '配置 {voters}',
     joint: '联合配置 {old} | {voters}',
@@ -25,6 +26,13 @@ export const story = {
     Joined: '{who} 以空日志启动。',
     DiskWiped: '{who} 的磁盘被清空。',
     unwritten: '{who} 还没有把 {entries} 写入磁盘。',
+    losesData: {
+      keys: '{who} 丢失了这些键：{value}。',
+      balance: '{who} 丢失了余额 {value}。',
+      queue: '{who} 忘掉了正在等待的请求（{value} 个）。',
+      x: '{who} 丢失了 x={value}。',
+      payment: '付给 {who} 的 {value} 不见了：它已离开付款方的账户，却永远不会到达。',
+    },
     split: '网络分区：{sides}。',
     healed: '网络修复。',
     cutOff: '{who} 与其他所有服务器隔离。',
@@ -55,6 +63,7 @@ export const story = {
     ignores: '{who} 不理会 {candidate}',
     stepsDown: {
       newerTerm: '{who} 从 {sender} 得知任期 {term}，于是退位。',
+      outsider: '{who} 从 {sender} 得知任期 {term}，于是退位：{sender} 不是其配置中的投票者，却仍在参选。',
       noQuorum: '{who} 得不到多数派的应答，于是退位。',
       removed: '{who} 不再是投票者，于是退位。',
       other: '{who} 退位。',
@@ -100,11 +109,12 @@ export const story = {
     erasedUncommitted: '{removed} 此前没有提交。',
     committedErased: '{who} 丢失了已提交的 {entries}。',
     asksAgain: '{leader} 再次询问 {who}，得到的回复是已经存有 {entries}。',
-    hasAsked: '{leader} 此前询问过 {who}，得到的回复是已经存有 {entries}。',
+    hasAsked: '{who} 应答 {leader} 的请求时存有 {entries}。',
     commits: '{leader} 提交 {entries}。',
     commitsAlong: '{leader} 提交 {entries}，{inherited} 也随之提交。',
     commitsAndLearns: '{leader} 提交 {entries}，并由此得知 {inherited} 也已提交。',
     commitsWithCount: '{leader} 提交 {entries}：据它所知，{voters} 台服务器中有 {stored} 台存有副本。',
+    countsEarlier: '{leader} 还算上了 {who} 上早先的副本。',
     tooFew: {
       counted: '据 {leader} 统计，{voters} 台服务器中有 {stored} 台存有 {entries}，不够提交。',
       uncounted: '{voters} 台服务器中有 {holders} 台存有 {entries}，但 {leader} 只知道其中 {stored} 台，不够提交。',
@@ -169,6 +179,7 @@ export const story = {
     several: '{size} 条命令',
     noSession: '{client} 要先有会话，才能发送 {command}。',
     noLeader: '{client} 无法发送 {command}：现在没有领导者。',
+    noLeaderForOrder: '没有领导者，所以无法让它{order}。',
     registers: '{client} 向 {server} 请求会话。',
     keepsAlive: '{client} 请 {server} 保持会话。',
     redirect: '{server} 让客户端去找 {leader}。',
@@ -199,6 +210,7 @@ export const story = {
     stopsWaiting: '{client} 不再等待，不知道 {command} 是否生效。',
     unknown: '{client} 不知道 {command} 是否生效。',
     unanswered: '{client} 的 {command} 没有得到应答。',
+    noResult: '{client} 的 {command} 没有得到结果。',
   },
 
   details: {
@@ -367,11 +379,13 @@ export const story = {
     winReason: '多数派已投票给它。',
     stepDownReasons: {
       newerTerm: '它看到了更新的任期。',
+      outsider: '{sender} 不是它配置中的投票者，却参选了。',
       noQuorum: '它得不到多数派的应答。',
       removed: '它不再是投票者。',
     },
-    copiesToAll: '{leader} 把 {entries} 复制到所有跟随者。',
-    copiesToSeveral: '{leader} 把 {entries} 复制到多个跟随者。',
+    copiesToAll: '{leader} 把 {entries} 发给所有跟随者。',
+    copiesToSeveral: '{leader} 把 {entries} 发给多个跟随者。',
+    sendsTo: '{leader} 把 {entries} 发给 {who}。',
     stores: '{who} 存入 {entries}。',
     sentEarlier: {
       crashed: '这个请求是 {leader} 崩溃前发出的。',

@@ -95,7 +95,18 @@ export const findings = {
 } as const;
 
 /** 读到旧值为什么不算违反保证。 */
+export const repeatedCommand =
+  '{client} 的命令 {command} 已在索引 {firstIndex} 处执行过，又在索引 {index} 处再次执行。';
+
+export const settingsCauses = {
+  changeBeforeCommit:
+    '这是设置造成的：{server} 还没有提交自己任期 {term} 的条目，就更改了配置。开关“commitBeforeChange”可以防止这种情况。',
+  scanLogAfterSnapshot:
+    '这是设置造成的：使用“scanLog”时，领导者找不到已被快照替换的命令。把“sessions”设为“sessions”可以防止这种情况。',
+} as const;
+
 export const allowances = {
+  noSessions: '设置允许这样：“sessions”是关闭的，服务器分不清重复的请求和新的请求。',
   localRead: '设置允许这样：本地读不询问多数派就应答。',
   leaseWithoutStickiness: '设置允许这样：租约需要“stickiness”开关，而它当时是关闭的。',
   leaseByWrongClocks: '设置允许这样：有时钟被往回调，或漂移超出了租约允许的范围。',

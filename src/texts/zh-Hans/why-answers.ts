@@ -19,6 +19,7 @@ const fate = {
   needsCommitBeforeChange: '没有 commitBeforeChange 时，不同领导者的两次单服务器变更甚至会使已提交的条目丢失。',
   unprovable: '这里无法证明任何结论，因为有磁盘丢失，或者 Raft 的某条规则不成立。',
   inFlight: '没有日志含有它，但途中的消息或某个磁盘上还有',
+  replaced: '照目前的情况，{entry} 注定丢失：{holders}。',
   alreadyCommitted: '它已经提交。',
   alreadyReplaced: '与它冲突的条目已经提交。',
   reasons: {

@@ -1,7 +1,7 @@
 /** 消息及其要点。随第一幅画面加载。 */
 const things = {
   RequestVoteRequest: '任期 {term} 的 RequestVote',
-  requestVoteByTransfer: '任期 {term} 的 RequestVote（领导者让它接任）',
+  requestVoteByTransfer: '任期 {term} 的 RequestVote（领导权移交）',
   vote: '任期 {term} 的选票',
   refusedVote: '任期 {term} 的应答“拒绝投票”',
   PreVoteRequest: '任期 {term} 的 PreVote',
@@ -18,8 +18,8 @@ const things = {
   wholeSnapshot: 'InstallSnapshot，带有到索引 {lastIndex} 的整个快照',
   snapshotItem: 'InstallSnapshot，带有到索引 {lastIndex} 的快照的第 {first} 项',
   snapshotItems: 'InstallSnapshot，带有到索引 {lastIndex} 的快照的第 {first} 至 {last} 项',
-  installedSnapshot: '应答“已有到索引 {matchIndex} 的全部内容”',
-  receivedItems: '应答“已有到索引 {lastIndex} 的快照中 {received} 项”',
+  installedSnapshot: '对索引 {matchIndex} 及之前全部内容的确认',
+  receivedItems: '对到索引 {lastIndex} 的快照中 {received} 项的确认',
   TimeoutNowRequest: '任期 {term} 的 TimeoutNow',
   ClientRequest: '请求 {operation}',
   RegisterClientRequest: 'RegisterClient',

@@ -101,6 +101,24 @@ it('offers the 2015 fix once the membership bug has struck, and shows it beside 
   expect(getComparedBranches(app())?.map((branch) => branch.timeline.violations.length > 0)).toEqual([true, false]);
 });
 
+it('offers sessions once a snapshot has hidden a duplicate, and shows them beside it', async () => {
+  openDefaultRun(
+    {
+      servers: 3,
+      raft: { sessions: 'scanLog', clientRetries: 3, snapshotEntries: 1 },
+      actions: [
+        { at: 400, do: 'submit', client: 'C1', command: 'add x 1' },
+        { at: 410, do: 'cut', from: 'leader', to: 'C1' },
+        { at: 600, do: 'healAll' },
+      ],
+    },
+    3000,
+  );
+  render(<HeadlineActions />);
+  await userEvent.click(await screen.findByRole('button', { name: en.narration.compareWithSessions }));
+  expect(getComparedBranches(app())?.map((branch) => branch.timeline.violations.length > 0)).toEqual([true, false]);
+});
+
 it('shows a bug beside Raft as two stories with one beginning, and steps through both', async () => {
   const { beats: _, ...scenario } = await openSceneAt('figure-8', 'off');
   act(() => app().openScenario(scenario, { kind: 'custom' }));

@@ -51,6 +51,13 @@ it('gives the reason, the message, the changes with the entries first, and what 
   expect(find('.event-consequences')).toHaveTextContent(/success to B.*also resets election timer, writes to disk/);
 });
 
+it('says that a crash empties the state machine, and not that it sets a key', () => {
+  openScript(['servers: A B C', 'A wins', 'A commits x=1', 'A crashes']);
+  seekToFirstEvent('Crashed');
+  render(<EventCard />);
+  expect(listChanges()).toContain(`${en.card.clears} x`);
+});
+
 it('merges the followers that change alike, and claims no write where there is none', () => {
   openScript(REPAIR);
   seekToFirstEvent('RoleChanged');

@@ -112,6 +112,15 @@ it('crashes the leader after a bet, and reports whether the bet was won', async 
   expect(outcomes.size).toBe(2);
 });
 
+it('explains a lost bet by the winner’s arc', async () => {
+  openFirst();
+  await press(exactly(patternOf(en.firstSteps.bet.on, { who: 'S3' })));
+  playUntilOffered(exactly(en.firstSteps.bet.again));
+  expect(rowText()).toContain(
+    fillTemplate(en.firstSteps.bet.lostByArc, { who: 'S3', winner: `S${currentLeaderId()}` }),
+  );
+});
+
 it('says that a leader without a majority still leads, and offers to restart a server', async () => {
   openFirst();
   act(() => app().applyActions({ do: 'crash', server: 2 }, { do: 'crash', server: 3 }, { do: 'crash', server: 4 }));

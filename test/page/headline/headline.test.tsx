@@ -10,8 +10,9 @@ import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { RAFT_CODE } from '../../languages/code/programs.ts';
 import { TOO_MANY_ORDERS } from '../../scenario/too-many-orders.ts';
+import { readLink } from '../../story/link-runs.ts';
 import { ANY, consecutive, exactly, patternOf, startingWith } from '../../text-patterns.ts';
-import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
+import { app, openDefaultRun, openRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
 
 beforeEach(() => openDefaultRun());
 
@@ -19,7 +20,7 @@ it('describes the current event in one sentence', () => {
   render(<LivePicture />);
   act(() => app().jump(['roleChanged'], 1));
   expect(screen.getByRole('status')).toHaveTextContent(patternOf(en.story.elections.starts, { term: 1 }));
-  expect(screen.getByText(en.narration.holds(20))).toBeInTheDocument();
+  expect(screen.getByText(en.narration.holds(19))).toBeInTheDocument();
 });
 
 it('shows the leader during fast playback, when rows pass too fast to read', () => {
@@ -126,14 +127,34 @@ it('says why fewer safety rules count under edited code', async () => {
 
   await interpreterPort.load();
   openDefaultRun({ code: RAFT_CODE });
-  expect(screen.getByRole('button', { name: en.narration.holds(9) })).toBeInTheDocument();
+  expect(screen.getByRole('button', { name: en.narration.holds(8) })).toBeInTheDocument();
   expect(screen.getByText(en.narration.fewerRules)).toBeInTheDocument();
+});
+
+it('reports a command that ran twice, and counts Exactly Once only with sessions', () => {
+  openRun(readLink('servers=3&clientRetries=3&do=add-x-1@400ms,crash-leader@430ms'));
+  render(<InvariantStatus />);
+  expect(screen.queryByText(en.invariants.exactlyOnce.title)).toBeNull();
+  seekToMs(1500);
+  expect(screen.getByRole('button', { name: en.narration.repeatedCommands(1) })).toBeInTheDocument();
+  expect(screen.getByText(en.allowances.noSessions, { exact: false })).toBeInTheDocument();
+
+  openRun(readLink('preset=dissertation'));
+  expect(screen.getByRole('button', { name: en.narration.holds(20) })).toBeInTheDocument();
+});
+
+it('does not follow a commit with an entry that its leader cannot know about', () => {
+  openRun(readLink('servers=4&seed=817&membership=joint&do=set-x-1@400ms,remove-server-S4@500ms'));
+  render(<LivePicture />);
+  seekToMs(541);
+  expect(document.querySelector('.headline-main')).toHaveTextContent(patternOf(en.story.logs.commits));
+  expect(document.querySelector('.headline')).not.toHaveTextContent('does not know that yet');
 });
 
 it('does not say that all is well after a stale read that the settings allow', async () => {
   await openSceneAt('fast-clocks', 'off', 300);
   render(<InvariantStatus />);
-  expect(screen.getByRole('button', { name: en.narration.holds(20) })).toBeInTheDocument();
+  expect(screen.getByRole('button', { name: en.narration.holds(19) })).toBeInTheDocument();
   seekToMs(400);
   expect(timeline().violations).toEqual([]);
   expect(screen.getByRole('button', { name: en.narration.staleReads(1) })).toBeInTheDocument();
@@ -144,7 +165,7 @@ it('does not say that all is well after an answer that could not be fully checke
   act(() => app().openScenario(TOO_MANY_ORDERS, { kind: 'custom' }));
   render(<InvariantStatus />);
   seekToMs(1600);
-  expect(screen.getByRole('button', { name: en.narration.holds(20) })).toBeInTheDocument();
+  expect(screen.getByRole('button', { name: en.narration.holds(19) })).toBeInTheDocument();
   seekToMs(2000);
   expect(screen.getByRole('button', { name: en.narration.unchecked(1) })).toBeInTheDocument();
   expect(screen.getByText(en.narration.uncheckedWhy, { exact: false })).toBeInTheDocument();

@@ -86,5 +86,5 @@ it('does not say that an entry is copied to a follower whose request was dropped
   applyActions(...toS3.map((message) => ({ do: 'drop', message }) as const));
   seekToMs(232);
   render(<Headline />);
-  expect(screen.getByRole('heading')).toHaveTextContent('S1 copies x=7 to S2, S4 and S5.');
+  expect(screen.getByRole('heading')).toHaveTextContent('S1 sends x=7 to S2, S4 and S5.');
 });

@@ -4,9 +4,10 @@ import { FIGURE_BUILDERS, type FigureName } from '#features/export/formats/pictu
 import type { FigureInput } from '#picture/figure-input.ts';
 import { findPaxosMajorities } from '#picture/protocols/paxos-attempts.ts';
 import { buildPaxosTallies } from '#picture/protocols/paxos-tallies.ts';
-import { listArrows } from '#picture/story/arrows.ts';
+import { listRowMarks } from '#picture/story/row-marks.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { tellInFull } from '#story/facts/telling.ts';
 import { buildStory } from '#story/story.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { en } from '#texts/en/index.ts';
@@ -144,7 +145,9 @@ describe('the bully algorithm', () => {
   it('keeps a reply apart from its request in the story', () => {
     const { timeline, step } = playUntil(30);
     const { items } = buildStory(timeline, { firstStep: 1, lastStep: step });
-    const arrows = items.flatMap((item) => ('steps' in item ? listArrows(item) : []));
+    const arrows = items.flatMap((item) =>
+      'steps' in item ? listRowMarks(item, tellInFull(item, timeline)).arrows : [],
+    );
     expect(arrows.filter(({ isReturn }) => isReturn === true)).toMatchObject([{ from: 2, to: 1 }]);
   });
 });

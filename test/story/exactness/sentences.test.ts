@@ -431,7 +431,7 @@ it('tells a skipped entry once, although a restarted leader skips it again', () 
   const timeline = runTimeline({ ...THREE, clients: 2, raft, actions }, { atUs: 500_000 });
   const { outcome, lines } = tellHistory(timeline, 2);
 
-  expect(lines.filter(({ text }) => text.includes('refuses to run index 6'))).toHaveLength(2);
+  expect(lines.filter(({ text }) => text.includes('skips index 6'))).toHaveLength(2);
   expect(outcome.match(/did not run entry/g)).toHaveLength(1);
   expect(tellHistory(timeline, 2, zhHans).outcome).toContain('S1 没有执行条目');
 });

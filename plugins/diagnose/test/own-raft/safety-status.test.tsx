@@ -21,5 +21,5 @@ it.each([
 
   app().openScenario(scenario, { kind: 'trace', openedMs: 0 }, runTimeline(spec, { steps: 10 }));
   render(<InvariantStatus />);
-  expect(screen.queryAllByRole('button', { name: en.narration.holds(20) })).toHaveLength(claims);
+  expect(screen.queryAllByRole('button', { name: en.narration.holds(19) })).toHaveLength(claims);
 });

@@ -4,6 +4,8 @@ import type { Entry } from '#raft/log.ts';
 import type { Switches } from '#raft/switches.ts';
 import { createSessionRules } from '../../cluster/sessions.ts';
 import type { ClusterHost, ClusterSpec } from '../../cluster/types.ts';
+import type { AppendedRequest, RepeatedCommand } from '../outcomes/repeated-commands.ts';
+import type { EarlyChange } from '../unsafe-settings.ts';
 import type { ObservedAnswers } from './answers.ts';
 import { ElectedLeaders, VoteHistory } from './elections.ts';
 import { RequiredEntries, SeenEntries } from './entries.ts';
@@ -51,6 +53,12 @@ const KINDS = [
   'disputes',
   'uncheckedAnswers',
   'unsafeLeases',
+  'appendedRequests',
+  'reappendedRequests',
+  'reappendedByEntry',
+  'repeatedCommands',
+  'earlyChanges',
+  'tamperingSteps',
 ] as const;
 
 /** The history that the invariant checks accumulate during a run. */
@@ -87,6 +95,14 @@ export class MonitorFacts {
   readonly uncheckedAnswers = new RewindableList<number>();
   /** Until when a lease may be wrong, by the assumption that the run has broken. */
   readonly unsafeLeases = new RewindableMap<LeaseExcuse, UnsafePeriod>();
+  /** The latest entry for each request, by `client#request`. */
+  readonly appendedRequests = new RewindableMap<string, AppendedRequest>();
+  /** The entries for requests that had been appended before, in step order and by `index:term`. */
+  readonly reappendedRequests = new RewindableList<AppendedRequest>();
+  readonly reappendedByEntry = new RewindableMap<string, AppendedRequest>();
+  readonly repeatedCommands = new RewindableList<RepeatedCommand>();
+  readonly earlyChanges = new RewindableList<EarlyChange>();
+  readonly tamperingSteps = new RewindableList<number>();
 
   constructor(spec: ClusterSpec, first: readonly ClusterHost[], machines: ReferenceMachines) {
     this.spec = spec;

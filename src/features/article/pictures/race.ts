@@ -148,8 +148,7 @@ function drawElections(steps: readonly StoryStep[], layout: StoryLayout, locate:
 
     return [
       ...starts.flatMap(
-        (step) =>
-          drawSigns({ kind: 'election', steps: [step], losses: [] }, [], locate(null, step.atUs).y, layout).marks,
+        (step) => drawSigns([step], { arrows: [], campaigns: [step] }, locate(null, step.atUs).y, layout).marks,
       ),
       ...(win === undefined
         ? drawChip(at, fillTemplate('{size} {size:candidate|candidates}, no winner', { size: starts.length }), {

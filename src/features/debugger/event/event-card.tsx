@@ -14,6 +14,7 @@ import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
 import { Icon, ViolationIcon } from '#picture/svg/icons.tsx';
 import { describeViolations, nameViolations } from '#texts/describe/story/notes.ts';
+import { describeRepeatedCommand } from '#texts/describe/violations.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { listEventEffects } from '../model/event-effects.ts';
 import { type DebuggerTextContext, getDebuggerTexts } from '../texts/index.ts';
@@ -81,6 +82,7 @@ function PausedCard() {
         </p>
       )}
       <Violations violations={violations} followsDeparture={told?.isAgainstRaft === true} />
+      {!isConcealed && <RepeatedCommand />}
       <dl className="event-rows">
         {received !== undefined && <MessageRow envelope={received} />}
         {told?.effects.changes && <ChangesRow changes={told.effects.changes} />}
@@ -107,6 +109,20 @@ function Violations(props: { readonly violations: readonly Violation[]; readonly
     <p className="event-violation" data-brief={props.followsDeparture || untold.length > 1 || undefined}>
       <ViolationIcon size={14} /> <span className="event-violation-names">{nameViolations(untold, texts)}</span>
       <span className="event-findings">{findings.join(texts.betweenSentences)}</span>
+    </p>
+  );
+}
+
+function RepeatedCommand() {
+  const texts = useFeatureTexts(getDebuggerTexts);
+  const name = useHostNamer();
+  const { timeline, step } = useCurrentEvent();
+  const repeat = timeline.repeatedCommands.find((each) => each.step === step);
+  if (repeat === undefined) return null;
+
+  return (
+    <p className="event-violation">
+      <span className="event-findings">{describeRepeatedCommand(repeat, name, texts)}</span>
     </p>
   );
 }

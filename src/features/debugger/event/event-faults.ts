@@ -11,7 +11,7 @@ export function listDepartures(timeline: Timeline, step: number, texts: Texts, n
   const own = steps.filter((other) => other.step === step && other.differsFromEngine);
   // The event's sentence names a difference of edited code, and a deviation stands at its line.
   const notes = listNotes(own, timeline).filter(
-    ({ kind }) => kind !== 'violation' && kind !== 'differs' && kind !== 'breaksPaper',
+    ({ kind }) => kind !== 'violation' && kind !== 'repeatsCommand' && kind !== 'differs' && kind !== 'breaksPaper',
   );
   return describeNotes(notes, { timeline, name, texts });
 }

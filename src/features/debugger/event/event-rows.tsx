@@ -65,6 +65,8 @@ export function ChangesRow({ changes: { log, logUnderRaft, fields, followers } }
   const { card } = useFeatureTexts(getDebuggerTexts);
   const listsLog = logUnderRaft !== null || log.added !== null || log.removed !== null;
   const keys = fields.filter(({ key }) => key !== undefined);
+  const cleared = keys.filter(({ after, underRaft }) => after === undefined && underRaft === null);
+  const written = keys.filter((change) => !cleared.includes(change));
   // What departs from Raft comes first.
   const variables = fields
     .filter(({ key }) => key === undefined)
@@ -76,7 +78,8 @@ export function ChangesRow({ changes: { log, logUnderRaft, fields, followers } }
       {variables.map((change) => (
         <Change key={`${change.name} ${change.peers.join()}`} change={change} followers={followers} />
       ))}
-      {keys.length > 0 && <MachineChanges changes={keys} />}
+      {written.length > 0 && <MachineChanges changes={written} />}
+      {cleared.length > 0 && <ClearedKeys changes={cleared} />}
       {!listsLog && fields.length === 0 && <p>{card.noChanges}</p>}
     </Row>
   );
@@ -175,6 +178,19 @@ function MachineChanges({ changes }: { readonly changes: readonly FieldChange[] 
           <b>{formatValues(({ after, underRaft }) => (underRaft ?? { value: after }).value)}</b>
         </RaftValue>
       )}
+    </div>
+  );
+}
+
+/** The keys that a command deletes, or that a crash wipes from the state machine. */
+function ClearedKeys({ changes }: { readonly changes: readonly FieldChange[] }) {
+  const { card } = useFeatureTexts(getDebuggerTexts);
+  const keys = changes.slice(0, MAX_LISTED_KEYS).map(({ key }) => key);
+  if (changes.length > MAX_LISTED_KEYS) keys.push(card.moreKeys(changes.length - MAX_LISTED_KEYS));
+
+  return (
+    <div className="event-change" data-field={MACHINE}>
+      {card.clears} <b translate="no">{keys.join(' ')}</b>
     </div>
   );
 }

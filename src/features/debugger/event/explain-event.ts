@@ -1,10 +1,10 @@
 import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
-import { listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
+import { listStepFacts, listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import { findStoryStep } from '#story/rows.ts';
 import { explainEvent } from '#texts/describe/events/decisions.ts';
-import { describeEventInRun, findEditedStep, isToldByItsStep } from '#texts/describe/story/event-in-run.ts';
+import { describeEventInRun, findEditedStep, isToldByItsStep, withRole } from '#texts/describe/story/event-in-run.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { ExplainedEvent, HostNamer } from '#texts/types.ts';
@@ -23,14 +23,21 @@ export function explainEventInRun(
   const lacksReason = step !== null && (isToldByItsStep(event, step) || event.fact.type === 'RoleChanged');
   if (lacksReason) return { ...describeEventInRun(timeline, event, name, texts), ruling: null };
 
-  return explainEvent(event, name, texts, getGuaranteeCaveatsAt(timeline, event), timeline.eventsOf(event.step));
+  const caveats = getGuaranteeCaveatsAt(timeline, event);
+  return explainEvent(withRole(timeline, event), name, texts, caveats, timeline.eventsOf(event.step));
 }
 
-/** Says what comes of a late, stale or duplicated message. Null for any other step. */
-function describeUnusualArrival(timeline: Timeline, step: number, name: HostNamer, texts: Texts): string | null {
+/**
+ * Returns the story's words for a step whose events do not say what it is about: a late, stale or duplicated message, or
+ * an order that finds no leader. Null for any other step.
+ */
+function describeAsInStory(timeline: Timeline, number: number, name: HostNamer, texts: Texts): string | null {
   // Under edited code the event's own sentence must show, since it names the difference from Raft.
-  const arrival = hasKnownHandlers(timeline.spec) ? findStoryStep(timeline, step) : undefined;
-  const facts = arrival === undefined ? [] : listUnusualArrivalFacts(arrival, timeline);
+  const step = hasKnownHandlers(timeline.spec) ? findStoryStep(timeline, number) : undefined;
+  if (step === undefined) return null;
+
+  const unsent = listStepFacts(step, timeline).filter(({ kind }) => kind === 'noLeaderForOrder');
+  const facts = [...unsent, ...listUnusualArrivalFacts(step, timeline)];
   return facts.map((fact) => describeFact(fact, { timeline, name, texts })).join(texts.betweenSentences) || null;
 }
 
@@ -73,7 +80,7 @@ export function describeReason(
   const ruling = decided.ruling?.rule === 'electionTimeoutRule' ? null : decided.ruling;
   // Under a changed rule, `why` begins with the event's sentence. Remove it, because `outcome` says the same.
   const why = ruling?.why.replace(decided.sentence, '').trim();
-  const explanation = why ?? describeUnusualArrival(timeline, event.step, name, texts) ?? sentence;
+  const explanation = why ?? describeAsInStory(timeline, event.step, name, texts) ?? sentence;
 
   const [reason = ''] = explanation.split(SENTENCE_END, 1);
   const outcome = why === undefined ? null : title + texts.fullStop;

@@ -4,7 +4,7 @@ import { Button } from '#page/controls/button.tsx';
 import { openMarkCard } from '#page/store/view/open-menu.ts';
 import type { Point } from '#picture/layout/point.ts';
 import { findMarkAt } from '#picture/marks/drawn-marks.ts';
-import type { DrawnItem } from '#picture/story/painter.ts';
+import type { DrawnItem } from '#picture/story/drawing.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { listStepNumbers, type StoryItem } from '#story/story.ts';
 import { getRowOverhang, type StorySheet } from './story-sheet.ts';

@@ -16,7 +16,7 @@ import { findMarkAt } from '#picture/marks/drawn-marks.ts';
 import { getLaneX } from '#picture/story/layout.ts';
 import { listRowsOf } from '#story/story.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
-import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
+import { describeEventInRun, withRole } from '#texts/describe/story/event-in-run.ts';
 import { StepMark } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
@@ -151,7 +151,9 @@ export function Handles({ sheet, current, visible, onPress }: Props) {
   return shown.map(({ position, handle: { step, x, y, width, height } }) => {
     const event = events[steps.indexOf(step)] ?? null;
     const label = texts.workbench.change(
-      event === null ? texts.workbench.event(step) : describeEvent(event, name, texts, null).title,
+      event === null
+        ? texts.workbench.event(step)
+        : describeEvent(withRole(sheet.story.timeline, event), name, texts, null).title,
     );
     return (
       <Mark

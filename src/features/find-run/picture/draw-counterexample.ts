@@ -4,7 +4,7 @@ import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
 import { type FigureMark, labelAt, withMeaning } from '#picture/marks/mark.ts';
 import { computeStoryLayout, getLaneX, type StoryLayout } from '#picture/story/layout.ts';
 import type { Block } from '#picture/story/logs.ts';
-import { PILL_HEIGHT, PILL_PADDING, StoryPainter } from '#picture/story/painter.ts';
+import { PILL_HEIGHT, PILL_PADDING, WideStoryPainter } from '#picture/story/wide-painter.ts';
 import { listStepNumbers, type StoryItem, sliceStory } from '#story/story.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -89,7 +89,7 @@ export function drawComparison(runs: ComparedRuns, options: ComparisonOptions): 
 }
 
 class SidePainter {
-  private readonly painter: StoryPainter;
+  private readonly painter: WideStoryPainter;
   private readonly side: ComparedSide;
   private readonly layout: StoryLayout;
   private readonly marks: FigureMark[] = [];
@@ -101,7 +101,7 @@ class SidePainter {
     const story = sliceStory(side.story, side.lines.slice(0, first).flat().length);
     this.side = side;
     this.layout = lanes;
-    this.painter = new StoryPainter({ ...story, initialViolations: [] }, lanes, {
+    this.painter = new WideStoryPainter({ ...story, initialViolations: [] }, lanes, {
       name: getHostNamer(scenario),
       texts,
       omitsNames: true,

@@ -2,8 +2,8 @@ import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'reac
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useTexts } from '#page/store/texts.ts';
+import { drawLaneNames } from '#picture/story/header.ts';
 import type { Block } from '#picture/story/logs.ts';
-import { drawLaneNames } from '#picture/story/painter.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { type ComparedRuns, describeSide } from '../describe/compared-runs.ts';

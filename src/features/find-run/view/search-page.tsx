@@ -286,7 +286,9 @@ function FoundResult({ session, found }: { readonly session: SearchSession; read
   const { task, script } = session;
   const texts = useFeatureTexts(getSearchTexts);
   const focus = useCallback((button: HTMLButtonElement | null) => focusInSight(button), []);
-  const name = getFoundRunBranchName(task.aim, found.broken, texts);
+  // The script may end at an earlier violation than the run that it was written from.
+  const violated = script === null || script.invariant === null ? found.broken : [script.invariant];
+  const name = getFoundRunBranchName(task.aim, violated, texts);
   const title = task.breaking === null ? name : texts.brokenRules[task.breaking];
 
   const open = (): void => openFoundRun(task, found, name);

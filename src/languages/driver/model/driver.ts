@@ -7,7 +7,7 @@ import { assert, at } from '#base/assert.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterEngine } from '#engine/cluster/cluster.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
-import { canFailAtRunTime, hasKnownHandlers } from '#engine/cluster/run-traits.ts';
+import { canFailAtRunTime, hasKnownHandlers, isStateTamperingAction } from '#engine/cluster/run-traits.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -93,6 +93,8 @@ export class ScriptDriver extends RunDriver {
    * committed entry, or whether the code is edited. Raft's guarantees then prove nothing.
    */
   hasLeftRaft = false;
+  /** Whether a disk was wiped, a value was set by hand, or a decision was forced. */
+  hasTampered = false;
   /** Called directly before a request is delivered. */
   beforeRequest: ((request: ClusterEnvelope) => void) | null = null;
   private lastSurvey: LogSurvey | null = null;
@@ -136,6 +138,7 @@ export class ScriptDriver extends RunDriver {
     const { run, names, entries, commitments } = this;
     const copy = new ScriptDriver(engine, run.world(), names, entries.copy(), commitments.upTo(run.step), trials);
     copy.hasLeftRaft = this.hasLeftRaft;
+    copy.hasTampered = this.hasTampered;
     copy.delayed.push(...this.delayed);
     copy.commits = [...this.commits];
     copy.unknownCommit = this.unknownCommit;
@@ -201,6 +204,8 @@ export class ScriptDriver extends RunDriver {
       if (event.fact.type === 'DiskWiped' || event.fact.type === 'EditedByHand') this.hasLeftRaft = true;
       this.events.push(event);
     }
+    const { action: taken } = this.run.record;
+    if (taken !== null && isStateTamperingAction(taken)) this.hasTampered = true;
   }
 
   private recordLeader({ server }: TraceEvent): void {

@@ -49,13 +49,17 @@ export function describeCommitment(entry: EntryCopies, answer: 'yes' | 'no' | 'u
 /** Gives the verdict on an entry, and its evidence. */
 export function describeEntryFate(found: EntryFate, context: TextContext): string[] {
   const { fate } = context.texts.whyAnswers;
-  const entry = nameEntry(found.entry, context, found.verdict === 'unknown');
+  // The ending that an earlier answer has called doomed has come about.
+  const isReplaced = found.verdict === 'unknown' && found.endings.reached === 'lost' && found.endings.kept === null;
+  const entry = nameEntry(found.entry, context, found.verdict === 'unknown' && !isReplaced);
   const holders = found.entry.holders.length === 0 ? fate.inFlight : describeHolders(found.entry, context);
   const isConditional = 'assumption' in found && found.assumption !== null;
   const template = isConditional ? fate.conditionalVerdicts[found.verdict] : fate.verdicts[found.verdict];
   const reason = describeReason(found, context);
 
-  const sentences = [fillTemplateUnchecked(template, { entry, holders, reason: reason ?? '' })];
+  const sentences = [
+    fillTemplateUnchecked(isReplaced ? fate.replaced : template, { entry, holders, reason: reason ?? '' }),
+  ];
   // After the name of a rival, “it” would seem to mean that entry.
   const namesRival = found.verdict === 'doomed' && found.rival !== null;
   if (reason !== null && !namesRival) sentences.push(fillTemplate(fate.copies, { holders }));

@@ -1,7 +1,7 @@
 import { stripMarkdownFence } from '#scenario/parse.ts';
 import type { ScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import { describeViolationDetails } from '#texts/describe/violations.ts';
+import { describeRepeatedCommand, describeViolationDetails } from '#texts/describe/violations.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { fillTemplate } from '#texts/template.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -40,9 +40,9 @@ export function describeDraft(draft: ScriptDraft, texts: ScriptTexts): Described
   return { ...draft, script, manualPaths, problems: describeScriptProblems(draft.problems, texts) };
 }
 
-/** Describes the first violation in each line of a script's run, by the number of the line. */
+/** Describes the first violation or repeated command in each line of a script's run, by the number of the line. */
 export function describeLineViolations(
-  { spec, violations }: Pick<Timeline, 'spec' | 'violations'>,
+  { spec, violations, repeatedCommands }: Pick<Timeline, 'spec' | 'violations' | 'repeatedCommands'>,
   name: HostNamer,
   texts: ScriptTexts,
 ): Map<number, string> {
@@ -54,6 +54,10 @@ export function describeLineViolations(
     const sentences = [describeViolationDetails(violation, name, texts)];
     if (violation.allowedBy !== undefined) sentences.push(texts.allowances[violation.allowedBy]);
     byLine.set(line, sentences.join(texts.betweenSentences));
+  }
+  for (const repeat of repeatedCommands) {
+    const line = findScriptLine(spec, repeat.step);
+    if (line !== null && !byLine.has(line)) byLine.set(line, describeRepeatedCommand(repeat, name, texts));
   }
   return byLine;
 }

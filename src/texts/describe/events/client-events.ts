@@ -1,6 +1,14 @@
+import type { FinishedOperation } from '#engine/cluster/types.ts';
 import { nameOperation } from '../phrases.ts';
 import { chooseEventText, type EventDescriberMap } from './event-context.ts';
 import { formatCommandResult } from './message.ts';
+
+/** Reasons that leave no doubt about the attempt that they end. */
+const REFUSALS: ReadonlySet<FinishedOperation['reason']> = new Set([
+  'noLeaderKnown',
+  'transferInProgress',
+  'tooManyRedirects',
+]);
 
 /** Describers for the events of client requests, reads and sessions. */
 export const clientEventDescribers = {
@@ -16,12 +24,17 @@ export const clientEventDescribers = {
         return chooseEventText('operationDone', { operation }, 'writeDone');
       return chooseEventText('operationDone', { operation, result: formatCommandResult(result, texts) });
     }
-    return chooseEventText(outcome === 'failed' ? 'operationFailed' : 'operationUnknown', {
-      operation,
-      reason: texts.reasons[reason],
-    });
+    const values = { operation, reason: texts.reasons[reason] };
+    if (outcome === 'failed') return chooseEventText('operationFailed', values);
+    return chooseEventText('operationUnknown', values, REFUSALS.has(reason) ? 'earlierAttemptUnknown' : undefined);
   },
 
+  ReadStarted: (fact, { stepFacts = [] }) => {
+    const lacksReadIndex = stepFacts.length > 0 && !stepFacts.some(({ type }) => type === 'ReadIndexKnown');
+    return lacksReadIndex
+      ? chooseEventText('ReadStarted', {}, 'readAwaitsCommit')
+      : chooseEventText('ReadStarted', { round: fact.round });
+  },
   RoundAnswered: (fact) => chooseEventText(fact.confirmed ? 'roundConfirmed' : 'RoundAnswered', fact),
   ReadServed: ({ mode, index }, { texts }) =>
     chooseEventText('ReadServed', { mode: texts.readModes[mode], index }, mode),

@@ -13,7 +13,7 @@ import {
   getOverruledValuesTemplate,
 } from './cautious-explanations.ts';
 import { getDeviationTemplate, isDecisionOverruled } from './deviations.ts';
-import type { EventTextContext } from './event-context.ts';
+import type { EventInRole, EventTextContext } from './event-context.ts';
 import { describeEvent } from './events.ts';
 
 type Explanations = Texts['decisions']['whys'];
@@ -30,6 +30,9 @@ interface EvaluatedRule<R extends RuleId> {
   readonly values: RuleValues<R>;
   readonly self: Address | null;
   readonly startsPreVote: boolean;
+  readonly isLeader: boolean;
+  /** A granted pre-vote names the term that it is for, and the rule compares the term in which it was asked for. */
+  readonly receivesPreVote: boolean;
 }
 
 /** The explanation key for each rule, or a function that selects one from the decision. */
@@ -38,7 +41,10 @@ const EXPLANATION_BY_RULE: {
 } = {
   newerTermRule: 'newerTerm',
   staleRequestRule: 'oldRequest',
-  staleResponseRule: ({ decisive }) => (decisive === 'roleHasChanged' ? 'roleHasChanged' : 'oldResponse'),
+  staleResponseRule: ({ decisive, receivesPreVote }) => {
+    if (decisive === 'roleHasChanged') return 'roleHasChanged';
+    return receivesPreVote ? 'oldPreVote' : 'oldResponse';
+  },
   currentLeaderRule: 'termHasLeader',
 
   electionTimeoutRule: ({ startsPreVote }) => (startsPreVote ? 'timerRanOutWithPreVote' : 'timerRanOut'),
@@ -49,14 +55,15 @@ const EXPLANATION_BY_RULE: {
   },
   preVoteRule: (evaluated) => {
     if (evaluated.decisive === 'requestIsNotOlder') return 'preVoteOfOldTerm';
-    if (evaluated.decisive === 'leaderIsSilent') return evaluated.outcome ? 'wouldVote' : 'leaderWorks';
-    return explainVote(evaluated);
+    if (evaluated.decisive !== 'leaderIsSilent') return explainVote(evaluated);
+    if (evaluated.outcome) return 'wouldVote';
+    return evaluated.isLeader ? 'leaderRefusesPreVote' : 'leaderWorks';
   },
   preVoteMajorityRule: ({ outcome, values }) => {
     if (values.oldVoters !== undefined) return outcome ? 'bothHalvesAgree' : 'oneHalfIsMissing';
     return outcome ? 'preVotesWon' : 'preVotesOpen';
   },
-  stickinessRule: 'candidateDisturbs',
+  stickinessRule: ({ isLeader }) => (isLeader ? 'leaderIgnoresCandidate' : 'candidateDisturbs'),
   emptiedServerRule: ({ decisive }) => (decisive === 'hasCaughtUp' ? 'votesAreForgotten' : 'voteMayBeForgotten'),
   checkQuorumRule: 'quorumLost',
   timeoutNowRule: ({ outcome, decisive }) => {
@@ -98,7 +105,7 @@ const EXPLANATION_BY_RULE: {
     values.snapshotFactor * values.previousSize > values.snapshotEntries ? 'logOutgrewSnapshot' : 'logIsLong',
   snapshotNeededRule: 'entryWasDiscarded',
   snapshotChunkRule: ({ outcome, values }) => {
-    if (outcome) return 'chunkFits';
+    if (outcome) return values.offset === 0 ? 'chunkIsFirst' : 'chunkFits';
     return values.offset < values.received ? 'chunkIsKnown' : 'chunkIsTooFar';
   },
   oldSnapshotRule: 'snapshotIsOld',
@@ -173,19 +180,28 @@ function explainVote({ outcome, decisive, values, self }: EvaluatedRule<'voteRul
 
 /** Like `describeEvent`, and adds what a rule compared and why that led to its outcome. */
 export function explainEvent(
-  event: Pick<TraceEvent, 'server' | 'fact'>,
+  event: EventInRole,
   name: HostNamer,
   texts: Texts,
   doubts: RaftGuaranteeCaveats | null,
   stepEvents: readonly TraceEvent[] = [],
 ): ExplainedEvent {
-  const { server, fact } = event;
+  const { server, fact, role } = event;
   const text = describeEvent(event, name, texts, doubts, stepEvents);
 
   const decision = 'decision' in fact ? fact.decision : undefined;
   if (decision === undefined) return { ...text, ruling: null };
 
-  const context = { self: server, who: server === null ? '' : name(server), name, texts };
+  const received = stepEvents.map((each) => each.fact).find((each) => each.type === 'MessageReceived')
+    ?.envelope.message;
+  const context: EventTextContext = {
+    self: server,
+    who: server === null ? '' : name(server),
+    name,
+    texts,
+    role,
+    received,
+  };
   const why = formatExplanation(fact, decision, context, doubts?.hasEditedCode === true ? null : doubts);
   const isBorrowed = doubts?.hasEditedCode ?? (doubts?.isRuleReplaced === true && !isDecisionOverruled(decision));
   if (!isBorrowed) return { ...text, ruling: { rule: decision.rule, why } };
@@ -198,7 +214,7 @@ export function explainEvent(
 function formatExplanation(
   fact: Fact,
   decision: Decision,
-  context: Pick<EventTextContext, 'self' | 'who' | 'name' | 'texts'>,
+  context: EventTextContext,
   doubts: RaftGuaranteeCaveats | null,
 ): string {
   const { rule, values } = decision;
@@ -215,6 +231,8 @@ function formatExplanation(
     values,
     self,
     startsPreVote,
+    isLeader: context.role === 'leader',
+    receivesPreVote: context.received?.type === 'PreVoteResponse',
   } as unknown as EvaluatedRule<RuleId>;
   const why = typeof choice === 'string' ? choice : choice(evaluated);
 

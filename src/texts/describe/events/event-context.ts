@@ -1,5 +1,6 @@
-import type { ClusterEnvelope, Fact, FactType, WireMessage } from '#engine/cluster/types.ts';
+import type { ClusterEnvelope, Fact, FactType, TraceEvent, WireMessage } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import type { Role } from '#raft/server.ts';
 import { fillTemplate, type PlaceholderNames, type TemplateValues } from '../../template.ts';
 import type { Texts } from '../../texts.ts';
 import type { TextContext } from '../../types.ts';
@@ -9,6 +10,10 @@ import type { toTemplateValues } from '../template-values.ts';
 export interface EventTextContext extends TextContext {
   readonly who: string;
   readonly self: Address | null;
+  /** The server's role after the event's step, if the caller knows it. */
+  readonly role?: Role | undefined;
+  /** All facts of the event's step. Empty if the caller does not know them. */
+  readonly stepFacts?: readonly Fact[];
   /** The message that the event's step handles. */
   readonly received?: WireMessage | undefined;
   /** The messages that the event's step sends. */
@@ -16,6 +21,9 @@ export interface EventTextContext extends TextContext {
   /** Whether the event's step fires a timer before it is due. */
   readonly isFiredByHand?: boolean;
 }
+
+/** An event, and its server's role after the step. The role tells what the server uses its second timer for. */
+export type EventInRole = Pick<TraceEvent, 'server' | 'fact'> & Pick<EventTextContext, 'role'>;
 
 type Title = keyof Texts['eventTitles'];
 type Sentence = keyof Texts['eventSentences'];

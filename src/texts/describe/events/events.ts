@@ -12,6 +12,7 @@ import {
   chooseEventText,
   type EventDescriber,
   type EventDescriberMap,
+  type EventInRole,
   type EventTextContext,
   type SelfDescribingFactType,
 } from './event-context.ts';
@@ -43,7 +44,7 @@ const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof Texts['eventS
 /** These rely on what Raft does in other steps, such as resetting a timer or holding messages. */
 const SENTENCES_ASSUMING_LISTING: ReadonlySet<string> = new Set<keyof Texts['eventSentences']>([
   ...(['timesOut', 'timesOutAgain', 'asksForPreVotes', 'asksForPreVotesAgain', 'winsPreVotes'] as const),
-  ...(['timesOutByHand', 'asksForPreVotesByHand'] as const),
+  ...(['timesOutByHand', 'asksForPreVotesByHand', 'readAwaitsCommit'] as const),
   ...(['startsAsFollower', 'Restarted', 'diskHangs', 'WriteStarted', 'EntriesDurable', 'BatchSent'] as const),
   ...(['notCommitted', 'logsDiffer', 'LeaderHeard', 'operationFailed', 'resendsRequests'] as const),
 ]);
@@ -60,19 +61,19 @@ function isInDoubt(sentence: string, doubts: RaftGuaranteeCaveats | null): boole
  * The sentences about timeouts and accepted AppendEntries also need `stepEvents`, the trace events of the same step.
  */
 export function describeEvent(
-  event: Pick<TraceEvent, 'server' | 'fact'>,
+  event: EventInRole,
   name: HostNamer,
   texts: Texts,
   doubts: RaftGuaranteeCaveats | null,
   stepEvents: readonly TraceEvent[] = [],
 ): EventText {
-  const { server, fact } = event;
-  const arrival = stepEvents.map((each) => each.fact).find((each) => each.type === 'MessageReceived');
-  const received = arrival?.envelope.message;
-  const isFiredByHand = stepEvents.some((each) => each.fact.type === 'TimerFired' && each.fact.byHand);
-  const sent = stepEvents.flatMap((each) => (each.fact.type === 'MessageSent' ? each.fact.envelope : []));
+  const { server, fact, role } = event;
+  const stepFacts = stepEvents.map((each) => each.fact);
+  const received = stepFacts.find((each) => each.type === 'MessageReceived')?.envelope.message;
+  const isFiredByHand = stepFacts.some((each) => each.type === 'TimerFired' && each.byHand);
+  const sent = stepFacts.flatMap((each) => (each.type === 'MessageSent' ? each.envelope : []));
   const who = server === null ? '' : name(server);
-  const context: EventTextContext = { self: server, who, name, texts, received, sent, isFiredByHand };
+  const context: EventTextContext = { self: server, who, name, texts, role, stepFacts, received, sent, isFiredByHand };
 
   const [title, sentence] =
     fact.type === 'Did'

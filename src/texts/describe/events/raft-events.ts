@@ -53,9 +53,15 @@ export const raftEventDescribers = {
     }
     return chooseEventText('logsMatch', values, values.prevLogIndex === 0 ? 'hearsFromLeader' : 'logsMatch');
   },
-  LogTruncated: ({ fromIndex, removed: { length }, decision }, { texts }) => {
+  LogTruncated: ({ fromIndex, removed: { length }, decision }, { texts, stepFacts = [] }) => {
     const { existingTerm, newTerm } = decision.values;
     const indexes = formatIndexRange(fromIndex, fromIndex + length - 1, texts);
+    // Against Raft, a follower may remove entries that the request then brings back.
+    const appended = stepFacts.find((fact) => fact.type === 'EntriesAppended');
+    if (newTerm === existingTerm && appended?.firstIndex === fromIndex) {
+      const last = fromIndex + Math.min(appended.count, length) - 1;
+      return chooseEventText('entriesRewritten', { indexes, appended: formatIndexRange(fromIndex, last, texts) });
+    }
     return chooseEventText('LogTruncated', { indexes, fromIndex, count: length, existingTerm, newTerm: newTerm ?? 0 });
   },
   EntriesAppended: ({ firstIndex, count }, { texts }) =>

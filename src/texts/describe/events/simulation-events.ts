@@ -126,6 +126,7 @@ export const simulationEventDescribers = {
   ActionIgnored: ({ action, reason }, { who, texts }) => {
     if (action === 'tell' && reason === 'no server leads') return chooseEventText('commandNotSent', {});
     const values = { action: getActionLabelByName(action, texts), reason: translateIgnoredReason(reason, texts) };
+    if (action === 'tell' && who !== '') return chooseEventText('orderIgnored', values);
     return chooseEventText('ActionIgnored', values, who === '' ? 'ActionIgnored' : 'ignoredOnServer');
   },
 } satisfies EventDescriberMap;

@@ -1,21 +1,15 @@
 import { createWeakCache } from '#base/memoize.ts';
-import { getImportance, Importance, isTurningFact } from '#story/facts/importance.ts';
+import { isTurningFact } from '#story/facts/importance.ts';
 import { listNotes, type StoryNote } from '#story/facts/notes.ts';
-import { findMainFact, listRowFacts } from '#story/facts/row-facts.ts';
+import { tellBriefly } from '#story/facts/telling.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import type { StoryRow } from '#story/rows.ts';
 import type { StoryItem } from '#story/story.ts';
-import { getReceived, isWrongStep } from '#story/story-step.ts';
+import { getReceived } from '#story/story-step.ts';
 import { fillTemplate } from '../../template.ts';
 import { type StoryTextContext, withLogsOf } from './context.ts';
 import { describeNotes, nameViolations } from './notes.ts';
-import {
-  describeCopyAndResult,
-  describeFacts,
-  describeStoryItem,
-  joinAroundMainFact,
-  type StoryItemText,
-} from './story.ts';
+import { describeFacts, describeStoryItem, joinAroundMainFact, type StoryItemText } from './story.ts';
 
 const cacheBriefText = createWeakCache<StoryRow, StoryItemText>();
 
@@ -29,11 +23,7 @@ export function describeItemBriefly(item: StoryItem, context: StoryTextContext):
 
 function describeRowBriefly(row: StoryRow, context: StoryTextContext): StoryItemText {
   const { timeline, rules } = context;
-  const all = listRowFacts(row, timeline);
-  const main = findMainFact(row, timeline);
-  const isKept = (fact: StoryFact, position: number): boolean =>
-    fact === main || deservesWords(fact, all) || (all[position + 1] === main && isToldWithResult(fact, main, context));
-  const facts = main === undefined ? all : all.filter(isKept);
+  const { worded: facts, main } = tellBriefly(row, timeline);
   const sentences = describeFacts(facts, context);
 
   const reply = describeReplyToCommit(main, facts, context);
@@ -51,11 +41,6 @@ function describeRowBriefly(row: StoryRow, context: StoryTextContext): StoryItem
   return { sentence, notes, emphasis: { ...emphasis, isTurningPoint } };
 }
 
-/** Whether one sentence tells both a copy and what the leader makes of it. */
-function isToldWithResult(copy: StoryFact, result: StoryFact | undefined, context: StoryTextContext): boolean {
-  return describeCopyAndResult(copy, result, context) !== null;
-}
-
 /** Null unless the main fact is a commit, and the next one only its "ok" to a client, which need not name the command again. */
 function describeReplyToCommit(
   main: StoryFact | undefined,
@@ -70,24 +55,6 @@ function describeReplyToCommit(
   const reply = getReceived(next.steps[0]);
   if (next.steps.length > 1 || reply?.sentStep !== main.steps[0].step) return null;
   return fillTemplate(texts.story.clients.tells, { server: name(reply.from), client: name(reply.to) });
-}
-
-/** A refusal's reason, the deciding vote, the reply to a client, an unusual arrival, and a loss that matters. No mark can say these. */
-const KEPT_KINDS: readonly StoryFact['kind'][] = [
-  'rejects',
-  'refuses',
-  'decidingVote',
-  'finishes',
-  'receives',
-  'lost',
-  'replyLost',
-];
-
-/** Whether a fact other than the main one is told. The marks in the lanes and the event's card have the rest. */
-function deservesWords(fact: StoryFact, facts: readonly StoryFact[]): boolean {
-  const followsArrival = facts.some(({ kind, steps }) => kind === 'receives' && steps[0] === fact.steps[0]);
-  if (followsArrival || fact.steps.some(isWrongStep)) return true;
-  return KEPT_KINDS.includes(fact.kind) || getImportance(fact) >= Importance.outcome;
 }
 
 /** Null unless the row's main fact is a win by another server's vote, which no other fact singles out. */

@@ -8,6 +8,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { pickPrincipalEvent } from '../../principal.ts';
 import type { Texts } from '../../texts.ts';
 import type { EventText, HostNamer } from '../../types.ts';
+import type { EventInRole } from '../events/event-context.ts';
 import { describeEvent } from '../events/events.ts';
 import { withLogsOf } from './context.ts';
 import { describeDifference } from './differences.ts';
@@ -20,7 +21,13 @@ import { describeFact } from './facts.ts';
 export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: HostNamer, texts: Texts): EventText {
   const retell = isSteeredStep(timeline, event.step) ? asUnforced : (same: TraceEvent) => same;
   const events = timeline.eventsOf(event.step).map(retell);
-  const text = describeEvent(retell(event), name, texts, getGuaranteeCaveatsAt(timeline, event), events);
+  const text = describeEvent(
+    withRole(timeline, retell(event)),
+    name,
+    texts,
+    getGuaranteeCaveatsAt(timeline, event),
+    events,
+  );
   const step = findEditedStep(timeline, event);
   if (step === null || step.host === null || !isToldByItsStep(event, step)) return text;
 
@@ -30,6 +37,11 @@ export function describeEventInRun(timeline: Timeline, event: TraceEvent, name: 
   if (step.difference !== null && timeline.spec.code?.isOwn === false)
     sentences.push(describeDifference(step.difference, name(step.host), context));
   return { title: text.title, sentence: sentences.join(texts.betweenSentences) };
+}
+
+export function withRole({ laneChanges }: Timeline, event: TraceEvent): EventInRole {
+  const change = laneChanges.findLast(({ address, step }) => address === event.server && step <= event.step);
+  return { ...event, role: change?.role };
 }
 
 /** The timers that a steering command fires and the messages that it delivers are its own device, and not the user's. */

@@ -1,4 +1,5 @@
 import { US_PER_MS } from '#base/time.ts';
+import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Fact } from '#engine/cluster/types.ts';
 import type { Statement, StatementOf, StoryFact } from '#story/facts/types.ts';
 import type { Objection } from '#story/reasons.ts';
@@ -8,7 +9,7 @@ import { nameCommand } from '../entry-name.ts';
 import { formatPartitionGroups } from '../events/event-context.ts';
 import { describeEvent } from '../events/events.ts';
 import { formatCommandResult } from '../events/message.ts';
-import { getMessageNoun } from '../phrases.ts';
+import { describeServerOrder, getMessageNoun } from '../phrases.ts';
 import {
   addObjection,
   chooseName,
@@ -26,7 +27,7 @@ import {
   withLogsOf,
 } from './context.ts';
 
-/** The wording of each kind of fact. What happened has been worked out in run/story/facts. */
+/** The wording of each kind of fact. What happened has been worked out in story/facts. */
 
 /** The story's tables of templates, and the names of the hosts that a fact is about. */
 type FactContext = StoryTextContext &
@@ -42,6 +43,7 @@ const DESCRIBERS: Describers = {
   codeFails: (fact, context): string => describeFact({ ...fact, kind: 'event' }, context),
   unwritten: ({ entries }, context) =>
     fillTemplate(context.faults.unwritten, { ...context.subjects, entries: nameRemovedEntries(entries, context) }),
+  losesData: ({ what, value }, { faults, subjects }) => fillTemplate(faults.losesData[what], { ...subjects, value }),
   partition: ({ groups }, context) =>
     fillTemplate(context.faults.split, { sides: formatPartitionGroups(groups, context) }),
   healed: (_, { faults }) => faults.healed,
@@ -53,8 +55,9 @@ const DESCRIBERS: Describers = {
     const list = edits.map((edit) => describeManualEdit(edit, context)).join(context.texts.betweenNames);
     return fillTemplate(context.faults.edit, { ...context.subjects, edits: list });
   },
-  event: ({ event, hosts: [server = null, ...others] }, context) => {
-    const text = describeEvent({ server, fact: event }, context.name, context.texts, null);
+  event: ({ event, hosts: [server = null, ...others], steps }, context) => {
+    const role = getRaftState(steps[0].after)?.role;
+    const text = describeEvent({ server, fact: event, role }, context.name, context.texts, null);
     const sentence = EVENTS_IN_FULL.has(event.type) ? text.sentence : text.title + context.texts.fullStop;
     return others.length === 0
       ? sentence
@@ -217,6 +220,8 @@ const DESCRIBERS: Describers = {
       client: context.name(client),
       command: nameOperations(operations, context),
     }),
+  noLeaderForOrder: ({ order }, context) =>
+    fillTemplate(context.clients.noLeaderForOrder, { order: describeServerOrder(order, context) }),
   receivesCommand: ({ client, operations }, context) =>
     fillTemplate(context.clients.arrives, {
       server: context.subjects.who,
@@ -298,12 +303,15 @@ function nameMessage(
   return { ...subjects, from: name(from), message: getMessageNoun(message, texts) };
 }
 
-function nameAppended({ entries, isElectionNoOp }: StatementOf<'appends'>, context: FactContext): string {
+function nameAppended({ entries, isElectionNoOp, isRepeat }: StatementOf<'appends'>, context: FactContext): string {
   const entry = nameIndexes(entries, context);
   if (isElectionNoOp) return fillTemplate(context.entries.noop, { entry });
 
   const command = countEntries(entries) === 1 ? entries.log.entryAt(entries.first)?.command : undefined;
   if (command?.kind === 'configuration') return nameConfiguration(command.configuration, context);
+
+  if (isRepeat && command !== undefined && context.namesByIndex !== true)
+    return fillTemplate(context.entries.again, { command: nameCommand(command, context.texts), entry });
 
   // Later sentences name this entry by its index, so this one links the index to the command.
   const isRepeated = command?.kind === 'client' && chooseName(entries, context).commands === null;
@@ -379,7 +387,8 @@ function describeFinish(
     return fillTemplate(clients.givesUp[reason], values);
   if (outcome === 'failed') return fillTemplate(clients.failed, values);
   if (reason === 'timeout' && !isRead) return fillTemplate(clients.stopsWaiting, values);
-  if (outcome === 'unknown') return fillTemplate(isRead ? clients.unanswered : clients.unknown, values);
+  if (reason === 'timeout') return fillTemplate(clients.unanswered, values);
+  if (outcome === 'unknown') return fillTemplate(isRead ? clients.noResult : clients.unknown, values);
   if (result === null) return fillTemplate(clients.done, values);
 
   const [operation] = operations;

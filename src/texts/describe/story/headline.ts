@@ -116,7 +116,11 @@ function shortenElectionFact(fact: StoryFact, context: StoryTextContext): Headli
       return withMajorityReason(describeFact(fact, context), headlines.winReason, context);
     case 'stepsDown': {
       const main = describeFact({ ...fact, cause: 'other' }, context);
-      return fact.cause === 'other' ? { main } : { main, reason: headlines.stepDownReasons[fact.cause] };
+      if (fact.cause === 'other') return { main };
+      return {
+        main,
+        reason: fillTemplate(headlines.stepDownReasons[fact.cause], { sender: nameHosts([fact.sender], context).who }),
+      };
     }
     default:
       return null;
@@ -134,7 +138,7 @@ function shortenLogFact(fact: StoryFact, context: StoryTextContext): HeadlineTex
 
   switch (fact.kind) {
     case 'appends':
-      return { main: fillTemplate(logs.appends, values) };
+      return { main: fact.isRepeat ? describeFact(fact, context) : fillTemplate(logs.appends, values) };
     case 'stores':
       return shortenCopy(fact, context);
     case 'erases':
@@ -183,7 +187,10 @@ function shortenCopy(fact: Extract<StoryFact, { kind: 'stores' }>, context: Stor
   const receivers = getCopyReceivers(fact, context.timeline);
   if (receivers === 'all') return { main: fillTemplate(headlines.copiesToAll, values) };
   if (receivers.length > MAX_NAMED_FOLLOWERS) return { main: fillTemplate(headlines.copiesToSeveral, values) };
-  return { main: describeFact({ ...fact, hosts: receivers }, context) };
+  // The other copies are still on their way, and may be lost.
+  if (receivers.length > 1)
+    return { main: fillTemplate(headlines.sendsTo, { ...values, ...nameHosts(receivers, context) }) };
+  return { main: describeFact(fact, context) };
 }
 
 function shortenErasure(

@@ -6,7 +6,7 @@ import type { Story } from '#story/story.ts';
 import { relabelHost } from '../../host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../template.ts';
 import { formatListWithAnd } from '../events/event-context.ts';
-import { describeViolationDetails } from '../violations.ts';
+import { describeRepeatedCommand, describeViolationDetails } from '../violations.ts';
 import {
   addObjection,
   countEntries,
@@ -104,6 +104,14 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
       const entries = nameRemovedEntries(note.entries, context);
       return fillTemplate(logs.committedErased, { ...subjects, entries, size: countEntries(note.entries) });
     }
+    case 'wrongMatch':
+      return fillTemplate(texts.findings.matchIndexIsTrue, {
+        first: nameHosts([note.step.host], context).who,
+        second: context.name(note.follower),
+        index: note.index,
+      });
+    case 'repeatsCommand':
+      return describeRepeatedCommand(note.repeat, context.name, texts);
     case 'violation':
       if (note.isRestated) return nameViolations([note.violation], texts);
       return describeViolations([note.violation], context)[0];

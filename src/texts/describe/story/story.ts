@@ -6,7 +6,7 @@ import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { isTurningFact } from '#story/facts/importance.ts';
 import { getContentKey } from '#story/facts/merge.ts';
 import { listNotes } from '#story/facts/notes.ts';
-import { findMainFact, listRowFacts } from '#story/facts/row-facts.ts';
+import { tellInFull } from '#story/facts/telling.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { listRetryingLeaders, type StoryFold } from '#story/folds.ts';
 import { isRefusal } from '#story/reasons.ts';
@@ -63,8 +63,7 @@ export function formatRoughDuration(us: number): string {
 
 function describeRow(row: StoryRow, context: StoryTextContext): StoryItemText {
   const { timeline, rules } = context;
-  const facts = listRowFacts(row, timeline);
-  const main = findMainFact(row, timeline);
+  const { worded: facts, main } = tellInFull(row, timeline);
   const { sentence, emphasis } = joinAroundMainFact(
     describeFacts(facts, context),
     main && facts.indexOf(main),
@@ -116,12 +115,25 @@ export function describeFacts(facts: readonly StoryFact[], context: StoryTextCon
   for (const [position, fact] of facts.entries()) {
     const combined = describeCopyAndResult(fact, facts[position + 1], context);
     if (combined !== null) sentences.splice(position, 2, '', combined);
+    if (fact.kind === 'commits') sentences[position] += describeEarlierCopies(fact, context);
   }
   return sentences;
 }
 
+/** Continues the sentence of a commit whose row names too few copies for a majority. Empty for any other commit. */
+function describeEarlierCopies(
+  { hosts, earlierHolders = [] }: Extract<StoryFact, { kind: 'commits' }>,
+  context: StoryTextContext,
+): string {
+  if (earlierHolders.length === 0) return '';
+
+  const { texts } = context;
+  const values = { ...nameHosts(earlierHolders, context), leader: nameHosts(hosts, context).who };
+  return texts.betweenSentences + fillTemplate(texts.story.logs.countsEarlier, values);
+}
+
 /** Returns null unless the facts are a copy, and its leader's commit or count of the same entries. */
-export function describeCopyAndResult(
+function describeCopyAndResult(
   copy: StoryFact,
   result: StoryFact | undefined,
   context: StoryTextContext,

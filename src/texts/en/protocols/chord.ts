@@ -24,6 +24,7 @@ export const chordTitles = {
   takesPredecessor: '{who} has a new predecessor: {predecessor}',
   getsPredecessor: '{who} has a new predecessor: {predecessor}',
   getsKeys: '{who} gets keys from {from}',
+  dropsKeys: '{who} keeps {kept}, so the put of {keys} is lost',
   losesNode: '{who} gives up on {gone}',
   namesPredecessor: '{who} reports its predecessor to {to}',
   keepsSuccessor: '{who} keeps {successor} as its successor',
@@ -63,6 +64,8 @@ export const chordSentences = {
     '{predecessor} lies between {was} and {who}, so it replaces {was} as {who}’s predecessor and is responsible for the keys up to its own position.',
   getsPredecessor: '{who} did not know of a live predecessor, so it adopts {predecessor}.',
   getsKeys: '{who} takes over these keys from {from}: {keys}.',
+  dropsKeys:
+    '{from} hands over {keys}, but {who} keeps its own {kept}: values have no versions, so it cannot tell which is newer. The put of {keys} is lost, even if it was confirmed.',
   losesNode: '{gone} has not replied in time, so {who} removes {gone} from its lists. Its successor is {successor}.',
   namesPredecessor: '{who} tells {to} that its predecessor is {predecessor}.',
   keepsSuccessor: 'No node has joined between {who} and {successor}, so {successor} is still {who}’s successor.',

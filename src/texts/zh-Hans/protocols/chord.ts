@@ -24,6 +24,7 @@ export const chordTitles = {
   takesPredecessor: '{who} 有了新的前驱：{predecessor}',
   getsPredecessor: '{who} 有了新的前驱：{predecessor}',
   getsKeys: '{who} 从 {from} 得到一些键',
+  dropsKeys: '{who} 保留 {kept}，所以写入的 {keys} 丢失了',
   losesNode: '{who} 不再考虑 {gone}',
   namesPredecessor: '{who} 把自己的前驱告诉 {to}',
   keepsSuccessor: '{who} 仍以 {successor} 为后继',
@@ -57,6 +58,8 @@ export const chordSentences = {
     '{predecessor} 在原来的前驱 {was} 与 {who} 之间。所以 {predecessor} 成为 {who} 的前驱，并负责到它自己位置为止的键。',
   getsPredecessor: '{who} 不知道有哪个运行着的前驱。现在由 {predecessor} 担任。',
   getsKeys: '这些键现在由 {who} 负责：{keys}。此前它们在 {from}。',
+  dropsKeys:
+    '{from} 移交 {keys}，但 {who} 保留自己的 {kept}：值没有版本号，它分不清哪个更新。写入的 {keys} 丢失了，即使这次写入已得到确认。',
   losesNode: '{gone} 没有及时应答，所以 {who} 把 {gone} 从自己的列表中去掉。它的后继是 {successor}。',
   namesPredecessor: '{who} 告诉 {to}：在自己之前的是 {predecessor}。',
   keepsSuccessor: '{who} 与 {successor} 之间没有新的节点，所以 {successor} 仍是 {who} 的后继。',

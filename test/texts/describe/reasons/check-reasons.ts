@@ -36,7 +36,7 @@ export interface ReasonCheckResult {
 }
 
 /** Returns the switches that a broken rule needs in order to have any effect. */
-function switchesFor(rule: BrokenRuleName, random: RandomStream): Partial<Switches> {
+export function switchesFor(rule: BrokenRuleName, random: RandomStream): Partial<Switches> {
   const isAbout = (group: keyof typeof BROKEN_RULE_GROUPS): boolean => rule in BROKEN_RULE_GROUPS[group];
   const changes = isAbout('membership') || /Outsider|outsider|OpenConf/.test(rule);
   return {

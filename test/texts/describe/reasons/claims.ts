@@ -148,7 +148,7 @@ const SNAPSHOTS: readonly Claim[] = [
   [[uncertain.snapshotPossible], agreed(true)],
   [[whys.nothingApplied], (d) => d.was.lastApplied === 0],
   [[whys.nothingNewApplied], agreed(false)],
-  [[whys.logIsLong, whys.logOutgrewSnapshot, whys.entryWasDiscarded, whys.chunkFits], agreed(true)],
+  [[whys.logIsLong, whys.logOutgrewSnapshot, whys.entryWasDiscarded, whys.chunkIsFirst, whys.chunkFits], agreed(true)],
   [[whys.chunkIsKnown], ({ v }) => v('offset') < v('received')],
   [[whys.chunkIsTooFar], ({ v }) => v('offset') > v('received')],
   [[uncertain.snapshotIsOld], agreed(false)],

@@ -75,7 +75,7 @@ const EXAMPLES: Examples = {
     { leader: null },
     { refuser: 3 },
   ],
-  appends: [{ entries, isElectionNoOp: false }],
+  appends: [{ entries, isElectionNoOp: false, isRepeat: false }],
   stores: [{ leader, entries, senderChange: null }, { senderChange: 'crashed' }, { senderChange: 'deposed' }],
   erases: [
     { entries: older, replacement: { leader, entries }, snapshot: null, senderChange: null, wasUncommitted: true },
@@ -113,6 +113,14 @@ const EXAMPLES: Examples = {
   unaffected: [{ cause: 'alreadyCounted' }, { cause: 'oldTerm' }, { cause: 'electionOver' }, { cause: 'other' }],
   sends: [{ server: 1, operations, isRetry: false }, { isRetry: true }],
   cannotSend: [{ client, operations, cause: 'noLeader' }, { cause: 'noSession' }],
+  noLeaderForOrder: [{ order: { type: 'TakeSnapshot' } }],
+  losesData: [
+    { what: 'keys', value: '5 = 50' },
+    { what: 'balance', value: '70' },
+    { what: 'payment', value: '30' },
+    { what: 'queue', value: '2' },
+    { what: 'x', value: '3' },
+  ],
   receivesCommand: [{ client, operations }],
   asksForSession: [{ client, server: 1, isRenewal: false }, { isRenewal: true }],
   turnsAway: [{ status: 'redirect', leader }, { status: 'refused' }, { status: 'transferring' }],

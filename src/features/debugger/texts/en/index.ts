@@ -186,6 +186,7 @@ const card = {
   unchanged: 'unchanged',
   underRaft: 'Raft:',
   sets: 'sets',
+  clears: 'state machine loses',
   noKeys: 'nothing',
   allFollowers: 'all',
   moreKeys: (count: number) => fillTemplate('and {count} more {count:key|keys}', { count }),

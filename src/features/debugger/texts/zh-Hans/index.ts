@@ -179,6 +179,7 @@ const card: (typeof english)['card'] = {
   unchanged: '不变',
   underRaft: '按 Raft：',
   sets: '写入状态机',
+  clears: '状态机失去',
   noKeys: '无',
   allFollowers: '全部',
   moreKeys: (count) => `以及另外 ${count} 个键`,

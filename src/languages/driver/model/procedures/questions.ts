@@ -9,6 +9,7 @@ import {
 import type { Instruction, QuestionArguments } from '#analysis/questions/instructions.ts';
 import type { Work } from '#base/work.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
+import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import type { ScriptDriver } from '../driver.ts';
 import { formatEntry, type KnownEntry } from '../entries.ts';
 import { buildLogTable, findEntryFate } from '../entry-fate.ts';
@@ -203,6 +204,12 @@ function* answerFate(driver: ScriptDriver, { entries, asksIfLost }: QuestionArgu
     const isAtRisk = fate.verdict === 'unknown' ? isEndingReachable(fate.endings, 'lost') : fate.verdict !== 'safe';
     if (hasNamesake) driver.remarks.push({ key: 'hasNamesake' });
     else if (isAtRisk && (isCommitted(survey.moment, entry) || driver.hasCommitted(entry)))
-      driver.remarks.push({ key: 'wasCommitted' });
+      driver.remarks.push({ key: areSettingsToBlame(driver) ? 'settingsRiskCommit' : 'wasCommitted' });
   }
+}
+
+/** Whether single-server changes are all that can lose a committed entry in this run. */
+function areSettingsToBlame({ engine: { spec }, hasTampered }: ScriptDriver): boolean {
+  const { membership, commitBeforeChange } = spec.raft;
+  return membership === 'single' && !commitBeforeChange && hasUnchangedRules(spec) && !hasTampered;
 }

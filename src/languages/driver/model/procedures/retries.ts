@@ -83,8 +83,11 @@ function commitRequest(driver: ScriptDriver, server: ServerId, request: number):
 
 function explainResult(driver: ScriptDriver, { request, operation }: PendingOperation): Remark[] {
   const facts = driver.events.map(({ fact }) => fact);
-  if (facts.some((fact) => fact.type === 'CommandExpired' && fact.sequence === request))
-    return [{ key: 'retryExpired' }];
+  const refusal = facts.find((fact) => fact.type === 'CommandExpired' && fact.sequence === request);
+  if (refusal?.type === 'CommandExpired') {
+    const { rule, values } = refusal.decision;
+    return [{ key: rule === 'sessionRule' && values.sessionOpen ? 'retryForgotten' : 'retryExpired' }];
+  }
 
   const remarks: Remark[] = [];
   if (facts.some((fact) => fact.type === 'CopyFiltered' && fact.sequence === request))

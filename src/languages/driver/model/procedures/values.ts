@@ -1,5 +1,7 @@
 import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import { groupBy } from '#base/arrays.ts';
+import { StateMachineDraft } from '#engine/cluster/machine.ts';
+import { createSessionRules } from '#engine/cluster/sessions.ts';
 import type { Value } from '#raft/command.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
@@ -28,17 +30,39 @@ export function answerValue(driver: ScriptDriver, question: InstructionArguments
   });
   driver.remarks.push(...values);
 
-  const behind = running.filter((server) => hasUnappliedWrite(driver, server, key));
-  if (behind.length > 0) driver.remarks.push({ key: 'notAppliedYet', others: behind, value: key });
+  for (const outlook of ['notAppliedYet', 'willSkipWrite'] as const) {
+    const others = running.filter((server) => judgeUnappliedWrites(driver, server, key) === outlook);
+    if (others.length > 0) driver.remarks.push({ key: outlook, others, value: key });
+  }
   for (const server of asked) if (!running.includes(server)) driver.remarks.push({ key: 'isDown', server });
 }
 
-function hasUnappliedWrite(driver: ScriptDriver, server: ServerId, key: string): boolean {
-  const { log, lastApplied } = driver.state(server);
-  const unapplied = log.toArray().slice(Math.max(0, lastApplied - log.baseIndex));
-  return unapplied.some(({ command }) => {
-    if (command.kind !== 'client') return false;
-    const { operation } = command;
-    return operation.kind !== 'get' && 'key' in operation && operation.key === key;
+/** Says whether a server's log has a write to the key that is still to run, or only ones that a session rules out. */
+function judgeUnappliedWrites(
+  driver: ScriptDriver,
+  server: ServerId,
+  key: string,
+): 'notAppliedYet' | 'willSkipWrite' | null {
+  const { state } = driver.run.host(server);
+  if (state.kind !== 'server') return null;
+  const { log, lastApplied } = state.raft;
+
+  const skipped = new Set<number>();
+  const draft = new StateMachineDraft(state.machine, createSessionRules(driver.engine.spec.raft), 0, (note) => {
+    if (note.type === 'CopyFiltered' || note.type === 'CommandExpired') skipped.add(note.index);
   });
+
+  const writes: number[] = [];
+  for (let index = lastApplied + 1; index <= log.lastIndex; index++) {
+    const command = log.entryAt(index)?.command;
+    if (command === undefined) continue;
+    draft.apply(index, command);
+
+    const operation = command.kind === 'client' ? command.operation : null;
+    if (operation !== null && operation.kind !== 'get' && 'key' in operation && operation.key === key)
+      writes.push(index);
+  }
+
+  if (writes.length === 0) return null;
+  return writes.every((index) => skipped.has(index)) ? 'willSkipWrite' : 'notAppliedYet';
 }

@@ -2,7 +2,7 @@ import { type ElectionOutlook, getElectionOutlook } from '#analysis/logs/winners
 import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import { tallyVotes } from '#analysis/tallies/tally.ts';
 import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
-import type { ServerId } from '#raft/configuration.ts';
+import { isQuorum, type ServerId } from '#raft/configuration.ts';
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
 import type { ScriptDriver } from '../driver.ts';
@@ -155,8 +155,21 @@ export function findBlockingLeader(driver: ScriptDriver, server: ServerId, trial
   const leads = (other: ServerId): boolean => driver.isRunning(other) && driver.state(other).role === 'leader';
   if (!(preVote || stickiness) || !driver.servers.some((other) => other !== server && leads(other))) return null;
 
-  const trial = driver.fork(trials);
   const others = driver.servers.filter((other) => other !== server && driver.reaches(server, other));
+  const findLoyalty = (run: ScriptDriver): { readonly voters: ServerId[]; readonly leader: ServerId | null } => {
+    const voters = others.filter((voter) => run.findVoteReply(voter, server)?.isLoyal === true);
+    const followed = voters.map((voter) => driver.state(voter).leaderId);
+    return { voters, leader: followed.find((leader) => leader !== null && leader !== server && leads(leader)) ?? null };
+  };
+
+  // Another timeout would let the voters' contact with their leader lapse, which its heartbeats prevent.
+  const { voters, leader } = findLoyalty(driver);
+  const kept = voters.filter((voter) => leader !== null && (voter === leader || driver.reaches(leader, voter)));
+  const { role, configuration } = driver.state(server);
+  const free = [server, ...others.filter((voter) => !kept.includes(voter))];
+  if (leader !== null && role !== 'follower' && !isQuorum(configuration, free)) return leader;
+
+  const trial = driver.fork(trials);
   // The first election may only teach the server the newest term.
   const rounds = 2 + (hasMistakes(driver.engine.spec) ? RETRIES_WITH_BROKEN_RULE : 0);
   for (let round = 0; round < rounds && trial.state(server).role !== 'leader'; round++) {
@@ -165,11 +178,7 @@ export function findBlockingLeader(driver: ScriptDriver, server: ServerId, trial
     if (trial.state(server).role === 'candidate')
       playAction(trial, { kind: 'campaign', server, term: null, stage: 'timeout' });
   }
-  if (trial.state(server).role === 'leader') return null;
-
-  const isLoyal = (voter: ServerId): boolean => trial.findVoteReply(voter, server)?.isLoyal === true;
-  const followed = others.filter(isLoyal).map((voter) => driver.state(voter).leaderId);
-  return followed.find((leader) => leader !== null && leader !== server && leads(leader)) ?? null;
+  return trial.state(server).role === 'leader' ? null : findLoyalty(trial).leader;
 }
 
 /** Whether so many voters have voted for another server, or left the candidate's term, that it cannot win it. */

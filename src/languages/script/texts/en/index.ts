@@ -62,6 +62,8 @@ const scriptTexts = {
     refusesAsLeader: '{server} refuses: it is still the leader.',
     refusesAsFollower: '{server} refuses: it believes that a leader is still active.',
     wasCommitted: 'Having been committed protects it only while all servers follow Raft and keep their disks.',
+    settingsRiskCommit:
+      'Having been committed does not protect it under these settings: a leader may change the configuration before it has committed an entry of its own term. The switch “commitBeforeChange” prevents that.',
     hasNamesake: 'Another entry has the same index and term, and servers cannot tell the two apart.',
     nobodyRuns: 'No member of the cluster is running.',
     nothingDelayed: 'There is no such delayed message.',
@@ -84,10 +86,13 @@ const scriptTexts = {
     recognisesRetry: '{server} recognises the request, and does not append it again.',
     retryWaits: 'The client gets no answer, because entry {value} cannot be committed.',
     retrySkipped: 'The session shows that the request has already run, so it is not applied again.',
-    retryExpired: 'The session has expired or has forgotten this request, so the outcome stays unknown.',
+    retryExpired: 'The session has expired, so the outcome stays unknown.',
+    retryForgotten:
+      'The session is still open, but the client had given up on this request, and its later command let the servers forget it. They cannot tell whether it has run, so they refuse it.',
     valueOn: '{value} on {others}.',
     noValueOn: '{value} has no value on {others}.',
     notAppliedYet: '{others} {count:has|have} a write to {value} in the log, but {count:has|have} not applied it yet.',
+    willSkipWrite: '{others} {count:has|have} a write to {value} in the log that the session will not let run.',
     noValue: 'The answer is that {value} has no value.',
     unanswered: 'The client gets no reply.',
     readUncommitted: 'The read goes into the log at index {value}, and has to be committed first.',

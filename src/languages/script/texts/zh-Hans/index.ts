@@ -59,6 +59,8 @@ const scriptTexts = {
     refusesAsLeader: '{server} 拒绝：它仍是领导者。',
     refusesAsFollower: '{server} 拒绝：它认为领导者仍在工作。',
     wasCommitted: '只有所有服务器都遵守 Raft 且磁盘完好，已经提交这一点才能保护它。',
+    settingsRiskCommit:
+      '在这些设置下，已经提交也保护不了它：领导者还没有提交自己任期的条目，就可以更改配置。开关“commitBeforeChange”可以防止这种情况。',
     hasNamesake: '另一个条目的索引和任期与它相同，服务器无法区分两者。',
     nobodyRuns: '集群中没有成员在运行。',
     nothingDelayed: '没有这样的消息被延迟。',
@@ -80,10 +82,13 @@ const scriptTexts = {
     recognisesRetry: '{server} 认出了该请求，不再追加它。',
     retryWaits: '客户端得不到应答，因为条目 {value} 无法提交。',
     retrySkipped: '会话表明该请求已经执行过，所以不会再次应用。',
-    retryExpired: '会话已过期，或已不再记得该请求，所以结果仍然未知。',
+    retryExpired: '会话已过期，所以结果仍然未知。',
+    retryForgotten:
+      '会话仍然有效，但客户端此前已放弃这个请求，它之后的命令让服务器忘掉了该请求。服务器无法得知它是否执行过，所以拒绝执行。',
     valueOn: '在 {others} 上，{value}。',
     noValueOn: '在 {others} 上，{value} 没有值。',
     notAppliedYet: '{others} 的日志中有对 {value} 的写入，但尚未应用。',
+    willSkipWrite: '{others} 的日志中有对 {value} 的写入，但会话不会让它执行。',
     noValue: '应答是 {value} 没有值。',
     unanswered: '客户端没有得到应答。',
     readUncommitted: '该读请求写入日志的索引 {value}，必须先提交。',

@@ -1,6 +1,6 @@
 import { at } from '#base/assert.ts';
-import type { Arrow } from '#picture/story/arrows.ts';
 import type { ShownLog } from '#picture/story/logs.ts';
+import type { Arrow } from '#picture/story/row-marks.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import type { History } from '../history.ts';
 import { isServerStep, type Step, wins } from '../step.ts';

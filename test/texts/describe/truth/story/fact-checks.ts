@@ -52,6 +52,7 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     hasEvent(step, { type }) && !(type === 'Crashed' && hasEvent(step, { type: 'CodeFailed' })),
   codeFails: ({ event }, step) => hasEvent(step, event) && step.after?.up === false,
   unwritten: ({ entries }, step) => loses(step, entries) && !holds(step.before?.disk ?? step.was, entries),
+  losesData: ({ what }, step) => hasEvent(step, { type: what === 'payment' ? 'MessageLost' : 'Crashed' }),
   partition: ({ groups }, step) =>
     groups.every((group) =>
       group.every((from) => groups.flat().every((to) => from === to || isCut(step, from, to) !== group.includes(to))),
@@ -110,6 +111,7 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     const { was, is } = step;
     const causes = {
       newerTerm: was.currentTerm < term && receives(step, sender),
+      outsider: was.currentTerm < term && receives(step, sender) && !was.configuration.voters.includes(sender ?? 0),
       noQuorum: step.received === null,
       removed: !is.configuration.voters.includes(is.id),
       other: true,
@@ -217,6 +219,9 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     !sends(step, { type: 'ClientRequest' }) &&
     (cause === 'noSession' ||
       !step.hosts.some(({ up, address }) => up && findServer(step, address)?.role === 'leader')),
+  noLeaderForOrder: ({ order }, step) =>
+    matches(step.action ?? {}, { order }) &&
+    !step.hosts.some(({ up, address }) => up && findServer(step, address)?.role === 'leader'),
   receivesCommand: ({ client, operations }, step) =>
     operations.some((operation) => receives(step, client, { operation })),
   asksForSession: ({ client, server, isRenewal }, step) => {

@@ -6,17 +6,27 @@ import type { History } from '../history.ts';
 import { withRaftRules } from '../moment.ts';
 import { isServerStep, readStep, type Step, wins } from '../step.ts';
 import { isTrueDifference } from './difference-checks.ts';
-import { agrees, holds, isCommitted, isTrueObjection, loses } from './evidence.ts';
+import { agrees, findServer, holds, isCommitted, isTrueObjection, loses } from './evidence.ts';
 
 /** What a step leaves behind: the server, its messages and its timers. */
 const summarize = ({ is, sent, facts }: Step): string =>
-  JSON.stringify([is, sent.map(({ to, message }) => [to, message]), facts.filter(({ type }) => type === 'TimerSet')]);
+  JSON.stringify([
+    is,
+    sent.map(({ to, message }) => [to, message]),
+    facts.filter(({ type }) => type === 'TimerSet' || type === 'MessagesHeldBack'),
+  ]);
 
 /** Checks what a note says that Raft would do, by taking its step again with Raft's rules. */
 export function isTrueNote(note: StoryNote, step: Step, timeline: Timeline, history: History): boolean {
   // truth.slow.test.ts checks the findings of violations.
   if (note.kind === 'violation') return note.violation.step === step.number;
   if (!isServerStep(step)) return false;
+  if (note.kind === 'wrongMatch') {
+    const term = step.is.log.termAt(note.index);
+    return term === undefined || term !== findServer(step, note.follower)?.log.termAt(note.index);
+  }
+  // repeated-commands.slow.test.ts checks which commands run again.
+  if (note.kind === 'repeatsCommand') return step.is.lastApplied >= note.repeat.index;
 
   const run = openClusterRun(withRaftRules(timeline.spec), timeline.worldAt(step.number - 1), true);
   run.advance();

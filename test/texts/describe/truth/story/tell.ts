@@ -1,6 +1,7 @@
-import { listArrows } from '#picture/story/arrows.ts';
 import { listShownLogs } from '#picture/story/logs.ts';
+import { listRowMarks } from '#picture/story/row-marks.ts';
 import { getMainStep, listRowFacts } from '#story/facts/row-facts.ts';
+import { tellInFull } from '#story/facts/telling.ts';
 import { listStoryRows } from '#story/rows.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { ToldRow } from './check-story.ts';
@@ -11,6 +12,6 @@ export function tell(timeline: Timeline): ToldRow[] {
     violationSteps: row.steps.filter(({ violations }) => violations.length > 0).map(({ step }) => step),
     mainStep: getMainStep(row, timeline).step,
     logs: listShownLogs(timeline, row.steps),
-    arrows: listArrows(row),
+    arrows: listRowMarks(row, tellInFull(row, timeline)).arrows,
   }));
 }
