@@ -44,7 +44,7 @@ const whys = {
   preVoteOfOldTerm:
     '{candidateId} asks about term {requestTerm}, but {who} is in term {currentTerm}. Its reply carries the current term, and {candidateId} adopts it.',
   leaderWorks:
-    '{who} would vote for {candidateId}, but it heard from a leader [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]], so an election would only disrupt that leader.',
+    '{who} would vote for {candidateId}, but it either heard from a leader or restarted [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]], so a leader may still be active, and an election would only disrupt it.',
   leaderRefusesPreVote: '{who} is the leader itself, so it does not support a new election.',
   wouldVote:
     '{who} has not heard from a leader for a full election timeout, and {candidateId}’s log is at least as up to date as its own. So it would vote for {candidateId}. Granting a pre-vote does not change {who}’s state.',

@@ -36,7 +36,7 @@ const whys = {
   preVoteOfOldTerm:
     '{candidateId} 询问任期 {requestTerm}，但 {who} 在任期 {currentTerm}。它的拒绝会告知这个任期，{candidateId} 随即采用它。',
   leaderWorks:
-    '{who} 本愿意投票给 {candidateId}，但它在[[ {sinceContactUs} 之前听到过领导者。这短于选举超时 ({electionTimeoutUs})||不到一个选举超时之前听到过领导者]]，所以选举只会打扰那个领导者。',
+    '{who} 本愿意投票给 {candidateId}，但它在[[ {sinceContactUs} ||不到一个选举超时]]之前听到过领导者，或在那时重启[[。这短于选举超时 ({electionTimeoutUs})]]，所以可能仍有领导者，选举只会打扰它。',
   leaderRefusesPreVote: '{who} 自己就是领导者，所以不支持新的选举。',
   wouldVote:
     '{who} 已有一个选举超时没有听到领导者，而 {candidateId} 的日志至少和自己的一样新。所以它愿意投票给 {candidateId}。这样说不会改变 {who} 的任何状态。',

@@ -22,8 +22,11 @@ function countDistinct(entries: readonly IndexedEntry[]): number {
 
 /** Reads the names of entries in a sentence, and returns those that fit two entries at a step of a replay. */
 export function findAmbiguousNames(sentence: string, step: Step): string[] {
-  // These name no entry: a reason such as "it has no entry 3", the command in "another x=1", and a request, "C1’s x=1".
-  const statement = sentence.replace(/(: |\. Under standard Raft).*/, '').replace(/another \S+ as|C\d’s \S+/, '');
+  // These name no entry: a reason such as "it has no entry 3", the command in "another x=1" or "x=1 again",
+  // and a request, "C1’s x=1".
+  const statement = sentence
+    .replace(/(: |\. Under standard Raft).*/, '')
+    .replace(/another \S+ as|\S+ again, as|C\d’s \S+/, '');
   const inSight = listEntriesInSight(step);
   const ambiguous: string[] = [];
 

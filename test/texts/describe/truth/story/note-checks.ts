@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { StoryNote } from '#story/facts/notes.ts';
@@ -8,10 +9,10 @@ import { isServerStep, readStep, type Step, wins } from '../step.ts';
 import { isTrueDifference } from './difference-checks.ts';
 import { agrees, findServer, holds, isCommitted, isTrueObjection, loses } from './evidence.ts';
 
-/** What a step leaves behind: the server, its messages and its timers. */
-const summarize = ({ is, sent, facts }: Step): string =>
+/** What a step leaves behind: the server with its state machine, its messages and its timers. */
+const summarize = ({ after, sent, facts }: Step): string =>
   JSON.stringify([
-    is,
+    inspect(after?.state, { depth: null, maxArrayLength: null, sorted: true }),
     sent.map(({ to, message }) => [to, message]),
     facts.filter(({ type }) => type === 'TimerSet' || type === 'MessagesHeldBack'),
   ]);
@@ -62,8 +63,11 @@ export function isTrueNote(note: StoryNote, step: Step, timeline: Timeline, hist
       const own = { ...step, isRunning: isRunning(timeline.worldAt(step.number)) };
       return isTrueDifference(note.difference, own, { ...raft, isRunning: isRunning(run.world()) });
     }
-    case 'brokenRule':
-      return timeline.spec.broken.includes(note.rule) && summarize(step) !== summarize(raft);
+    case 'brokenRule': {
+      // A broken rule can make a decision that Raft would make as well, for another reason.
+      const decides = step.facts.some((fact) => 'decision' in fact && fact.decision?.brokenBy === note.rule);
+      return timeline.spec.broken.includes(note.rule) && (decides || summarize(step) !== summarize(raft));
+    }
     default:
       return summarize(step) !== summarize(raft);
   }

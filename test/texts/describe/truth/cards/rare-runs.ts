@@ -1,0 +1,115 @@
+import { editCode } from '../../../../languages/code/programs.ts';
+
+/** Runs for the card sentences that random runs do not produce. S1 leads term 1 from about 50 ms on. */
+
+function withActions(raft: object, actions: readonly object[], more: object = {}): object {
+  return {
+    raftlight: 1,
+    servers: 3,
+    network: { latencyMs: 10 },
+    timers: { scriptMs: { S1: [20] } },
+    raft,
+    actions,
+    ...more,
+  };
+}
+
+const act = (at: number, what: string, server: string, more: object = {}) => ({ at, do: what, server, ...more });
+const submit = (at: number, command: string, server = 'S1') => act(at, 'submit', server, { client: 'C1', command });
+const cut = (at: number, from: string, to: string) => ({ at, do: 'cut', from, to });
+const heal = (at: number) => ({ at, do: 'healAll' });
+
+export const RARE_RUNS: Readonly<Record<string, object>> = {
+  'actions that only a user takes': withActions({}, [
+    act(300, 'setClock', 'S1', { ratePpm: 1_100_000 }),
+    act(301, 'setClock', 'S1', { jumpMs: 10 }),
+    act(302, 'setClock', 'S1', { jumpMs: -10 }),
+    act(303, 'setDisk', 'S1', { hangs: true }),
+    act(304, 'setDisk', 'S1', { writeMs: 5 }),
+    act(305, 'setDisk', 'S1'),
+    act(306, 'setSwitches', 'S1', { preVote: true }),
+    act(340, 'edit', 'S2', { votedFor: null }),
+    act(350, 'edit', 'S2', { commitIndex: 999 }),
+    act(360, 'join', 'S4'),
+  ]),
+  'orders that cannot be followed': withActions({}, [
+    submit(1, 'set x 1', 'leader'),
+    act(100, 'snapshot', 'S1'),
+    act(110, 'removeServer', 'S1', { remove: 'S3' }),
+    act(120, 'transfer', 'S1', { to: 'S2' }),
+    submit(130, 'set x 1'),
+    act(200, 'snapshot', 'S1'),
+    act(210, 'snapshot', 'S1'),
+    act(220, 'crash', 'S3'),
+    act(230, 'snapshot', 'S3'),
+  ]),
+  'shortened requests': withActions(
+    {},
+    [
+      { at: 1, do: 'fireTimer', server: 'S1', timer: 'heartbeat' },
+      { at: 2, do: 'shorten', message: 'S1>S2#1', keep: 1 },
+      { at: 2, do: 'shorten', message: 'S1>S3#1', keep: 0 },
+    ],
+    {
+      servers: [
+        {
+          id: 'S1',
+          state: {
+            currentTerm: 1,
+            votedFor: 'S1',
+            role: 'leader',
+            votes: ['S1', 'S2'],
+            log: [1, 1],
+            nextIndex: { S2: 1, S3: 1 },
+          },
+        },
+        { id: 'S2', state: { currentTerm: 1, votedFor: 'S1' } },
+        { id: 'S3' },
+      ],
+    },
+  ),
+  'a wiped disk': withActions({ noOpOnElection: true, catchUpBeforeVote: true }, [
+    act(500, 'wipe', 'S3'),
+    act(510, 'restart', 'S3'),
+    act(511, 'fireTimer', 'S2', { timer: 'election' }),
+  ]),
+  'a wiped follower of a leader that stays': withActions({ noOpOnElection: true, catchUpBeforeVote: true }, [
+    act(300, 'wipe', 'S3'),
+    act(310, 'restart', 'S3'),
+  ]),
+  'transfers that end early': withActions(
+    { leadershipTransfer: true, membership: 'single', reads: 'lease', stickiness: true },
+    [
+      act(90, 'transfer', 'S2', { to: 'S3' }),
+      cut(100, 'S1', 'S3'),
+      submit(105, 'set x 1'),
+      act(140, 'transfer', 'S1', { to: 'S3' }),
+      act(145, 'transfer', 'S1', { to: 'S1' }),
+      act(150, 'transfer', 'S1', { to: 'S3' }),
+      submit(152, 'set x 2'),
+      act(155, 'removeServer', 'S2', { remove: 'S3' }),
+      act(160, 'transfer', 'S1', { to: 'S2' }),
+      submit(161, 'get x'),
+      heal(170),
+    ],
+  ),
+  'a transfer that times out': withActions({ leadershipTransfer: true }, [
+    act(100, 'crash', 'S3'),
+    act(140, 'transfer', 'S1', { to: 'S3' }),
+  ]),
+  'a new server that does not catch up': withActions({ membership: 'single', catchUpRounds: 1, noOpOnElection: true }, [
+    act(100, 'join', 'S4'),
+    act(101, 'crash', 'S4'),
+    act(110, 'addServer', 'S1', { add: 'S4' }),
+    act(120, 'removeServer', 'S1', { remove: 'S3' }),
+  ]),
+  'a retry whose last attempt is refused': withActions({ clientRetries: 1 }, [
+    submit(100, 'add x 1'),
+    act(105, 'crash', 'S2'),
+    act(105, 'crash', 'S3'),
+    act(120, 'crash', 'S1'),
+    act(130, 'restart', 'S1'),
+    act(140, 'retry', 'S1', { client: 'C1' }),
+  ]),
+  'code that fails': withActions({}, [], { code: editCode({ 'election.role': 'role = 1' }) }),
+};
