@@ -19,7 +19,7 @@ export function describeViolationDetails(violation: Violation, name: HostNamer, 
 }
 
 /** Says how the settings have led to a violation, and which switch prevents it. */
-export function describeSettingsCause(cause: SettingsCause, name: HostNamer, { settingsCauses }: Texts): string {
+function describeSettingsCause(cause: SettingsCause, name: HostNamer, { settingsCauses }: Texts): string {
   if (cause.kind === 'scanLogAfterSnapshot') return settingsCauses.scanLogAfterSnapshot;
   return fillTemplate(settingsCauses.changeBeforeCommit, { server: name(cause.server), term: cause.term });
 }

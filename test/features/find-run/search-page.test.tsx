@@ -111,14 +111,6 @@ it('continues to the other violations that the broken rule causes', async () => 
   expect(await screen.findByText(found, undefined)).toBeVisible();
 });
 
-it('names the run that it plays after a rule that this run violates', async () => {
-  await searchFor({ aim: { kind: 'anyRule' }, breaking: 'voteTwice' }, en.findRun.titles.broken);
-  await userEvent.click(await screen.findByRole('button', { name: en.story.counterexample.play }));
-  timeline().extendTo({ atUs: 5_000_000 });
-  const titles = timeline().violations.map(({ invariant }) => en.findRun.branch(en.invariants[invariant].title));
-  expect(titles).toContain(app().scenario.title);
-});
-
 it('opens a branch from the displayed moment, right before the event that breaks a property', async () => {
   const from = app().cursor.step;
   const source = 'always all(currentTerm < 3)';

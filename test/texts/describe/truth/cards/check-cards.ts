@@ -46,7 +46,7 @@ export interface CardCheck {
 function getSignature({ facts, received, is }: Step): string {
   const summarize = (fact: Fact): unknown[] => [
     ...Object.values(fact).filter((value) => typeof value === 'string' || typeof value === 'boolean'),
-    'decision' in fact ? fact.decision?.outcome : null,
+    'decision' in fact ? fact.decision.outcome : null,
   ];
   const distinct = new Set(facts.map((fact) => summarize(fact).join()));
   return [is?.role, received?.message.type, ...distinct].join(' ');

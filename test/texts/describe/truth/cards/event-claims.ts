@@ -28,14 +28,15 @@ interface Told<Type> extends Pick<ServerStep, 'was' | 'is'> {
 
 /** Whether the sentence is about the step's host, and shows the numbers and hosts that the trace has under its names. */
 export function showsTracedValues(sentence: Sentence, fact: Fact, { after }: Step, isAboutDecision = false): boolean {
-  const sources = [fact, 'envelope' in fact ? fact.envelope : {}, 'tag' in fact ? fact.tag : {}];
-  const fields: Record<string, unknown> = Object.assign(
-    {},
-    'decision' in fact ? fact.decision?.values : {},
-    ...sources,
-  );
+  const decided = 'decision' in fact ? fact.decision.values : {};
+  const fields: Record<string, unknown> = {
+    ...decided,
+    ...fact,
+    ...('envelope' in fact && fact.envelope),
+    ...('tag' in fact && fact.tag),
+  };
   // A decision has the values from before its event.
-  if (isAboutDecision && 'decision' in fact) Object.assign(fields, fact.decision?.values);
+  if (isAboutDecision) Object.assign(fields, decided);
   if (after !== null) fields['who'] = after.address;
 
   return Object.keys(sentence.words).every((name) => {
@@ -48,7 +49,7 @@ export function showsTracedValues(sentence: Sentence, fact: Fact, { after }: Ste
 }
 
 /** The step has an event of this type, with the values that the sentence shows, and the condition holds. */
-export function on<Type extends Fact['type']>(
+function on<Type extends Fact['type']>(
   type: Type,
   messages: readonly string[],
   holds: (told: Told<Type>) => boolean | undefined = () => true,
@@ -76,7 +77,7 @@ export const wasWon = (told: EventTruth, term: number): boolean =>
   listPast(told).some(({ was, is }) =>
     [was, is].some((server) => server?.role === 'leader' && server.currentTerm === term),
   );
-export const hasCommittedInTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
+const hasCommittedInTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
   log.termAt(commitIndex) === currentTerm;
 const isByHand = ({ step }: EventTruth): boolean => has(step, { type: 'TimerFired', byHand: true });
 const campaigns = ({ was, is }: Told<unknown>): boolean => was.currentTerm < is.currentTerm && is.votedFor === is.id;
@@ -110,7 +111,7 @@ function isTimerName({
 }: Told<'TimerSet' | 'TimerFired' | 'TimerFrozen' | 'TimerUnfrozen'>): boolean {
   const { timers } = en;
   const name = sentence.words['timer'];
-  if (step.is === null) return name === timers.client;
+  if (step.after?.state.kind === 'client') return name === timers.client;
   if (fact.timer === 0) return name === timers.election;
   const roles = [step.was.role, step.is.role];
   return name === timers.heartbeat ? roles.includes('leader') || roles.includes('follower') : step.is.role !== 'leader';
@@ -189,7 +190,7 @@ const HOSTS = [
   on('Crashed', [titles.Crashed], ({ step }) => step.before?.up),
   on('Crashed', [said.Crashed], ({ fact }) => fact.lostWrites === 0),
   on('Crashed', [said.crashedWhileWriting], ({ fact, n }) => fact.lostWrites === n('count')),
-  on('Joined', [titles.Joined, said.Joined], ({ step }) => (step.is?.log.lastIndex ?? 0) === 0),
+  on('Joined', [titles.Joined, said.Joined], ({ step }) => step.action?.do === 'join'),
   on('Restarted', [titles.Restarted, said.Restarted], ({ step }) => step.after?.up),
   on('Paused', [titles.Paused, said.Paused], ({ step }) => step.after?.paused),
   on('DiskWiped', [titles.DiskWiped, said.DiskWiped], ({ is }) => is.currentTerm === 0 && is.log.lastIndex === 0),

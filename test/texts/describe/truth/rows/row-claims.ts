@@ -169,7 +169,7 @@ export const withReasons = (statement: string): string[] => [
   ...Object.values(objections).map((reason) => nest(nest(because, 'statement', statement), 'reason', reason)),
 ];
 
-export function claimWithReasons(statement: string, holds: Condition): Claim<RowTruth>[] {
+function claimWithReasons(statement: string, holds: Condition): Claim<RowTruth>[] {
   const reasons = [() => true, ...Object.values(OBJECTIONS)];
   return withReasons(statement).flatMap((message, position) =>
     server('who', message, (told) => holds(told) === true && reasons[position]?.(told)),

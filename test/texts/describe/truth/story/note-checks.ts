@@ -65,7 +65,7 @@ export function isTrueNote(note: StoryNote, step: Step, timeline: Timeline, hist
     }
     case 'brokenRule': {
       // A broken rule can make a decision that Raft would make as well, for another reason.
-      const decides = step.facts.some((fact) => 'decision' in fact && fact.decision?.brokenBy === note.rule);
+      const decides = step.facts.some((fact) => 'decision' in fact && fact.decision.brokenBy === note.rule);
       return timeline.spec.broken.includes(note.rule) && (decides || summarize(step) !== summarize(raft));
     }
     default:
