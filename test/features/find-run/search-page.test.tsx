@@ -194,6 +194,18 @@ it.each([
   expect(place).not.toHaveTextContent(en.findRun.none.anyRule);
 });
 
+it('names the run that it plays after a rule that this run violates', async () => {
+  openDefaultRun({ broken: ['voteTwice'] }, 300);
+  await searchFor({ aim: { kind: 'anyRule' } }, en.findRun.titles.anyRule);
+  await screen.findByRole('button', { name: en.findRun.show });
+  act(stopSearch);
+  await userEvent.click(await screen.findByRole('button', { name: en.story.counterexample.play }));
+
+  timeline().extendTo({ atUs: 5_000_000 });
+  const titles = timeline().violations.map(({ invariant }) => en.findRun.branch(en.invariants[invariant].title));
+  expect(titles).toContain(app().scenario.title);
+});
+
 it('says that a script found from the current moment starts with a new cluster', async () => {
   openDefaultRun({ broken: ['voteTwice'] }, 300);
   const place = await searchFor({ aim: { kind: 'rule', rule: 'electionSafety' } }, en.findRun.titles.rule);
