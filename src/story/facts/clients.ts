@@ -84,6 +84,8 @@ export function readAnswers(step: StoryStep): Statement[] {
 
 function toOutcome({ operation, outcome, reason, result }: FinishedOperation): Statement {
   const isRead = operation.kind === 'get';
-  const isNews = outcome === 'ok' && (isRead || operation.kind === 'add' || result?.ok === false);
+  // A leader that answers before it has run an addition has no sum to give.
+  const hasSum = operation.kind === 'add' && result?.ok === true && result.value !== null;
+  const isNews = outcome === 'ok' && (isRead || hasSum || result?.ok === false);
   return { kind: 'finishes', operations: [operation], outcome, reason, result: isNews ? result : null, isRead };
 }

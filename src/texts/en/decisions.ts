@@ -143,7 +143,7 @@ const whys = {
     '{who} stopped being a voter in the last configuration change, but does not know whether that change is committed. It may be the only server that can win, so it asks for pre-votes. Its own pre-vote does not count.',
 
   targetIsUpToDate:
-    'The target stores everything up to index {matchIndex}, and {who}’s log ends at index {lastLogIndex}. No voter has a newer log, so the target can win an election now.',
+    'The target stores everything up to index {matchIndex}, and {who}’s log ends at index {lastLogIndex}. As far as {who} knows, no voter has a newer log, so the target can win an election now.',
   transferTakesTooLong:
     '[[The transfer began {sinceStartUs} ago, and the limit is one election timeout ({electionTimeoutUs}).||The transfer has reached its limit of one election timeout.]] {who} does not accept commands in the meantime, so it aborts the transfer and remains the leader.',
   transferGoesOn:

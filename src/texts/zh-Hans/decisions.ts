@@ -126,7 +126,7 @@ const whys = {
     '{who} 在上次配置变更中失去了投票权，但不知道那个变更是否已提交。也许只有它的日志能胜出，所以它请求预投票，其中不计自己的票。',
 
   targetIsUpToDate:
-    '目标存有到索引 {matchIndex} 的一切，而 {who} 的日志止于索引 {lastLogIndex}。没有投票者的日志比它更新，所以目标现在能赢得选举。',
+    '目标存有到索引 {matchIndex} 的一切，而 {who} 的日志止于索引 {lastLogIndex}。据 {who} 所知，没有投票者的日志比它更新，所以目标现在能赢得选举。',
   transferTakesTooLong:
     '[[移交开始于 {sinceStartUs} 之前，最多可持续一个选举超时 ({electionTimeoutUs})。||移交已达到一个选举超时的上限。]]其间 {who} 不接受命令，所以它不再等待，继续领导。',
   transferGoesOn:

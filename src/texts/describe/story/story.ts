@@ -115,7 +115,8 @@ export function describeFacts(facts: readonly StoryFact[], context: StoryTextCon
   for (const [position, fact] of facts.entries()) {
     const combined = describeCopyAndResult(fact, facts[position + 1], context);
     if (combined !== null) sentences.splice(position, 2, '', combined);
-    if (fact.kind === 'commits') sentences[position] += describeEarlierCopies(fact, context);
+    if (fact.kind === 'commits')
+      sentences[position] = (sentences[position] ?? '') + describeEarlierCopies(fact, context);
   }
   return sentences;
 }

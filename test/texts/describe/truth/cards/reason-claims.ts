@@ -6,7 +6,6 @@ import { en } from '../../../../english.ts';
 import { type DecisionContext, EXPLANATION_CLAIMS } from '../../reasons/claims.ts';
 import type { Claim } from '../sentences.ts';
 import { isServerStep, type ServerStep } from '../step.ts';
-import { findServer } from '../story/evidence.ts';
 import { type EventTruth, findSenderThen, listPast, logsMatch, showsTracedValues, wasWon } from './event-claims.ts';
 
 /** The conditions under which the explanations of decisions are true, also where they draw Raft's conclusions. */
@@ -65,8 +64,7 @@ const CONCLUSIONS: { readonly [Key in keyof typeof whys]?: Condition } = {
     listFaithfulFuture(d).every(
       ({ is }) => is?.role !== 'leader' || is.currentTerm <= d.is.currentTerm || logsMatch(is, d.is, d.v('index')),
     ),
-  targetIsUpToDate: (d) =>
-    d.is.configuration.voters.every((id) => (findServer(d.step, id)?.log.lastTerm ?? 0) <= d.is.log.lastTerm),
+  targetIsUpToDate: (d) => d.v('matchIndex') >= d.is.log.lastIndex,
   leadershipIsConfirmed: isFresh,
   readIsFresh: isFresh,
   leaseRuns: (d) => d.is.commitIndex >= highestCommit(d.step),

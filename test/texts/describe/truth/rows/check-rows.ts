@@ -159,7 +159,9 @@ function findOmissions(row: ReadRow, { sentence, marks }: SeenRow): string[] {
 function hasOwnTime({ steps, history }: RowTruth, mainStep: number): boolean {
   const isDecision = (step: ServerStep): boolean =>
     wins(step) ||
-    (step.was.role === 'leader' && step.is.role === 'leader' && step.is.commitIndex > step.was.commitIndex);
+    (step.was.role === 'leader' &&
+      step.is.currentTerm === step.was.currentTerm &&
+      step.is.commitIndex > step.was.commitIndex);
   const decisions = steps.filter(isServerStep).filter(isDecision);
   return decisions.length === 0 || decisions.some(({ atUs }) => atUs === at(history.steps, mainStep - 1).atUs);
 }
