@@ -184,7 +184,7 @@ function getBoxAround({ x, y }: Point): Box {
 export function chooseSign(
   server: Address,
   own: readonly StoryStep[],
-  { arrows, campaigns }: RowMarks,
+  { arrows, campaigns, commitFaults }: RowMarks,
   isSmall = false,
 ): { readonly marks: readonly FigureMark[]; readonly step?: number; readonly isSender?: boolean } {
   const wrong = own.find(({ differsFromEngine }) => differsFromEngine);
@@ -194,7 +194,10 @@ export function chooseSign(
   if (start !== undefined)
     return { marks: drawElectionStart(server, start, { isWrong, isSmall }), step: (wrong ?? start).step };
   const arrival = arrows.findLast(({ to, outcome }) => to === server && outcome !== 'lost');
-  if (arrival !== undefined) return { marks: drawArrival(arrival, isWrong), step: (wrong ?? arrival).step };
+  // A red tick would blame the answer.
+  const isOnlyCommitWrong = isWrong && own.every((step) => !step.differsFromEngine || commitFaults.includes(step.step));
+  if (arrival !== undefined && !isOnlyCommitWrong)
+    return { marks: drawArrival(arrival, isWrong), step: (wrong ?? arrival).step };
   if (isWrong)
     return {
       marks: withMeaning({ kind: 'againstRaft', server }, drawRequestOutcome('unanswered', true)),

@@ -1,6 +1,7 @@
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { findLoneCommitFault } from '#story/facts/notes.ts';
 import { changesLog, compareLogs, type EntrySpan, type StoryStep } from '#story/story-step.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -55,7 +56,8 @@ export function findLaneEntries(timeline: Timeline, own: readonly StoryStep[]): 
     ...listEntries(added, (index) => (index <= commitIndex ? 'committed' : 'uncommitted')),
     ...listEntries(removed, (index) => (index <= lostUpTo ? 'lost' : 'removed')),
   ];
-  const isWrong = own.some(({ differsFromEngine }) => differsFromEngine);
+  // A red cell would blame a correct append for the commit that fails to come with it.
+  const isWrong = own.some((step) => step.differsFromEngine && findLoneCommitFault(step, timeline) !== 'behind');
   return entries.length === 0 ? null : { server: server.id, step: change.step, isWrong, entries };
 }
 

@@ -50,7 +50,11 @@ export interface GraphRow {
 
 /** Chooses the marks of a row, and measures them. */
 export function planGraphRow(row: StoryRow, layout: StoryLayout, context: StoryTextContext): GraphRow {
-  const { arrows: listed, campaigns } = listRowMarks(row, tellBriefly(row, context.timeline));
+  const {
+    arrows: listed,
+    campaigns,
+    commitFaults,
+  } = listRowMarks(row, tellBriefly(row, context.timeline), context.timeline);
   const arrows = listed.map(simplifyLateRefusal);
   const signs: LaneSign[] = [];
   const entries: LaneEntries[] = [];
@@ -63,7 +67,7 @@ export function planGraphRow(row: StoryRow, layout: StoryLayout, context: StoryT
 
     if (commit !== undefined) signs.push(createCommitSign(server, commit));
     else if (changed !== null) entries.push(changed);
-    else signs.push(...listAnswerSign(server, own, { arrows, campaigns }));
+    else signs.push(...listAnswerSign(server, own, { arrows, campaigns, commitFaults }));
   }
 
   const marked = [...signs, ...entries];

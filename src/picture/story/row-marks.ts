@@ -1,10 +1,12 @@
 import { groupBy } from '#base/arrays.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import { getRequestOutcome, isReply, type RequestOutcome } from '#story/exchanges.ts';
+import { findLoneCommitFault } from '#story/facts/notes.ts';
 import type { RowTelling } from '#story/facts/telling.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import type { StoryRow } from '#story/rows.ts';
 import { getReceived, getSenderChange, type StoryStep, startsElection } from '#story/story-step.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 
 /** A request between two servers, or a lost message. A reply is drawn only if it comes late or twice. */
 export interface Arrow {
@@ -25,6 +27,8 @@ export interface RowMarks {
   readonly arrows: readonly Arrow[];
   /** The steps that get a diamond, because they start an election or a round of pre-votes. */
   readonly campaigns: readonly StoryStep[];
+  /** The numbers of the steps that answer a request as Raft would, and go wrong only in their commitIndex. */
+  readonly commitFaults: readonly number[];
 }
 
 type Kind = StoryFact['kind'];
@@ -40,7 +44,7 @@ const ARRIVALS: ReadonlySet<Kind> = new Set<Kind>([
 ]);
 
 /** Derives a row's marks from the facts that it tells, so that no mark goes without an explanation. */
-export function listRowMarks(row: StoryRow, { shown }: RowTelling): RowMarks {
+export function listRowMarks(row: StoryRow, { shown }: RowTelling, timeline: Timeline): RowMarks {
   const listSteps = (matches: (kind: Kind) => boolean): StoryStep[] => {
     const told = new Set(
       shown.filter(({ kind }) => matches(kind)).flatMap(({ steps }) => steps.map(({ step }) => step)),
@@ -62,7 +66,8 @@ export function listRowMarks(row: StoryRow, { shown }: RowTelling): RowMarks {
   const arrows = groupBy([...lost, ...received], ({ from, to }) => `${from}>${to}`)
     .map((alike) => alike.find(({ isWrong }) => isWrong) ?? alike.at(-1) ?? alike[0])
     .filter(({ from, to }) => from !== to && !isClient(from) && !isClient(to));
-  return { arrows, campaigns: listSteps((kind) => kind === 'campaigns') };
+  const commitFaults = row.steps.filter((step) => findLoneCommitFault(step, timeline) !== null).map(({ step }) => step);
+  return { arrows, campaigns: listSteps((kind) => kind === 'campaigns'), commitFaults };
 }
 
 function isDrawn(step: StoryStep, isAboutVotes: boolean): boolean {

@@ -81,7 +81,8 @@ export class WideStoryPainter {
   }
 
   private listMarks(row: StoryRow): RowMarks {
-    return listRowMarks(row, tellInFull(row, this.canvas.story.timeline));
+    const { timeline } = this.canvas.story;
+    return listRowMarks(row, tellInFull(row, timeline), timeline);
   }
 
   private applyWrongMarks(steps: readonly StoryStep[]): readonly StoryStep[] {

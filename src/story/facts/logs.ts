@@ -2,10 +2,12 @@ import { hasRaftCommitRule } from '#analysis/broken-rules/commit-rule.ts';
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
+import { storedBy } from '#raft/basic/leader.ts';
 import type { Operation } from '#raft/command.ts';
-import { majority } from '#raft/configuration.ts';
+import { majority, votersOf } from '#raft/configuration.ts';
 import { entriesOf } from '#raft/log.ts';
 import type { CommitValues } from '#raft/rules/basic.ts';
+import type { Server } from '#raft/server.ts';
 import { isCoveredByCommitPoint } from '#timeline/commitments.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findErasedEntries, findInstalledSnapshot } from '../erasures.ts';
@@ -155,13 +157,20 @@ function readWithheldCommit(step: StoryStep, { commitments, spec }: Timeline): S
   const values = findCommitValues(step);
   if (leader === null || values === null || !isCommitRefused(step)) return [];
 
-  const { index, entryTerm: term, stored } = values;
+  const { index, entryTerm: term } = values;
+  const stored = values.oldVoters === undefined ? values.stored : countJointCopies(leader, index);
   const entries = { log: leader.log, first: index, last: index };
   const common = { kind: 'withholdsCommit', entries, stored, term } as const;
   if (term >= leader.currentTerm || !hasKnownHandlers(spec)) return [{ ...common, cause: 'rule' }];
 
   const isCommitted = isCoveredByCommitPoint(commitments.getActualCommitPoint(spec, step), index, term);
   return [{ ...common, cause: isCommitted ? 'cannotKnow' : 'oldTerm' }];
+}
+
+/** The commit rule counts each half of a joint configuration by itself, and the halves overlap. */
+function countJointCopies(leader: Server, index: number): number {
+  if (leader.role !== 'leader') return 0;
+  return votersOf(leader.configuration).filter((id) => storedBy(leader, id) >= index).length;
 }
 
 function readTooFewCopies(step: StoryStep, { spec }: Timeline): Statement[] {

@@ -2,7 +2,7 @@ import { findBrokenRulesAffectingStep } from '#analysis/broken-rules/broken-rule
 import { groupBy } from '#base/arrays.ts';
 import type { TaggedUnion } from '#base/variants.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
-import { getRaftState } from '#engine/cluster/hosts.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
 import type { RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
 import type { Address } from '#engine/simulation/types.ts';
@@ -21,10 +21,12 @@ import {
   getReceived,
   type StoryStep,
 } from '../story-step.ts';
+import { getVoteRequest } from './elections.ts';
 import type { CopyCount } from './types.ts';
 
 interface Remarks {
-  raftAgrees: object;
+  /** With `hasRival`, another candidate competes for the vote, which Raft would grant only once. */
+  raftAgrees: { hasRival: boolean };
   raftRefuses: { isVote: boolean; sender: Address | null; objection: Objection | null };
   raftWaits: { votes: number; voters: number };
   raftKeeps: { entries: EntrySpan };
@@ -153,9 +155,29 @@ function readRules(step: StoryStep, timeline: Timeline): Remark[] {
 }
 
 /** In a lab, finding the broken rule is the student's task. */
-function readDecisions(step: StoryStep, { spec }: Timeline): Remark[] {
-  if (!step.differsFromEngine || spec.secret === true) return [];
-  return listOverruledDecisions(step).flatMap((decision) => readDecision(decision, step) ?? []);
+function readDecisions(step: StoryStep, timeline: Timeline): Remark[] {
+  if (!step.differsFromEngine || timeline.spec.secret === true) return [];
+
+  const traced = listOverruledDecisions(step);
+  const decisions = traced.length > 0 ? traced : listMissedCommits(step, timeline);
+  return decisions.flatMap((decision) => readDecision(decision, step) ?? []);
+}
+
+/** A follower that wrongly keeps its commitIndex leaves no event. Empty if its step overrules another rule too. */
+function listMissedCommits(step: StoryStep, timeline: Timeline): Decision[] {
+  if (timeline.spec.code !== undefined || getReceived(step)?.message.type !== 'AppendEntriesRequest') return [];
+
+  const overruled = listDecisionsAt(timeline, step.step)
+    .map(({ decision }) => decision)
+    .filter(isOverruled);
+  return overruled.every(({ rule }) => rule === 'followerCommitRule') ? overruled : [];
+}
+
+/** If all that a step gets wrong is a follower's commitIndex, returns on which side of Raft's that is. */
+export function findLoneCommitFault(step: StoryStep, timeline: Timeline): 'behind' | 'ahead' | null {
+  const [cause, ...others] = readCauses(step, timeline, undefined);
+  if (cause?.kind !== 'raftCommitIndex' || others.length > 0) return null;
+  return cause.index < cause.allowed ? 'behind' : 'ahead';
 }
 
 function readDecision(decision: Decision, step: StoryStep): Remark | null {
@@ -189,14 +211,24 @@ function readDecision(decision: Decision, step: StoryStep): Remark | null {
 }
 
 function readAnswer({ rule, outcome }: Decision, step: StoryStep): Remark | null {
-  if (!outcome) return isRefusal(step) ? { kind: 'raftAgrees' } : null;
+  if (!outcome)
+    return isRefusal(step) ? { kind: 'raftAgrees', hasRival: rule === 'voteRule' && hasRivalCandidate(step) } : null;
   const sender = getReceived(step)?.from ?? null;
   return { kind: 'raftRefuses', isVote: rule !== 'logMatchingCheck', sender, objection: findObjection(step) };
+}
+
+function hasRivalCandidate(step: StoryStep): boolean {
+  const request = getVoteRequest(step);
+  return listRaftStates(step).some(
+    ({ id, currentTerm, votedFor }) => currentTerm === request?.term && votedFor === id && id !== request.candidateId,
+  );
 }
 
 function readCommit({ rule, values, outcome }: Decision<'commitRule'>, step: StoryStep): Remark | null {
   const leader = getRaftState(step.after);
   if (leader === null || evaluate(rule, values) === outcome || 'oldVoters' in values) return null;
+  // Under Raft, the receiver of another leader's request would follow that leader's commitIndex, and count no copies.
+  if (getReceived(step)?.message.type === 'AppendEntriesRequest') return null;
 
   const index = values.index;
   return {

@@ -18,7 +18,7 @@ import { getImportance, isTurningFact } from './importance.ts';
 import { getContentKey, mergeFacts, toFact } from './merge.ts';
 import { selectDecidingFacts, selectProtocolFacts } from './selection.ts';
 import { listPlainFacts, listStepFacts } from './step-facts.ts';
-import type { StoryFact } from './types.ts';
+import type { StatementOf, StoryFact } from './types.ts';
 import { withVoteArrival } from './vote-arrivals.ts';
 
 /** The text, the picture and the page each ask for a row's facts. */
@@ -112,7 +112,7 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
 
   // The row already names the servers that store the entry, so the commit needs no count of copies.
   if (fact.kind === 'commits' && stepFacts.some(({ kind }) => kind === 'stores' || kind === 'erases'))
-    return { ...fact, count: null, earlierHolders: listEarlierHolders(fact, stepFacts) };
+    return { ...fact, count: null, ...findEarlierCopies(fact, stepFacts) };
 
   // Only Raft's own handler is known to reject because of the mismatch.
   if (fact.kind !== 'rejects' || !isLogMismatch(fact.steps[0]) || runsEditedCode(fact.steps[0])) return fact;
@@ -123,14 +123,14 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
   return areDifferent ? toFact({ kind: 'mismatches', leader: fact.leader }, fact.steps[0]) : fact;
 }
 
-/** Lists the other followers that a commit counts, unless the leader and the row's copies are a majority without them. */
-function listEarlierHolders(
+/** Finds the other followers that a commit counts, unless those of the row's copies that it counts are enough. */
+function findEarlierCopies(
   commit: Extract<StoryFact, { kind: 'commits' }>,
   stepFacts: readonly StoryFact[],
-): Address[] {
+): Pick<StatementOf<'commits'>, 'earlierHolders' | 'countsNewCopy'> {
   const [step] = commit.steps;
   const leader = getRaftState(step.before);
-  if (leader?.role !== 'leader') return [];
+  if (leader?.role !== 'leader') return {};
 
   const { last } = commit.entries;
   const named = stepFacts.flatMap((fact) => {
@@ -138,10 +138,13 @@ function listEarlierHolders(
       fact.kind === 'erases' ? fact.replacement?.entries : fact.kind === 'stores' ? fact.entries : undefined;
     return copied !== undefined && copied.last >= last ? fact.hosts : [];
   });
-  if (isQuorum(leader.configuration, [leader.id, ...named])) return [];
-
   const isCounted = (id: Address): boolean => (leader.matchIndex[id] ?? 0) >= last || id === getReceived(step)?.from;
-  return votersOf(leader.configuration).filter((id) => id !== leader.id && !named.includes(id) && isCounted(id));
+  const counted = votersOf(leader.configuration).filter((id) => id !== leader.id && isCounted(id));
+  const newHolders = counted.filter((id) => named.includes(id));
+  if (isQuorum(leader.configuration, [leader.id, ...newHolders])) return {};
+
+  const earlierHolders = counted.filter((id) => !named.includes(id));
+  return earlierHolders.length === 0 ? {} : { earlierHolders, countsNewCopy: newHolders.length > 0 };
 }
 
 /** If several servers erase the same entries, only the first fact notes that they were uncommitted. */

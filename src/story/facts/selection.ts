@@ -1,4 +1,5 @@
-import { getRaftState } from '#engine/cluster/hosts.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import { isQuorum, votersOf } from '#raft/configuration.ts';
 import { findInstalledSnapshot } from '../erasures.ts';
 import type { StoryRow } from '../rows.ts';
 import { changesServer, isSignificant } from '../significance.ts';
@@ -80,9 +81,7 @@ function isNews(fact: StoryFact, facts: readonly StoryFact[], row: StoryRow): bo
 
   switch (fact.kind) {
     case 'refuses':
-      // That a rival refuses goes without saying.
-      if (getDeliveryKind(step) !== 'punctual') return true;
-      return fact.objection?.kind !== 'votedForItself';
+      return !isRivalsRefusal(fact) || doRivalsDecide(fact.candidate, step, facts);
     case 'receives':
       return isSignificant(step) && !isHarmlesslyLate(step, row);
     case 'decidingVote':
@@ -112,6 +111,29 @@ function isNews(fact: StoryFact, facts: readonly StoryFact[], row: StoryRow): bo
     default:
       return isSignificant(step);
   }
+}
+
+/** That a rival refuses mostly goes without saying. */
+function isRivalsRefusal(fact: StoryFact): boolean {
+  const isRival = fact.kind === 'refuses' && fact.objection?.kind === 'votedForItself';
+  return isRival && getDeliveryKind(fact.steps[0]) === 'punctual';
+}
+
+/** Whether the row tells other refusals, which would seem to leave the candidate a majority that its rivals deny it. */
+function doRivalsDecide(candidate: number, step: StoryStep, facts: readonly StoryFact[]): boolean {
+  const servers = listRaftStates(step);
+  const term = getRaftState(step.after)?.currentTerm;
+  const isDecided = servers.some(({ role, currentTerm }) => role === 'leader' && currentTerm === term);
+  const configuration = servers.find(({ id }) => id === candidate)?.configuration;
+  const refusals = facts.filter((fact) => fact.kind === 'refuses' && fact.candidate === candidate);
+  const told = refusals.filter((fact) => !isRivalsRefusal(fact));
+  if (isDecided || configuration === undefined || told.length === 0) return false;
+
+  const leaveMajority = (among: readonly StoryFact[]): boolean => {
+    const others = votersOf(configuration).filter((id) => !among.some((fact) => fact.hosts.includes(id)));
+    return isQuorum(configuration, others);
+  };
+  return leaveMajority(told) && !leaveMajority(refusals);
 }
 
 const IMPLIES_TERM: ReadonlySet<StoryFact['kind']> = new Set<StoryFact['kind']>([

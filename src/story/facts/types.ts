@@ -100,6 +100,8 @@ interface LogStatements {
     count: CopyCount | null;
     /** The followers that complete the majority, if the copies that the row tells are too few for one. */
     earlierHolders?: readonly Address[];
+    /** Set along with `earlierHolders`. False if the commit counts none of the copies that the row tells. */
+    countsNewCopy?: boolean;
   };
   /** A majority stores the entry, and the leader leaves its commitIndex below it. */
   withholdsCommit: { entries: EntrySpan; stored: number; term: number; cause: 'oldTerm' | 'cannotKnow' | 'rule' };

@@ -87,6 +87,8 @@ const whys = {
     '{who} knows that {stored} of {voters} servers store index {index}, and the entry is from the leader’s own term {currentTerm}. So every future leader will have this entry and all earlier ones.',
   entryOfOldTerm:
     '{who} knows that {stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
+  jointEntryOfOldTerm:
+    'As far as {who} knows, {oldStored} of {oldVoters} old voters and {stored} of {voters} new voters store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
   tooFewCopies: 'As far as {who} knows, {stored} of {voters} voters store index {index}. That is not a majority yet.',
   pipelineGoesBack:
     'The follower has no matching entry at index {prevLogIndex}. {who} knows that the logs match up to index {matchIndex}, and resends everything after that.',

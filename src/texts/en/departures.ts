@@ -21,9 +21,9 @@ const uncertain = {
   candidateDisturbs:
     'As far as {who} knows, there was a leader [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]]. {who} ignores both the candidate and its term.',
   previousEntryMatches:
-    'At index {prevLogIndex} the leader has an entry from term {prevLogTerm}. {who} assumes that its own entry there matches.',
+    'At index {prevLogIndex} the leader has an entry from term {prevLogTerm}. {who} checks this against its own log and finds no conflict.',
   followerCommits:
-    'The leader has committed up to index {leaderCommit}, and {who} assumes that its own log matches up to index {lastNewIndex}. {who} commits up to the smaller of the two.',
+    'The leader has committed up to index {leaderCommit}, and its request covers the log up to index {lastNewIndex}. {who} commits up to the smaller of the two.',
   matchGrows:
     '{who} takes the reply to mean that the logs match up to index {acknowledgedIndex}. Until now, its matchIndex for this follower was {matchIndex}.',
   matchStays:

@@ -221,7 +221,7 @@ export const eventSentences = {
   OK: '{who} replies OK: the new configuration is committed.',
   NOT_LEADER: '{who} replies NOT_LEADER: only a leader can change the configuration. Nothing was changed.',
   notLeaderButKnown:
-    '{who} replies NOT_LEADER: only the leader, {leader}, can change the configuration. Nothing was changed.',
+    '{who} replies NOT_LEADER: only a leader can change the configuration, and {who} believes that {leader} is the leader. Nothing was changed.',
   TIMEOUT: '{who} replies TIMEOUT: the new server did not catch up in time. Nothing was changed.',
   RETRY: '{who} replies RETRY: the configuration cannot be changed at the moment. Nothing was changed.',
   REFUSED: '{who} replies REFUSED: the change is redundant, invalid or ruled out by the settings.',

@@ -130,6 +130,7 @@ export const story = {
     commitsAndLearns: '{leader} commits {entries}, and now knows that {inherited} {size:is|are} committed too.',
     commitsWithCount: '{leader} commits {entries}: it counts copies on {stored} of {voters} servers.',
     countsEarlier: '{leader} also counts the earlier {count:copy|copies} on {who}.',
+    needsOnlyEarlier: '{leader} needs only the earlier {count:copy|copies} on {who} for that.',
     /** `{stored}` is what the leader has counted, and `{holders}` what the logs show. */
     tooFew: {
       counted: '{leader} counts {entries} on {stored} of {voters} servers, too few to commit.',
@@ -160,6 +161,8 @@ export const story = {
     lost: '{from}’s {message} to {who} is lost.',
     repliesLost: 'The {count:reply|replies} from {who} to {to} {count:is|are} lost.',
     lostByCrash: '{from}’s {message} is lost: {who} {count:has|have} crashed.',
+    requestsLost: '{size} requests from {from} to {who} are lost.',
+    requestsLostByCrash: '{size} requests from {from} are lost: {who} {count:has|have} crashed.',
     delayed: '{from}’s {message} to {who} is delayed.',
     duplicated: '{from}’s {message} to {who} is duplicated.',
     shortened: '{from}’s request to {who} carries only {entries}.',
@@ -252,6 +255,7 @@ export const story = {
     votes: 'Under Raft, {who} would refuse',
     accepts: 'Under Raft, {who} would reject it',
     refuses: 'Under Raft, {who} would agree.',
+    refusesOneOfRivals: 'Under Raft, {who} would agree, unless {count:its vote|their votes} had gone to a rival first.',
     winsWithCount: 'Raft would wait for more than {votes} of {voters} votes.',
     oldTerm:
       'Raft would not commit {entries} yet: it is from term {entryTerm}, not from {leader}’s term {currentTerm}.',

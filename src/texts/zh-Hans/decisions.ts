@@ -74,6 +74,8 @@ const whys = {
     '{who} 知道 {voters} 台服务器中有 {stored} 台存有索引 {index}，条目属于领导者自己的任期 {currentTerm}。所以更晚任期的领导者都不会缺少它，也不会缺少它之前的内容。',
   entryOfOldTerm:
     '{who} 知道 {voters} 台服务器中有 {stored} 台存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。旧条目的副本不算数，因为多数派并不总能保证它们安全。',
+  jointEntryOfOldTerm:
+    '据 {who} 所知，{oldVoters} 个旧投票者中有 {oldStored} 个、{voters} 个新投票者中有 {stored} 个存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。旧条目的副本不算数，因为多数派并不总能保证它们安全。',
   tooFewCopies: '据 {who} 所知，{voters} 个投票者中有 {stored} 个存有索引 {index}。这还不是多数派。',
   pipelineGoesBack:
     '跟随者在索引 {prevLogIndex} 处没有吻合的条目。{who} 知道它存有到索引 {matchIndex} 的一切，于是重新发送其后的内容。',

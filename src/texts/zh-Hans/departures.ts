@@ -14,9 +14,9 @@ const uncertain = {
   candidateDisturbs:
     '据 {who} 所知，[[{sinceContactUs} ||不到一个选举超时]]之前还有领导者。[[这短于选举超时 ({electionTimeoutUs})。]]{who} 不理会这个候选人，也不理会它的任期。',
   previousEntryMatches:
-    '在索引 {prevLogIndex} 处，领导者有任期 {prevLogTerm} 的条目。{who} 认为自己在那里的条目与它相同。',
+    '在索引 {prevLogIndex} 处，领导者有任期 {prevLogTerm} 的条目。{who} 对照自己的日志检查，没有发现冲突。',
   followerCommits:
-    '领导者已提交到索引 {leaderCommit}，而 {who} 认为自己的日志到索引 {lastNewIndex} 为止一致。{who} 提交到两者中较小的一个。',
+    '领导者已提交到索引 {leaderCommit}，它的请求覆盖到索引 {lastNewIndex} 为止的日志。{who} 提交到两者中较小的一个。',
   matchGrows:
     '{who} 把这个应答理解为日志到索引 {acknowledgedIndex} 为止一致。此前它为这个跟随者记的 matchIndex 是 {matchIndex}。',
   matchStays:

@@ -184,7 +184,7 @@ export const eventSentences = {
   CatchUpRoundEnded: '{rounds} 轮中的第 {round} 轮[[用了 {duration}||结束]]。',
   OK: '{who} 应答 OK：新配置已提交。',
   NOT_LEADER: '{who} 应答 NOT_LEADER：只有领导者能改配置。什么也没有改变。',
-  notLeaderButKnown: '{who} 应答 NOT_LEADER：只有领导者 {leader} 能改配置。什么也没有改变。',
+  notLeaderButKnown: '{who} 应答 NOT_LEADER：只有领导者能改配置，而 {who} 认为领导者是 {leader}。什么也没有改变。',
   TIMEOUT: '{who} 应答 TIMEOUT：新服务器没有及时追上。什么也没有改变。',
   RETRY: '{who} 应答 RETRY：此刻不能改配置。什么也没有改变。',
   REFUSED: '{who} 应答 REFUSED：这个变更多余、无效，或者设置不允许。',

@@ -6,6 +6,7 @@ import EventCard from '#features/debugger/event/event-card.tsx';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { findStoryStep } from '#story/rows.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { en } from '../../english.ts';
 import {
@@ -128,6 +129,16 @@ it('puts Raft’s value beside one that departs from it, and names the violation
   expect(find('.event-change[data-against-raft]')).toHaveTextContent('commitIndex 2 → 1 (Raft: 2)');
   expect(document.body).toHaveTextContent(/Under Raft, the commitIndex on S2 would be 2, not 1/);
   expect(find('.event-card')).toHaveAttribute('data-violation');
+});
+
+it('shows what a follower fails to commit as Raft’s values, and not as changes', () => {
+  const lines = ['servers: A B C', 'rule followerCommit: 0', 'A wins', 'A commits x=1', 'A sends a heartbeat to B'];
+  openScript(lines);
+  const missesCommit = (step: number) => findStoryStep(timeline(), step)?.differsFromEngine === true;
+  seekStep(Array.from({ length: timeline().steps }, (_, index) => index + 1).find(missesCommit) ?? 0);
+  render(<EventCard />);
+
+  expect(listChanges()).toEqual(['commitIndex 0 (Raft: 1)', 'lastApplied 0 (Raft: 1)', 'sets nothing (Raft: x=1)']);
 });
 
 it('keeps Raft’s values to itself while the broken rule is a secret', () => {

@@ -146,7 +146,7 @@ describe('the bully algorithm', () => {
     const { timeline, step } = playUntil(30);
     const { items } = buildStory(timeline, { firstStep: 1, lastStep: step });
     const arrows = items.flatMap((item) =>
-      'steps' in item ? listRowMarks(item, tellInFull(item, timeline)).arrows : [],
+      'steps' in item ? listRowMarks(item, tellInFull(item, timeline), timeline).arrows : [],
     );
     expect(arrows.filter(({ isReturn }) => isReturn === true)).toMatchObject([{ from: 2, to: 1 }]);
   });

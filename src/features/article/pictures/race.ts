@@ -148,7 +148,9 @@ function drawElections(steps: readonly StoryStep[], layout: StoryLayout, locate:
 
     return [
       ...starts.flatMap(
-        (step) => drawSigns([step], { arrows: [], campaigns: [step] }, locate(null, step.atUs).y, layout).marks,
+        (step) =>
+          drawSigns([step], { arrows: [], commitFaults: [], campaigns: [step] }, locate(null, step.atUs).y, layout)
+            .marks,
       ),
       ...(win === undefined
         ? drawChip(at, fillTemplate('{size} {size:candidate|candidates}, no winner', { size: starts.length }), {

@@ -15,7 +15,7 @@ const VALUE_ONLY_EXPLANATIONS: ReadonlySet<ExplanationKey> = new Set<Explanation
   ...(['candidateLogIsEmpty', 'voterLogIsEmpty', 'preVoteOfOldTerm', 'leaderWorks', 'wouldVote'] as const),
   ...(['electionWon', 'electionOpen', 'bothHalvesAgree', 'oneHalfIsMissing', 'preVotesOpen', 'startOfLog'] as const),
   ...(['entryOfOldTerm', 'tooFewCopies', 'nothingCommittedByReader', 'leadershipIsUnconfirmed'] as const),
-  ...(['readIndexIsMissing', 'clientSawMore'] as const),
+  ...(['jointEntryOfOldTerm', 'readIndexIsMissing', 'clientSawMore'] as const),
 ]);
 
 /**

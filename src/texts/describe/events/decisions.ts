@@ -90,7 +90,8 @@ const EXPLANATION_BY_RULE: {
     return decisive === 'answersLatestRequest' ? 'olderRequestRejected' : 'matchIsKnown';
   },
   commitRule: ({ outcome, values }) => {
-    if (values.entryTerm !== values.currentTerm) return 'entryOfOldTerm';
+    if (values.entryTerm !== values.currentTerm)
+      return values.oldVoters === undefined ? 'entryOfOldTerm' : 'jointEntryOfOldTerm';
     if (values.oldVoters !== undefined) return outcome ? 'bothHalvesAgree' : 'oneHalfIsMissing';
     return outcome ? 'entryOfOwnTerm' : 'tooFewCopies';
   },

@@ -184,13 +184,16 @@ const DESCRIBERS: Describers = {
       nameMessage(fact, context),
     );
   },
-  lost: (fact, context) =>
-    fillTemplate(
-      fact.isReceiverDown ? context.messages.lostByCrash : context.messages.lost,
-      nameMessage(fact, context),
-    ),
-  replyLost: ({ to }, { messages, subjects, name }) =>
-    fillTemplate(messages.repliesLost, { ...subjects, to: name(to) }),
+  lost: (fact, context) => {
+    const { messages } = context;
+    const values = { ...nameMessage(fact, context), size: fact.steps.length };
+    // A server's repeated requests carry the same news, but each of a client's may be another command.
+    if (fact.message.type === 'ClientRequest' && fact.steps.length > fact.hosts.length)
+      return fillTemplate(fact.isReceiverDown ? messages.requestsLostByCrash : messages.requestsLost, values);
+    return fillTemplate(fact.isReceiverDown ? messages.lostByCrash : messages.lost, values);
+  },
+  replyLost: ({ to, steps }, { messages, subjects, name }) =>
+    fillTemplate(messages.repliesLost, { ...subjects, count: steps.length, to: name(to) }),
   delayed: (fact, context) => fillTemplate(context.messages.delayed, nameMessage(fact, context)),
   duplicated: (fact, context) => fillTemplate(context.messages.duplicated, nameMessage(fact, context)),
   shortened: ({ from, entries }, context) => {

@@ -64,7 +64,7 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
 
   switch (note.kind) {
     case 'raftAgrees':
-      return fillTemplate(deviations.refuses, subjects);
+      return fillTemplate(note.hasRival ? deviations.refusesOneOfRivals : deviations.refuses, subjects);
     case 'raftRefuses': {
       const statement = fillTemplate(note.isVote ? deviations.votes : deviations.accepts, subjects);
       const sender = nameHosts([note.sender], context).who;

@@ -123,14 +123,15 @@ export function describeFacts(facts: readonly StoryFact[], context: StoryTextCon
 
 /** Continues the sentence of a commit whose row names too few copies for a majority. Empty for any other commit. */
 function describeEarlierCopies(
-  { hosts, earlierHolders = [] }: Extract<StoryFact, { kind: 'commits' }>,
+  { hosts, earlierHolders = [], countsNewCopy }: Extract<StoryFact, { kind: 'commits' }>,
   context: StoryTextContext,
 ): string {
   if (earlierHolders.length === 0) return '';
 
   const { texts } = context;
+  const { countsEarlier, needsOnlyEarlier } = texts.story.logs;
   const values = { ...nameHosts(earlierHolders, context), leader: nameHosts(hosts, context).who };
-  return texts.betweenSentences + fillTemplate(texts.story.logs.countsEarlier, values);
+  return texts.betweenSentences + fillTemplate(countsNewCopy === true ? countsEarlier : needsOnlyEarlier, values);
 }
 
 /** Returns null unless the facts are a copy, and its leader's commit or count of the same entries. */
@@ -149,7 +150,10 @@ function describeCopyAndResult(
     entries: nameEntries(copy.entries, withLogsOf(result.steps, context)),
     size: countEntries(copy.entries),
   };
-  if (result.kind === 'commits') return result.inherited === null ? fillTemplate(logs.copiesAndCommits, values) : null;
+  if (result.kind === 'commits') {
+    const followsFromCopy = result.inherited === null && result.countsNewCopy !== false;
+    return followsFromCopy ? fillTemplate(logs.copiesAndCommits, values) : null;
+  }
 
   const hasOtherObstacle = result.olderTerm !== null || result.holders > result.count.stored;
   return hasOtherObstacle ? null : fillTemplate(logs.copiesAndCounts, { ...values, ...result.count });

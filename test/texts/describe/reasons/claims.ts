@@ -117,7 +117,7 @@ const LOGS: readonly Claim[] = [
   [[values.nothingSent], (d) => sentTerm(d) === undefined],
   [[behaviours.removed], (d) => (sentTerm(d) ?? ownTerm(d)) === ownTerm(d)],
   [
-    [values.followerCommits],
+    [values.followerCommits, uncertain.followerCommits],
     ({ message, v }) =>
       message?.type === 'AppendEntriesRequest' && v('lastNewIndex') <= message.prevLogIndex + message.entries.count,
   ],
@@ -138,8 +138,9 @@ const LOGS: readonly Claim[] = [
   [[uncertain.matchIsKnown, uncertain.pipelineGoesOn], (d) => d.v('prevLogIndex') <= d.v('matchIndex') && !d.yes],
   [[behaviours.rejectionIgnored], against(false)],
   [[uncertain.entryOfOwnTerm], (d) => d.is.log.termAt(d.v('index')) === d.v('currentTerm') && counted(d) && d.yes],
-  [[uncertain.entryOfOldTerm], (d) => d.v('entryTerm') < d.v('currentTerm')],
-  [[uncertain.entryOfOldTerm], (d) => !d.raft],
+  [[uncertain.entryOfOldTerm, whys.jointEntryOfOldTerm], (d) => d.v('entryTerm') < d.v('currentTerm') && !d.raft],
+  [[uncertain.entryOfOldTerm], (d) => d.v('oldVoters') === 0],
+  [[whys.jointEntryOfOldTerm], (d) => d.v('oldVoters') > 0],
   [[behaviours.committed], (d) => against(true)(d) && commitsTo(d) === d.v('index')],
   [[whys.windowIsFull], agreed(false)],
 ];

@@ -12,11 +12,14 @@ import { readRows, type SeenRow } from './rows/read-rows.ts';
 
 const replay = ({ spec, steps }: Timeline): History => new History(spec).advanceTo(steps);
 
-test.each(sampleSeeds([1002, 1007, 1024, 1028], 500))('the debugger’s rows and cards are true, seed %i', (seed) => {
-  const timeline = playDebuggedRun(seed);
-  const history = replay(timeline);
-  expect([...checkRows(timeline, history), ...checkCards(timeline, history).problems]).toEqual([]);
-});
+test.each(sampleSeeds([1002, 1007, 1024, 1028, 7109, 7215], 500))(
+  'the debugger’s rows and cards are true, seed %i',
+  (seed) => {
+    const timeline = playDebuggedRun(seed);
+    const history = replay(timeline);
+    expect([...checkRows(timeline, history), ...checkCards(timeline, history).problems]).toEqual([]);
+  },
+);
 
 describe('the checker notices', () => {
   const timeline = playLink('servers=3&do=set-x-1@400ms', 500);

@@ -95,8 +95,10 @@ function isExplained({ meaning, lanes }: SeenMark, row: ReadRow): boolean {
     }
     case 'lost':
       return (
-        tells(row, [messages.lost, messages.lostByCrash], { from, who: to }) ||
-        tells(row, [messages.repliesLost], { who: from, to })
+        tells(row, [messages.lost, messages.lostByCrash, messages.requestsLost, messages.requestsLostByCrash], {
+          from,
+          who: to,
+        }) || tells(row, [messages.repliesLost], { who: from, to })
       );
     case 'election':
       return isOnEachLane(({ is }) => is.currentTerm === term, [elections.starts, ...WINS], 'candidate');
@@ -151,6 +153,14 @@ function findOmissions(row: ReadRow, { sentence, marks }: SeenRow): string[] {
     const isRaft = row.history.spec.broken.length === 0 && row.history.spec.rules === undefined;
     if (namesCopies && isRaft && !isQuorum(was.configuration, parseHosts(sentence)))
       omissions.push('a copy that the commit needs');
+
+    const copied = row.sentences
+      .filter(({ message }) => message === logs.copiesAndCommits)
+      .flatMap((each) => readHosts(each, 'who'));
+    if (namesCopies && isRaft && is.role === 'leader' && !isQuorum(was.configuration, [is.id])) {
+      const isCounted = (id: number): boolean => (is.matchIndex[id] ?? Infinity) > was.commitIndex;
+      if (!copied.some(isCounted)) omissions.push('that the commit counts none of the copies');
+    }
   }
   return omissions.map((omission) => `leaves out ${omission}`);
 }

@@ -176,6 +176,20 @@ function claimWithReasons(statement: string, holds: Condition): Claim<RowTruth>[
   );
 }
 
+const losesRequests = (told: Told<Step>): boolean => {
+  const isLoss = (step: Step): boolean =>
+    readHosts(told.sentence, 'who').some((id) => befalls({ ...told, step }, 'MessageLost', told.n('from'), id));
+  return isLoss(told.step) && told.row.steps.filter(isLoss).length >= told.n('size');
+};
+
+/** The entries of a request may lie in the receiver's snapshot, where only the request still has their names. */
+const hasCarriedEntries = ({ step: { received, is }, sentence }: Told): boolean => {
+  if (received?.message.type !== 'AppendEntriesRequest') return false;
+  const { log } = received.message.entries;
+  const isStored = (index: number): boolean => index < is.log.baseIndex || is.log.termAt(index) === log.termAt(index);
+  return all(findNamedIndexes(sentence.words['entries'], { log }), isStored);
+};
+
 const refusesVote = ({ step, n }: Told): boolean => receives(step, n('candidate')) && !agrees(step);
 const rejects = ({ step, n }: Told): boolean => receives(step, n('leader')) && !agrees(step);
 const isFollower = ({ step: { is }, n }: Told): boolean => is.role === 'follower' && is.currentTerm === n('term');
@@ -366,7 +380,7 @@ const LOGS = [
     logs.hasAsked,
     (told) => receives(told.step, told.n('leader')) && named(told, 'entries', told.step.was).length > 0,
   ),
-  earlier('who', logs.countsEarlier, ({ step, n }) =>
+  earlier('who', [logs.countsEarlier, logs.needsOnlyEarlier], ({ step, n }) =>
     step.sent.some(({ to, message }) => to === n('leader') && 'matchIndex' in message && message.matchIndex > 0),
   ),
   server('leader', logs.commits, commits),
@@ -421,6 +435,8 @@ const MESSAGES = [
     messages.lostByCrash,
     (told) => befalls(told, 'MessageLost', told.n('from'), told.id) && has(told.step, { reason: 'down' }),
   ),
+  anyStep('who', messages.requestsLost, losesRequests),
+  anyStep('who', messages.requestsLostByCrash, (told) => losesRequests(told) && has(told.step, { reason: 'down' })),
   anyStep('who', messages.repliesLost, (told) => befalls(told, 'MessageLost', told.id, told.n('to'))),
   anyStep('who', messages.delayed, (told) => befalls(told, 'MessageHeld', told.n('from'), told.id)),
   anyStep('who', messages.duplicated, (told) => befalls(told, 'MessageDuplicated', told.n('from'), told.id)),
@@ -457,6 +473,7 @@ const MESSAGES = [
   server('who', [outcomes.keeps, outcomes.alreadyStores], (told) =>
     all(named(told, 'entries', told.step.is), (index) => !differs(told.step, index)),
   ),
+  server('who', outcomes.alreadyStores, hasCarriedEntries),
   server('who', outcomes.snapshotCovers, ({ step, n }) => step.was.log.baseIndex === n('index')),
   server(
     'who',

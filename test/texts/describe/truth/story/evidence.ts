@@ -73,8 +73,8 @@ export const receives = ({ received }: Step, from: number | null, members: objec
 export function countKnownCopies(leader: Server, index: number): number {
   if (leader.role !== 'leader') return 0;
   const { id, configuration, durableIndex, matchIndex } = leader;
-  return configuration.voters.filter((voter) => (voter === id ? durableIndex : (matchIndex[voter] ?? 0)) >= index)
-    .length;
+  const voters = new Set([...configuration.voters, ...(configuration.old ?? [])]);
+  return [...voters].filter((voter) => (voter === id ? durableIndex : (matchIndex[voter] ?? 0)) >= index).length;
 }
 
 /** Whether a server's commitIndex had covered the entry before a step. */

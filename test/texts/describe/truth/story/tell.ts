@@ -12,6 +12,6 @@ export function tell(timeline: Timeline): ToldRow[] {
     violationSteps: row.steps.filter(({ violations }) => violations.length > 0).map(({ step }) => step),
     mainStep: getMainStep(row, timeline).step,
     logs: listShownLogs(timeline, row.steps),
-    arrows: listRowMarks(row, tellInFull(row, timeline)).arrows,
+    arrows: listRowMarks(row, tellInFull(row, timeline), timeline).arrows,
   }));
 }
