@@ -35,6 +35,10 @@ describe('a row', () => {
     expect(sentence).toMatch(patternOf(logs.needsOnlyEarlier, { leader: 'S5', who: 'S1 and S4' }));
   });
 
+  it('does not join a commit to the last copy, if it counts only the one before', () => {
+    expect(readRow(7215, 166).sentence).not.toMatch(patternOf(logs.copiesAndCommits));
+  });
+
   it('counts a client’s lost requests', () => {
     expect(readRow(70018, 429).sentence).toMatch(patternOf(messages.requestsLostByCrash, { size: 4 }));
   });
@@ -63,6 +67,10 @@ describe('a card', () => {
   it('calls no check an assumption', () => {
     expect(readCard(70001, 289)).toContain('finds no conflict');
     expect(readCard(70016, 83)).toContain('its request covers the log up to index 2');
+  });
+
+  it('does not take the rejection of an old term’s request for proof that the logs differ', () => {
+    expect(readCard(9003, 474)).toContain('S3 takes that to mean');
   });
 
   it('counts both halves of a joint configuration', () => {

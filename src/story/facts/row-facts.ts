@@ -1,5 +1,7 @@
+import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import { createWeakCache } from '#base/memoize.ts';
-import { getRaftState } from '#engine/cluster/hosts.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { isQuorum, votersOf } from '#raft/configuration.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
@@ -112,7 +114,7 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
 
   // The row already names the servers that store the entry, so the commit needs no count of copies.
   if (fact.kind === 'commits' && stepFacts.some(({ kind }) => kind === 'stores' || kind === 'erases'))
-    return { ...fact, count: null, ...findEarlierCopies(fact, stepFacts) };
+    return { ...fact, count: null, ...findCountedCopies(fact, stepFacts, spec) };
 
   // Only Raft's own handler is known to reject because of the mismatch.
   if (fact.kind !== 'rejects' || !isLogMismatch(fact.steps[0]) || runsEditedCode(fact.steps[0])) return fact;
@@ -123,11 +125,12 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
   return areDifferent ? toFact({ kind: 'mismatches', leader: fact.leader }, fact.steps[0]) : fact;
 }
 
-/** Finds the other followers that a commit counts, unless those of the row's copies that it counts are enough. */
-function findEarlierCopies(
+/** Finds which of the row's copies a commit counts and, unless those are enough, which earlier ones. */
+function findCountedCopies(
   commit: Extract<StoryFact, { kind: 'commits' }>,
   stepFacts: readonly StoryFact[],
-): Pick<StatementOf<'commits'>, 'earlierHolders' | 'countsNewCopy'> {
+  spec: Timeline['spec'],
+): Pick<StatementOf<'commits'>, 'earlierHolders' | 'newHolders'> {
   const [step] = commit.steps;
   const leader = getRaftState(step.before);
   if (leader?.role !== 'leader') return {};
@@ -138,13 +141,18 @@ function findEarlierCopies(
       fact.kind === 'erases' ? fact.replacement?.entries : fact.kind === 'stores' ? fact.entries : undefined;
     return copied !== undefined && copied.last >= last ? fact.hosts : [];
   });
-  const isCounted = (id: Address): boolean => (leader.matchIndex[id] ?? 0) >= last || id === getReceived(step)?.from;
+  const received = getReceived(step);
+  const replier = received?.message.type === 'AppendEntriesRequest' ? undefined : received?.from;
+  const isCounted = (id: Address): boolean => (leader.matchIndex[id] ?? 0) >= last || id === replier;
   const counted = votersOf(leader.configuration).filter((id) => id !== leader.id && isCounted(id));
   const newHolders = counted.filter((id) => named.includes(id));
-  if (isQuorum(leader.configuration, [leader.id, ...newHolders])) return {};
+  if (isQuorum(leader.configuration, [leader.id, ...newHolders])) return { newHolders };
 
-  const earlierHolders = counted.filter((id) => !named.includes(id));
-  return earlierHolders.length === 0 ? {} : { earlierHolders, countsNewCopy: newHolders.length > 0 };
+  // Under other rules, a leader may count a copy that does not exist.
+  const entry = { index: last, term: commit.entries.log.termAt(last) ?? 0 };
+  const holders = listRaftStates(step).filter(({ log }) => hasUnchangedRules(spec) || hasEntry(log, entry));
+  const earlierHolders = counted.filter((id) => !named.includes(id) && holders.some((holder) => holder.id === id));
+  return { earlierHolders, newHolders };
 }
 
 /** If several servers erase the same entries, only the first fact notes that they were uncommitted. */

@@ -100,8 +100,8 @@ interface LogStatements {
     count: CopyCount | null;
     /** The followers that complete the majority, if the copies that the row tells are too few for one. */
     earlierHolders?: readonly Address[];
-    /** Set along with `earlierHolders`. False if the commit counts none of the copies that the row tells. */
-    countsNewCopy?: boolean;
+    /** The followers whose copies the row tells and the commit counts. The other replies are still under way. */
+    newHolders?: readonly Address[];
   };
   /** A majority stores the entry, and the leader leaves its commitIndex below it. */
   withholdsCommit: { entries: EntrySpan; stored: number; term: number; cause: 'oldTerm' | 'cannotKnow' | 'rule' };

@@ -79,7 +79,7 @@ const whys = {
   matchStays:
     'The reply says that the logs match up to index {acknowledgedIndex}. {who} already had confirmation up to index {matchIndex}.',
   followerLacksEntry:
-    'The follower has no matching entry at index {prevLogIndex}, so the logs start to differ there or further back. {who} tries an earlier index.',
+    'The follower has rejected the entries after index {prevLogIndex}. {who} takes that to mean that the logs differ there or further back, and tries an earlier index.',
   olderRequestRejected:
     'A rejection counts only if it is about the index just before nextIndex. {who}’s nextIndex is now {nextIndex}, and this rejection is about index {prevLogIndex}.',
   matchIsKnown: '{who} knows that the logs match up to index {matchIndex}, so this rejection is stale.',
@@ -91,7 +91,7 @@ const whys = {
     'As far as {who} knows, {oldStored} of {oldVoters} old voters and {stored} of {voters} new voters store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
   tooFewCopies: 'As far as {who} knows, {stored} of {voters} voters store index {index}. That is not a majority yet.',
   pipelineGoesBack:
-    'The follower has no matching entry at index {prevLogIndex}. {who} knows that the logs match up to index {matchIndex}, and resends everything after that.',
+    'The follower has rejected the entries after index {prevLogIndex}. {who} knows that the logs match up to index {matchIndex}, and resends everything after that.',
   pipelineGoesOn:
     'The rejection is for index {prevLogIndex}, but {who} now knows that the follower stores everything up to index {matchIndex}. So the reply is stale.',
   windowIsFull:

@@ -66,7 +66,7 @@ const whys = {
   matchGrows: '应答表明日志到索引 {acknowledgedIndex} 为止一致。{who} 此前只知道到索引 {matchIndex}。',
   matchStays: '应答表明日志到索引 {acknowledgedIndex} 为止一致。{who} 早已知道到索引 {matchIndex} 为止一致。',
   followerLacksEntry:
-    '跟随者在索引 {prevLogIndex} 处没有吻合的条目，所以日志从这里或更早的地方开始不同。{who} 改试更早的索引。',
+    '跟随者拒绝了索引 {prevLogIndex} 之后的内容。{who} 据此认为日志在那里或更早处就不一致，于是改试更早的索引。',
   olderRequestRejected:
     '只有针对 nextIndex 前一个索引的拒绝才算数。{who} 的 nextIndex 现在是 {nextIndex}，而这个拒绝针对索引 {prevLogIndex}。',
   matchIsKnown: '{who} 知道日志到索引 {matchIndex} 为止一致，所以这个拒绝是旧的。',
@@ -78,7 +78,7 @@ const whys = {
     '据 {who} 所知，{oldVoters} 个旧投票者中有 {oldStored} 个、{voters} 个新投票者中有 {stored} 个存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。旧条目的副本不算数，因为多数派并不总能保证它们安全。',
   tooFewCopies: '据 {who} 所知，{voters} 个投票者中有 {stored} 个存有索引 {index}。这还不是多数派。',
   pipelineGoesBack:
-    '跟随者在索引 {prevLogIndex} 处没有吻合的条目。{who} 知道它存有到索引 {matchIndex} 的一切，于是重新发送其后的内容。',
+    '跟随者拒绝了索引 {prevLogIndex} 之后的内容。{who} 知道它存有到索引 {matchIndex} 的一切，于是重新发送其后的内容。',
   pipelineGoesOn:
     '拒绝针对索引 {prevLogIndex}，但 {who} 现在知道跟随者存有到索引 {matchIndex} 的一切。所以这是旧的应答。',
   windowIsFull:

@@ -496,7 +496,9 @@ it('gives the reasons for which a change of members can be refused', () => {
 it('allows that two logs start to differ at the rejected index itself', () => {
   const servers = ['1:1 2:2', '1:1', '1:1'].map((log, offset) => toServer(offset + 1, 2, log));
   const timeline = runTimeline({ ...THREE, servers }, { atUs: 70_000 });
-  expect(tellReasons(timeline)).toContain('at index 2, so the logs start to differ there or further back.');
+  expect(tellReasons(timeline)).toContain(
+    'after index 2. S1 takes that to mean that the logs differ there or further back',
+  );
 });
 
 describe('the story of a random run', () => {

@@ -123,7 +123,7 @@ export function describeFacts(facts: readonly StoryFact[], context: StoryTextCon
 
 /** Continues the sentence of a commit whose row names too few copies for a majority. Empty for any other commit. */
 function describeEarlierCopies(
-  { hosts, earlierHolders = [], countsNewCopy }: Extract<StoryFact, { kind: 'commits' }>,
+  { hosts, earlierHolders = [], newHolders = [] }: Extract<StoryFact, { kind: 'commits' }>,
   context: StoryTextContext,
 ): string {
   if (earlierHolders.length === 0) return '';
@@ -131,7 +131,7 @@ function describeEarlierCopies(
   const { texts } = context;
   const { countsEarlier, needsOnlyEarlier } = texts.story.logs;
   const values = { ...nameHosts(earlierHolders, context), leader: nameHosts(hosts, context).who };
-  return texts.betweenSentences + fillTemplate(countsNewCopy === true ? countsEarlier : needsOnlyEarlier, values);
+  return texts.betweenSentences + fillTemplate(newHolders.length > 0 ? countsEarlier : needsOnlyEarlier, values);
 }
 
 /** Returns null unless the facts are a copy, and its leader's commit or count of the same entries. */
@@ -151,7 +151,7 @@ function describeCopyAndResult(
     size: countEntries(copy.entries),
   };
   if (result.kind === 'commits') {
-    const followsFromCopy = result.inherited === null && result.countsNewCopy !== false;
+    const followsFromCopy = result.inherited === null && copy.hosts.some((host) => result.newHolders?.includes(host));
     return followsFromCopy ? fillTemplate(logs.copiesAndCommits, values) : null;
   }
 

@@ -56,10 +56,7 @@ const CONCLUSIONS: { readonly [Key in keyof typeof whys]?: Condition } = {
   voteMayBeForgotten: ({ was }) => was.mayVote !== 'always',
   previousEntryMatches: (d) => logsMatch(d.was, findSenderThen(d), d.v('prevLogIndex')),
   followerCommits: (d) => logsMatch(d.is, findSenderThen(d), d.v('lastNewIndex')),
-  followerLacksEntry: (d) =>
-    !logsMatch(findSenderThen(d), d.was, d.v('prevLogIndex')) ||
-    d.v('prevLogIndex') < d.was.log.baseIndex ||
-    d.v('prevLogIndex') < (findSenderThen(d)?.log.baseIndex ?? 0),
+  followerLacksEntry: ({ message }) => message?.type === 'AppendEntriesResponse' && !message.success,
   entryOfOwnTerm: (d) =>
     listFaithfulFuture(d).every(
       ({ is }) => is?.role !== 'leader' || is.currentTerm <= d.is.currentTerm || logsMatch(is, d.is, d.v('index')),
