@@ -112,6 +112,9 @@ function readConfirmedRound(served: StoryStep, told: readonly StoryFact[], timel
   const { confirmed: round, answered } = leader.rounds;
   // With a lease or a broken rule, a leader answers without completing a round.
   if (round === was.rounds.confirmed) return [];
+  // A broken rule may also take the replies to an earlier round for this one's.
+  const reply = answer && getReceived(answer)?.message;
+  if (reply?.type === 'AppendEntriesResponse' && (reply.round ?? round) < round) return [];
 
   const tellsConfirmation = (fact: StoryFact, follower: Address): boolean => {
     if (fact.kind === 'roundConfirmed') return fact.leader === leader.id && fact.round === round;

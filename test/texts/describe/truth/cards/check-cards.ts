@@ -15,7 +15,7 @@ import { type Claim, SentenceChecker } from '../sentences.ts';
 import type { Step } from '../step.ts';
 import { isTrueNote } from '../story/note-checks.ts';
 import { EVENT_CLAIMS, type EventTruth } from './event-claims.ts';
-import { REASON_CLAIMS } from './reason-claims.ts';
+import { isOrder, REASON_CLAIMS } from './reason-claims.ts';
 
 const { endangered, endangeredSomehow, underRaft } = en.departures;
 
@@ -79,7 +79,7 @@ export function checkCards(timeline: Timeline, history: History): CardCheck {
     const found = checker.findProblems(sentences, { history, step });
     if (!isSelected && !leadsWithSubject(step, card.title)) found.push(`leads with a side issue: ${card.title}`);
     // A replay under Raft’s rules would still make a forced decision.
-    const isForced = history.spec.actions.some(({ action }) => action.do === 'decide');
+    const isForced = history.spec.actions.some(({ action }) => action.do === 'decide' || isOrder(action, 'Decide'));
     if (!isSelected && card.isAgainstRaft && !isForced) {
       // Such a reason consists of the step's notes.
       const notes = listNotes([findStoryStep(timeline, step.number) ?? []].flat(), timeline);

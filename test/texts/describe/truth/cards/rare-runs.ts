@@ -17,7 +17,27 @@ function withActions(raft: object, actions: readonly object[], more: object = {}
 const act = (at: number, what: string, server: string, more: object = {}) => ({ at, do: what, server, ...more });
 const submit = (at: number, command: string, server = 'S1') => act(at, 'submit', server, { client: 'C1', command });
 const cut = (at: number, from: string, to: string) => ({ at, do: 'cut', from, to });
+const setLatency = (at: number, from: string, to: string, latencyMs: number) => ({
+  at,
+  do: 'setLink',
+  from,
+  to,
+  both: false,
+  latencyMs,
+});
 const heal = (at: number) => ({ at, do: 'healAll' });
+
+/** S1 starts as the leader of term 1 with two entries, which only S3 has too. */
+const LED_FROM_THE_START = {
+  servers: [
+    {
+      id: 'S1',
+      state: { currentTerm: 1, votedFor: 'S1', role: 'leader', votes: ['S1', 'S3'], log: [1, 1], commitIndex: 2 },
+    },
+    { id: 'S2', state: { currentTerm: 1 } },
+    { id: 'S3', state: { currentTerm: 1, votedFor: 'S1', log: [1, 1] } },
+  ],
+};
 
 export const RARE_RUNS: Readonly<Record<string, object>> = {
   'actions that only a user takes': withActions({}, [
@@ -110,6 +130,59 @@ export const RARE_RUNS: Readonly<Record<string, object>> = {
     act(120, 'crash', 'S1'),
     act(130, 'restart', 'S1'),
     act(140, 'retry', 'S1', { client: 'C1' }),
+  ]),
+  'a read before the first lease': withActions(
+    { reads: 'lease', stickiness: true },
+    [submit(0, 'get x')],
+    LED_FROM_THE_START,
+  ),
+  'a rejection that arrives after the repair': withActions(
+    {},
+    [act(1, 'fireTimer', 'S1', { timer: 'heartbeat' }), setLatency(2, 'S2', 'S1', 400), setLatency(15, 'S2', 'S1', 10)],
+    LED_FROM_THE_START,
+  ),
+  'a TimeoutNow that arrives after new entries': withActions({ leadershipTransfer: true }, [
+    setLatency(139, 'S1', 'S2', 100),
+    act(140, 'transfer', 'S1', { to: 'S2' }),
+    setLatency(141, 'S1', 'S2', 10),
+    act(142, 'transfer', 'S1', { to: 'S1' }),
+    submit(143, 'set x 1'),
+  ]),
+  'a TimeoutNow for a second leader': withActions({ leadershipTransfer: true }, [
+    act(140, 'transfer', 'S1', { to: 'S2' }),
+    act(149, 'edit', 'S2', { role: 'leader' }),
+  ]),
+  'a TimeoutNow for a learner': withActions({ leadershipTransfer: true, membership: 'single', noOpOnElection: true }, [
+    act(100, 'demote', 'S1', { voter: 'S3' }),
+    act(200, 'decide', 'S1', { rule: 'transferTargetRule', answer: true }),
+    act(201, 'transfer', 'S1', { to: 'S3' }),
+  ]),
+  'a transfer whose target is removed': withActions(
+    { leadershipTransfer: true, membership: 'joint', catchUpRounds: 1, noOpOnElection: true },
+    [
+      act(90, 'crash', 'S3'),
+      act(100, 'join', 'S4'),
+      act(110, 'changeConfiguration', 'S1', { voters: ['S1', 'S2', 'S4'] }),
+      act(111, 'transfer', 'S1', { to: 'S3' }),
+    ],
+  ),
+  'a vote request from before a disk was wiped': withActions({ noOpOnElection: true, catchUpBeforeVote: true }, [
+    setLatency(1, 'S2', 'S3', 800),
+    act(25, 'fireTimer', 'S2', { timer: 'election' }),
+    act(300, 'wipe', 'S3'),
+    act(310, 'restart', 'S3'),
+  ]),
+  'a request that arrives after its reply is forgotten': withActions({ sessions: 'sessions', clientRetries: 3 }, [
+    submit(100, 'add x 1'),
+    setLatency(299, 'C1', 'S1', 400),
+    submit(300, 'add x 2'),
+    setLatency(301, 'C1', 'S1', 10),
+    act(310, 'retry', 'S1', { client: 'C1' }),
+    submit(400, 'add x 3'),
+  ]),
+  'a crash before a reply has left': withActions({ commandWorkMs: 50 }, [
+    submit(100, 'set x 1'),
+    act(150, 'crash', 'S1'),
   ]),
   'code that fails': withActions({}, [], { code: editCode({ 'election.role': 'role = 1' }) }),
 };

@@ -1,5 +1,5 @@
 import { groupBy } from '#base/arrays.ts';
-import type { Fact } from '#engine/cluster/types.ts';
+import type { ClusterAction, Fact } from '#engine/cluster/types.ts';
 import { getValuesByName } from '#raft/rules.ts';
 import { evaluateReferenceRule } from '../../../../engine/cluster/trace/reference-rules.ts';
 import { en } from '../../../../english.ts';
@@ -17,10 +17,15 @@ const { whys } = en.decisions;
 const { uncertain } = en.departures;
 
 const termOf = ({ message }: Decided): number => (message !== null && 'term' in message ? message.term : -1);
-/** A promise about the future assumes that no disk is lost and nothing is forced. */
+export const isOrder = (action: ClusterAction | null, type: 'Decide' | 'Edit'): boolean =>
+  action?.do === 'tell' && 'type' in action.order && action.order.type === type;
+/** A promise about the future assumes that no disk is lost, and that nothing is forced or edited by hand. */
 const listFaithfulFuture = ({ history, step }: Decided) => {
   const future = history.steps.slice(step.number);
-  const end = future.findIndex(({ action }) => action?.do === 'wipe' || action?.do === 'decide');
+  const end = future.findIndex(
+    ({ action }) =>
+      action?.do === 'wipe' || action?.do === 'decide' || isOrder(action, 'Decide') || isOrder(action, 'Edit'),
+  );
   return end < 0 ? future : future.slice(0, end);
 };
 const highestCommit = ({ hosts }: EventTruth['step']): number =>
