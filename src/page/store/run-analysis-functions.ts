@@ -2,4 +2,3 @@
 
 export { evaluateStop } from '#analysis/questions/answer.ts';
 export { scenarioToSpec } from '#scenario/spec.ts';
-export { withEditedScene } from './scene/edited-scene.ts';

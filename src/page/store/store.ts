@@ -47,7 +47,7 @@ import {
   simulateUntilFound,
 } from './playback/look-ahead.ts';
 import { clampCursorToRun, Playhead } from './playback/playhead.ts';
-import { runAnalysis } from './run-analysis.ts';
+import { withEditedScene } from './scene/edited-scene.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
 import type { AppActions, AppState, AppStore, Branch, Place, RunCursor, UndoSnapshot, UndoStep } from './types.ts';
 import { isDebuggerShown } from './view/pane-choice.ts';
@@ -461,7 +461,7 @@ function revertStep(from: 'undoStack' | 'redoStack', to: 'undoStack' | 'redoStac
 
 /** Gives an edited run the texts and stops of the scene that the user is writing, if any. */
 export function keepEditedScene(next: UndoSnapshot): UndoSnapshot {
-  return runAnalysis.peek()?.withEditedScene(appStore.getState(), next) ?? next;
+  return withEditedScene(appStore.getState(), next);
 }
 
 /** Shows another run at the cursor's time, and simulates it as far as the current one. */

@@ -1,6 +1,6 @@
 import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { at } from '#base/assert.ts';
 import { letFaultsHappen } from '#features/faults/let-faults-happen.ts';
 import {
@@ -23,6 +23,7 @@ import { seekToStop, togglePresentationMode } from '#page/scene/presenting.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { editActions } from '#page/store/branches/action-edit.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
+import { runAnalysis } from '#page/store/run-analysis.ts';
 import { savedScenes } from '#page/store/saved-work.ts';
 import { appStore, capturePlace, openPlace } from '#page/store/store.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
@@ -82,6 +83,13 @@ it.each<[string, () => void]>([
   expect(persistedUserPlaylist.get()).toHaveLength(1);
   expect(scenario).toMatchObject({ title: 'Mine', beats: [{ text: { en: 'first' } }, QUESTION] });
   expect(parseScenario(scenario).ok).toBe(true);
+});
+
+it('keeps the stops through an edit that comes before the analysis of runs has loaded', () => {
+  const peek = vi.spyOn(runAnalysis, 'peek').mockReturnValue(null);
+  applyActions({ do: 'crash', server: 2 });
+  peek.mockRestore();
+  expect(listTexts()).toEqual(['first', 'second']);
 });
 
 it('marks a stop whose event is gone, and names it in the check until the author keeps it', async () => {

@@ -1,11 +1,13 @@
 import type { ScenarioProblem } from '#scenario/problem.ts';
-import type { Scenario } from '#scenario/types.ts';
+import { getStops, type Scenario, withStops } from '#scenario/types.ts';
+import { validateScenario } from '#scenario/validate.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { findOriginalSceneBranch } from '../current-run.ts';
-import { listMisfitStops } from '../scene/edited-scene.ts';
+import { isSceneEdited } from '../scene/edited-scene.ts';
 import { appStore, currentBranch, currentTimeline } from '../store.ts';
+import type { AppState } from '../types.ts';
 import { describeLapses } from './action-edit.ts';
 import { compareWith } from './comparison.ts';
 
@@ -66,4 +68,11 @@ export function showVariantBeside(
 /** A change for `openVariant` and `showVariantBeside`: no broken rules and no custom ones. */
 export function withRaftRules({ broken: _, rules: __, secret: ___, ...scenario }: Scenario): Scenario {
   return scenario;
+}
+
+/** Lists what keeps the edited scene's stops from fitting other settings, such as a server that these lack. */
+function listMisfitStops(state: AppState, changed: Scenario): readonly ScenarioProblem[] {
+  if (!isSceneEdited(state)) return [];
+  const checked = validateScenario(withStops(changed, getStops(state.scenario)));
+  return checked.ok ? [] : checked.error;
 }

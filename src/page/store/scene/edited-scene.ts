@@ -1,6 +1,4 @@
-import type { ScenarioProblem } from '#scenario/problem.ts';
-import { getStops, type Scenario, withStops } from '#scenario/types.ts';
-import { validateScenario } from '#scenario/validate.ts';
+import { getStops } from '#scenario/types.ts';
 import { carryStops, sortTimedStops } from '#timeline/editing/carry-stops.ts';
 import { findOriginalSceneBranch, getSnapshotBranch, isSceneDraft, isShownToOthers } from '../current-run.ts';
 import type { AppState, UndoSnapshot } from '../types.ts';
@@ -15,7 +13,7 @@ export function hasSceneWork(state: AppState): boolean {
   return isSceneDraft(state) || (isTitled && findOriginalSceneBranch(state) === null);
 }
 
-function isSceneEdited(state: AppState): boolean {
+export function isSceneEdited(state: AppState): boolean {
   return hasSceneWork(state) && !isShownToOthers(state);
 }
 
@@ -32,11 +30,4 @@ export function withEditedScene(state: AppState, next: UndoSnapshot): UndoSnapsh
 
   const scenario = { ...next.scenario, ...(title !== undefined && { title }), ...(about !== undefined && { about }) };
   return { ...next, scenario: withStopsOrNone(scenario, sortTimedStops([...carried, ...added])) };
-}
-
-/** Lists what keeps the edited scene's stops from fitting other settings, such as a server that these lack. */
-export function listMisfitStops(state: AppState, changed: Scenario): readonly ScenarioProblem[] {
-  if (!isSceneEdited(state)) return [];
-  const checked = validateScenario(withStops(changed, getStops(state.scenario)));
-  return checked.ok ? [] : checked.error;
 }

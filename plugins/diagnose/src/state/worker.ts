@@ -1,4 +1,0 @@
-import { serveJobInWorker } from '#scheduler/background-job.ts';
-import { logAnalysisJob } from './analyze-logs.ts';
-
-serveJobInWorker(logAnalysisJob);

@@ -1,4 +1,0 @@
-import { serveJobInWorker } from '#scheduler/background-job.ts';
-import { experimentJob } from './experiment-job.ts';
-
-serveJobInWorker(experimentJob);
