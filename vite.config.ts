@@ -173,7 +173,7 @@ export default defineConfig(({ mode }) => ({
   worker: { plugins: withoutScenes },
   build: {
     target: BUILD_TARGET,
-    chunkSizeWarningLimit: 1100, // the first chunk has React, the engine, the picture and the English texts
+    chunkSizeWarningLimit: 1500, // the worker has the engine and every job
     manifest: true, // read by scripts/more/page-size.mjs
     rolldownOptions: {
       ...(mode !== 'single' && { input: ENTRIES }),

@@ -18,6 +18,16 @@ function measureChunks(...names) {
   return bytes / 1000;
 }
 
+/** Returns the gzipped size in kB of the files that the service worker caches. */
+function measureOfflineCopy() {
+  const [, list] = /^const FILES = (.*);$/m.exec(readFileSync('dist/service-worker.js', 'utf8'));
+
+  let bytes = 0;
+  for (const file of JSON.parse(list))
+    bytes += gzipSync(readFileSync(`dist/${file === './' ? 'index.html' : file}`), { level: 9 }).length;
+  return bytes / 1000;
+}
+
 /** In kB. A ceiling is a budget with room for a release's growth. Update `released` with each release. */
 const BUDGETS = [
   { what: 'before the controls work', size: measureChunks('index'), released: 350.4, ceiling: 362 },
@@ -28,7 +38,8 @@ const BUDGETS = [
     released: 510.2,
     ceiling: 520,
   },
-  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4409.3, ceiling: 4420 },
+  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4409.3, ceiling: 4300 },
+  { what: 'in the offline copy', size: measureOfflineCopy(), released: 3390.6, ceiling: 3200 },
 ];
 
 for (const { what, size, released, ceiling } of BUDGETS) {

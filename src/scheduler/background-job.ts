@@ -1,4 +1,6 @@
+import { assert } from '#base/assert.ts';
 import type { AsyncWork, Work } from '#base/work.ts';
+import { jobWorkerPort } from './job-worker-port.ts';
 import { onPageEnd } from './page-lifetime.ts';
 import { delay, runWork } from './run-work.ts';
 
@@ -14,6 +16,9 @@ export type BackgroundJob<Task, Update> = (
   send: (update: Update) => void,
 ) => Work<UpdateBuilder<Update>, UpdateBuilder<Update>> | AsyncWork<UpdateBuilder<Update>, UpdateBuilder<Update>>;
 
+/** A feature's jobs by name, which its `jobs.ts` exports as `JOBS`. */
+export type JobLoaders = Readonly<Record<string, () => Promise<BackgroundJob<never, unknown>>>>;
+
 /** Controls a running background job. */
 export interface BackgroundJobHandle {
   readonly stop: () => void;
@@ -23,6 +28,13 @@ export interface BackgroundJobHandle {
 /** On the main thread, slices must be short enough not to delay frames. In a worker they only delay a pause request. */
 const SLICE_MS = { page: 6, worker: 100 };
 const UPDATE_INTERVAL_MS = 100;
+
+/** A worker's `error` event fires for uncaught exceptions, but not for rejected promises. */
+function throwUncaught(error: unknown): void {
+  setTimeout(() => {
+    throw error;
+  });
+}
 
 /** Runs a job on this thread, starting in a later task. */
 export function startJob<Task, Update>(
@@ -48,12 +60,7 @@ export function startJob<Task, Update>(
   pause()
     .then(() => runWork(job(task, send), options))
     .then((last) => last && onProgress(last))
-    // A worker's `error` event fires for uncaught exceptions, but not for rejected promises.
-    .catch((error: unknown) =>
-      setTimeout(() => {
-        throw error;
-      }),
-    );
+    .catch(throwUncaught);
 
   return {
     stop: () => controller.abort(),
@@ -64,21 +71,33 @@ export function startJob<Task, Update>(
   };
 }
 
-/** Entry point of a worker. The first message is the task; later boolean messages pause or resume it. */
-export function serveJobInWorker<Task extends object, Update>(job: BackgroundJob<Task, Update>): void {
-  let running: Required<BackgroundJobHandle> | null = null;
-  self.onmessage = ({ data }: MessageEvent<Task | boolean>) => {
-    if (typeof data === 'boolean') running?.setPaused(data);
-    else running = startJob(job, data, (update) => self.postMessage(update));
+/**
+ * Runs the job that this worker is named after, and evaluates only that job's modules. The first message is the task;
+ * later boolean messages pause or resume it.
+ */
+export function serveJobsInWorker(jobs: JobLoaders): void {
+  const loadJob = jobs[self.name];
+  assert(loadJob !== undefined, `no feature has a job named "${self.name}"`);
+
+  const start = async (task: never): Promise<Required<BackgroundJobHandle>> =>
+    startJob(await loadJob(), task, (update) => self.postMessage(update));
+
+  let running: Promise<Required<BackgroundJobHandle>> | null = null;
+  self.onmessage = ({ data }: MessageEvent<unknown>) => {
+    if (typeof data === 'boolean') void running?.then(({ setPaused }) => setPaused(data));
+    else {
+      running = start(data as never);
+      running.catch(throwUncaught);
+    }
   };
 }
 
 /**
- * Runs a job in a worker, or in time slices on the main thread if workers are unavailable. Reports no updates after
- * `stop`, which the end of the page calls too.
+ * Runs the job of this name in a worker. If workers are unavailable, `loadJob` provides it, and it runs in time slices
+ * on the main thread. Reports no updates after `stop`, which the end of the page calls too.
  */
 export function startBackgroundJob<Task, Update>(
-  loadingWorker: Promise<{ readonly default: new () => Worker }>,
+  name: string,
   loadJob: () => Promise<BackgroundJob<Task, Update>>,
   task: Task,
   report: (update: Update) => void,
@@ -90,9 +109,10 @@ export function startBackgroundJob<Task, Update>(
   const runOnMainThread = async (): Promise<BackgroundJobHandle> =>
     startJob(await loadJob(), task, onUpdate, SLICE_MS.page);
 
-  let running: Promise<BackgroundJobHandle> = loadingWorker
+  let running: Promise<BackgroundJobHandle> = jobWorkerPort
+    .preload()
     .then(({ default: JobWorker }): BackgroundJobHandle => {
-      const worker = new JobWorker();
+      const worker = new JobWorker({ name });
       worker.onmessage = ({ data }: MessageEvent<Update>) => onUpdate(data);
       worker.onerror = () => {
         worker.terminate();

@@ -72,7 +72,7 @@ test.describe('without the files of the search', () => {
   test.use({ expectedErrors: [/Failed to load resource/] });
 
   test('the verdict says so, and goes on once they load', async ({ page }) => {
-    const files = /verdict-(worker|job)/;
+    const files = /job-worker-(?!port)|verdict-job/;
     await page.route(files, (route) => route.abort());
     await openCode(page);
     await remove(page, 'start.role');

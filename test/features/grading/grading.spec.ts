@@ -89,7 +89,7 @@ test('grading a folder can be cancelled and continued', async ({ page }) => {
 
   let release = (): void => undefined;
   const gate = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/assets/worker-*.js', (route) => gate.then(() => route.continue()));
+  await page.route('**/assets/job-worker-*.js', (route) => gate.then(() => route.continue()));
   await page.goto('./#/teach/grading');
   await chooseFiles(page, grading.chooseFolder, folder);
 

@@ -9,6 +9,7 @@ import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
 import { dismissMenu } from '#page/store/view/open-menu.ts';
 import { startBackgroundJob } from '#scheduler/background-job.ts';
+import { jobWorkerPort } from '#scheduler/job-worker-port.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import { app, applyActions, openDefaultRun } from '../page.tsx';
 import { startTestPage, stopTestPage } from '../test-page.ts';
@@ -133,7 +134,8 @@ it('keeps the downloads, navigations and workers of an ended page out of the nex
     postMessage = vi.fn();
     terminate = terminate;
   }
-  startBackgroundJob(Promise.resolve({ default: IdleWorker as unknown as new () => Worker }), vi.fn(), {}, vi.fn());
+  vi.spyOn(jobWorkerPort, 'preload').mockResolvedValueOnce({ default: IdleWorker as unknown as new () => Worker });
+  startBackgroundJob('idle', vi.fn(), {}, vi.fn());
 
   await startTestPage();
   finishDownload();

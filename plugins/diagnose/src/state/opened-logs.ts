@@ -96,12 +96,7 @@ export function reanalyzeLogsWithFormat(format: CustomLogFormat): void {
 function startAnalysis(task: LogAnalysisTask): void {
   analysis().stop();
   setLogsState({ kind: 'reading', names: task.files.map(({ name }) => name), share: 0 });
-  analysis().stop = startBackgroundJob(
-    import('./worker.ts?worker&inline'),
-    () => Promise.resolve(logAnalysisJob),
-    task,
-    handleWorkerMessage,
-  ).stop;
+  analysis().stop = startBackgroundJob('logs', () => Promise.resolve(logAnalysisJob), task, handleWorkerMessage).stop;
 }
 
 /** Whether a file has a log extension, is a log format file, or starts with lines from a Raft server. */

@@ -46,7 +46,7 @@ export function startExperiment(experiment: Experiment): void {
   const every = clamp(navigator.hardwareConcurrency || 1, 1, MAX_WORKERS);
   const load = async () => (await import('./experiment-job.ts')).experimentJob;
   background().workers = Array.from({ length: every }, (_, first) =>
-    startBackgroundJob(import('./worker.ts?worker&inline'), load, { experiment, first, every }, storeResults),
+    startBackgroundJob('experiment', load, { experiment, first, every }, storeResults),
   );
 }
 

@@ -174,5 +174,5 @@ export function clearSearch(): void {
 
 export const startSearchWorker: SearchStrategyLauncher = (task, onReport) => {
   const load = async () => (await import('./search-job.ts')).searchJob;
-  return startBackgroundJob(import('./worker.ts?worker&inline'), () => loadWithRetry('rest', load), task, onReport);
+  return startBackgroundJob('search', () => loadWithRetry('rest', load), task, onReport);
 };

@@ -17,7 +17,7 @@ export function startVerdictSearch<Task extends VerdictTask>(
   report: (update: VerdictUpdate<Task>) => void,
 ): BackgroundJobHandle {
   return startBackgroundJob<VerdictTask, VerdictUpdate>(
-    import('./verdict-worker.ts?worker&inline'),
+    'verdict',
     () => loadWithRetry('rest', loadVerdictJob),
     task,
     report as (update: unknown) => void,

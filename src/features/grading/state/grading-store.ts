@@ -120,16 +120,11 @@ export function gradeRest(state: ClassState): void {
   const startWorker = (attempts: readonly Attempt[]): void => {
     const task = { attempts, dueStep: assignmentStore.getState().dueStep ?? LAST_STEP };
     const loadJob = async () => (await loadWithRetry('rest', () => import('./job.ts'))).gradingJob;
-    const job = startBackgroundJob<GradingJobTask, GradingJobUpdate>(
-      import('./worker.ts?worker&inline'),
-      loadJob,
-      task,
-      (update) => {
-        if (update === null) return;
-        outcomes.set(at(attempts, update.position), update.outcome);
-        publish();
-      },
-    );
+    const job = startBackgroundJob<GradingJobTask, GradingJobUpdate>('grading', loadJob, task, (update) => {
+      if (update === null) return;
+      outcomes.set(at(attempts, update.position), update.outcome);
+      publish();
+    });
     signal.addEventListener('abort', job.stop);
   };
 
