@@ -9,6 +9,8 @@ const CACHE = CACHE_PREFIX + VERSION;
 const PAGE = registration.scope;
 const KNOWN = new Set(FILES.map((file) => new URL(file, PAGE).href));
 const IS_LOCAL = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
+// Created by src/features/offline, when the user asks for the offline copy.
+const CONSENT_CACHE = 'raftlight-offline-consent';
 
 addEventListener('install', (event) => event.waitUntil(precache().then(() => IS_LOCAL && skipWaiting())));
 addEventListener('activate', (event) => event.waitUntil(activate()));
@@ -29,7 +31,15 @@ addEventListener('fetch', (event) => {
   if (request.mode === 'navigate') event.waitUntil(deleteUnusedCaches(event.resultingClientId));
 });
 
+/** Where the browser asks to save data, the first copy needs the user's consent. An existing copy stays up to date. */
+async function mayDownload() {
+  return navigator.connection?.saveData !== true || registration.active !== null || (await caches.has(CONSENT_CACHE));
+}
+
 async function precache() {
+  // A failed installation leaves nothing behind, and the next visit tries again.
+  if (!(await mayDownload())) throw new Error('The offline copy waits, because the browser asks to save data.');
+
   const cache = await caches.open(CACHE);
   // Files with a hash in their name never change. For the others, the browser may have a stale copy.
   const requests = [...KNOWN].map(

@@ -12,6 +12,7 @@ import { findRunFeature } from './find-run/feature.tsx';
 import { gradingFeature } from './grading/feature.tsx';
 import { learnFeature } from './learn/feature.tsx';
 import { lectureFeature } from './lecture/feature.tsx';
+import { offlineFeature } from './offline/feature.tsx';
 import { practiseFeature } from './practise/feature.tsx';
 import { rulesFeature } from './rules/feature.tsx';
 import { steeringFeature } from './steering/feature.tsx';
@@ -37,4 +38,5 @@ export const FEATURES: readonly Feature[] = [
   whyNotFeature,
   faultsFeature,
   steeringFeature,
+  offlineFeature,
 ];

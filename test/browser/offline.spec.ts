@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { figures } from '#features/export/texts/en/figures.ts';
+import { labels as offlineLabels } from '#features/offline/texts/en/labels.ts';
 import { en } from '#texts/en/index.ts';
 import { messages as experimentTexts } from '../../plugins/experiment/src/texts/en/index.ts';
 import { startCounterexampleSearch } from '../features/find-run/start-search.ts';
@@ -34,6 +35,33 @@ async function openScene(page: Page, url: string, title: string): Promise<void> 
   await expect(page.locator('.topbar-title')).toHaveText(title);
   await expect(page.locator('[data-server]').first()).toBeVisible();
 }
+
+test('where the browser saves data, the offline copy waits until the user asks for it', async ({ browser }) => {
+  const host = await serveAsWebHost();
+  const context = await browser.newContext({ serviceWorkers: 'allow' });
+  const page = await context.newPage();
+  // The emulation reaches the page, but not its service worker.
+  const saveData = "Object.defineProperty(navigator.connection, 'saveData', { value: true });";
+  host.changed.set('service-worker.js', saveData + readFileSync('dist/service-worker.js', 'utf8'));
+  const session = await context.newCDPSession(page);
+  await session.send('Emulation.setDataSaverOverride', { dataSaverEnabled: true });
+  const starting = context.waitForEvent('serviceworker');
+  await page.goto(`${host.url}#/scene/figure-3-8`);
+  await starting;
+  await expect.poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
+  expect(await page.evaluate(() => caches.keys())).toEqual([]);
+
+  await page.getByRole('button', { name: en.topbar.more, exact: true }).click();
+  await page.getByRole('menuitem', { name: offlineLabels.save }).click();
+  await expect(page.getByText(offlineLabels.saved).first()).toBeVisible();
+  await expectControlled(page);
+
+  await context.setOffline(true);
+  await page.reload();
+  await expect(page.locator('[data-server]').first()).toBeVisible();
+  await context.close();
+  host.close();
+});
 
 test('once opened, the whole page works offline', async ({ page, context, baseURL }) => {
   await page.goto('./#/scene/figure-3-8');
