@@ -25,6 +25,7 @@ import {
   withoutBranch,
   withVariantBranch,
 } from './branches/branching.ts';
+import { releaseHiddenRuns } from './branches/hidden-runs.ts';
 import { findCodeRefusal } from './code-refusals.ts';
 import {
   findOriginalSceneBranch,
@@ -399,7 +400,8 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
     ...pickWork(next),
     branches: withDistinctNames(next.branches),
   };
-  appStore.setState({ ...changes, speed: getSpeedAfterChange({ ...before, ...changes }, before) });
+  const after = { ...before, ...changes };
+  appStore.setState({ ...changes, ...releaseHiddenRuns(after, before), speed: getSpeedAfterChange(after, before) });
   appStore.playhead.refresh();
 }
 

@@ -32,9 +32,9 @@ interface Origin {
 
 /**
  * A variant of a variant starts from the same origin, so that changing a setting back restores the actions that were
- * left out or re-anchored. Acting in a variant makes a new timeline, which is its own origin.
+ * left out or re-anchored. Acting in a variant makes a new spec, which is its own origin.
  */
-const origins = new WeakMap<Timeline, Origin>();
+const origins = new WeakMap<ClusterSpec, Origin>();
 
 /** An action placed by a step that is further ahead than this keeps its step number. */
 const MAX_LOOKAHEAD_STEPS = 20_000;
@@ -57,7 +57,7 @@ export function createVariant(
   const checked = checkCode(validateScenario({ ...settings, actions: added }));
   if (!checked.ok) return checked;
 
-  const origin = origins.get(timeline) ?? { timeline, actions: timeline.spec.actions };
+  const origin = origins.get(timeline.spec) ?? { timeline, actions: timeline.spec.actions };
   const wanted = [
     ...added.flatMap(scheduledActionsFromJson),
     ...origin.actions.filter(({ action }) => !removed.has(action)),
@@ -69,7 +69,7 @@ export function createVariant(
   const spec = { ...scenarioToSpec(checked.value), actions: fitting.value };
   const actions = keepTimes(origin.timeline, spec);
   const variant = Timeline.of({ ...spec, actions });
-  origins.set(variant, { timeline: origin.timeline, actions: wanted });
+  origins.set(variant.spec, { timeline: origin.timeline, actions: wanted });
   const fits = new Set(fitting.value);
   const { actions: _, ...parsed } = checked.value;
   return ok({

@@ -1,6 +1,7 @@
 import { omit } from '#base/omit.ts';
 import { ok } from '#base/result.ts';
 import type { Work } from '#base/work.ts';
+import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
@@ -34,11 +35,11 @@ interface EditOptions {
 
 const latest = pageState(() => ({ controller: new AbortController(), typedEditId: -1 }));
 
-/** For the run that an edit has made, the one that undo returns to. */
-const runsBeforeEdit = new WeakMap<Timeline, Timeline>();
+/** For the run that an edit has made, the one that undo returns to. A spec outlasts a hidden run's timeline. */
+const runsBeforeEdit = new WeakMap<ClusterSpec, ClusterSpec>();
 
 export function areOneEditApart(one: Timeline, other: Timeline): boolean {
-  return runsBeforeEdit.get(one) === other || runsBeforeEdit.get(other) === one;
+  return runsBeforeEdit.get(one.spec) === other.spec || runsBeforeEdit.get(other.spec) === one.spec;
 }
 
 /** Runs a valid program in a what-if, and goes to the first event that an edit changes. A later call supersedes this one. */
@@ -190,8 +191,8 @@ function showRun(
   else state.reviseRun((_, now) => keepEditedScene(revise(now)), amends);
 
   const timeline = currentTimeline(appStore.getState());
-  const before = amends ? runsBeforeEdit.get(currentTimeline(state)) : currentTimeline(state);
-  if (!isCatchingUp && before !== undefined) runsBeforeEdit.set(timeline, before);
+  const before = amends ? runsBeforeEdit.get(currentTimeline(state).spec) : currentTimeline(state).spec;
+  if (!isCatchingUp && before !== undefined) runsBeforeEdit.set(timeline.spec, before);
   latest().typedEditId = isTyped && !isCatchingUp ? appStore.getState().editId : -1;
   if (draft !== null) setOpenProgram({ ...draft, running: getProgramText(timeline.spec) });
 }
