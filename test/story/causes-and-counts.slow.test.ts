@@ -43,6 +43,10 @@ describe('a row', () => {
     expect(readRow(70018, 429).sentence).toMatch(patternOf(messages.requestsLostByCrash, { size: 4 }));
   });
 
+  it('does not tell a refused keep-alive as an unanswered one', () => {
+    expect(readRow(91028, 775).sentence).toContain('C2 gets no confirmation of its keep-alive.');
+  });
+
   it('tells a follower’s belief about the leader as a belief', () => {
     expect(readRow(70021, 187).sentence).toContain('S2 believes that S3 is the leader');
   });

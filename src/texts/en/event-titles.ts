@@ -133,7 +133,7 @@ export const eventTitles = {
   SessionKept: '{who}’s session is renewed',
   SessionLost: '{who} has lost session {session}',
   sessionMissed: '{who} fails to get a session',
-  keepAliveMissed: '{who} gets no reply to its keep-alive',
+  keepAliveMissed: '{who} gets no confirmation of its keep-alive',
   SessionOpened: '{who} opens session {session}',
   SessionExpired: '{who} expires session {session}',
   CopyFiltered: '{who} skips index {index}, because its command has already run',

@@ -133,7 +133,7 @@ export const eventTitles = {
   SessionKept: '{who} 的会话保住了',
   SessionLost: '{who} 失去会话 {session}',
   sessionMissed: '{who} 没有取得会话',
-  keepAliveMissed: '{who} 的保活没有得到应答',
+  keepAliveMissed: '{who} 的保活没有得到确认',
   SessionOpened: '{who} 开启会话 {session}',
   SessionExpired: '{who} 结束会话 {session}',
   CopyFiltered: '{who} 跳过索引 {index}，因为其中的命令已执行过',
