@@ -1,4 +1,4 @@
-import { getRaftState } from '#engine/cluster/hosts.ts';
+import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { voteValues } from '#raft/basic/request-vote.ts';
 import { isQuorum, votersOf } from '#raft/configuration.ts';
@@ -12,7 +12,14 @@ import { type EntrySpan, findFact, getReceived, type StoryStep } from './story-s
 
 /** What speaks against a request, with the values compared. `theirs` is the sender's value, `own` the receiver's. */
 export type Objection =
-  | { readonly kind: 'olderTerm' | 'olderLog' | 'shorterLog'; readonly theirs: number; readonly own: number }
+  | { readonly kind: 'olderTerm'; readonly theirs: number; readonly own: number }
+  /** With `isOutdated`, the candidate's log has changed since it sent the request. */
+  | {
+      readonly kind: 'olderLog' | 'shorterLog';
+      readonly theirs: number;
+      readonly own: number;
+      readonly isOutdated?: true;
+    }
   | { readonly kind: 'otherEntry'; readonly index: number; readonly theirs: number; readonly own: number }
   | { readonly kind: 'missingEntry'; readonly index: number }
   | { readonly kind: 'voted'; readonly votedFor: Address }
@@ -34,7 +41,14 @@ export function findObjection(step: StoryStep): Objection | null {
   if (findFact(step, 'VoteWithheld') !== undefined) return { kind: 'lostDisk' };
   // The only other clause of the pre-vote rule is that the leader is silent.
   const hearsLeader = findFact(step, 'PreVoteDecided')?.granted === false && !step.differsFromEngine;
-  return explainVote(message, server) ?? (hearsLeader ? explainLoyalty(server) : null);
+  const objection = explainVote(message, server) ?? (hearsLeader ? explainLoyalty(server) : null);
+  const isAboutLog = objection?.kind === 'olderLog' || objection?.kind === 'shorterLog';
+  return isAboutLog && hasLogChanged(message, step) ? { ...objection, isOutdated: true } : objection;
+}
+
+function hasLogChanged(request: RequestVoteRequest | PreVoteRequest, step: StoryStep): boolean {
+  const log = listRaftStates(step).find(({ id }) => id === request.candidateId)?.log;
+  return log !== undefined && (log.lastIndex !== request.lastLogIndex || log.lastTerm !== request.lastLogTerm);
 }
 
 /** With leases, a server that starts must assume that it heard from a leader just before it crashed. */

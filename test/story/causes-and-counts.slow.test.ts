@@ -9,7 +9,7 @@ import { readRows, type SeenRow } from '../texts/describe/truth/rows/read-rows.t
 
 /** Rows and cards of random runs, where words that are true in themselves could suggest a wrong cause or count. */
 
-const { logs, messages, elections, deviations } = en.story;
+const { logs, messages, objections, elections, deviations } = en.story;
 
 function readRow(seed: number, step: number): SeenRow {
   const row = readRows(playDebuggedRun(seed)).find(({ steps }) => steps.includes(step));
@@ -45,6 +45,28 @@ describe('a row', () => {
 
   it('does not tell a refused keep-alive as an unanswered one', () => {
     expect(readRow(91028, 775).sentence).toContain('C2 gets no confirmation of its keep-alive.');
+  });
+
+  it('names a lost request among other commands', () => {
+    expect(readRow(91016, 603).sentence).toContain('C2’s z✕ is lost');
+  });
+
+  it('tells a loss after the resend that is lost', () => {
+    expect(readRow(91016, 193).sentence).toMatch(/z\+0 is lost.*sends z=6 again.*z=6 is lost/);
+  });
+
+  it('tells a candidate’s log in the past tense if it has changed since the request', () => {
+    expect(readRow(91018, 297).sentence).toMatch(patternOf(objections.shorterLogThen, { theirs: 6, own: 7 }));
+  });
+
+  it.each([
+    [148, 'S2'],
+    [190, 'S1'],
+    [7, 'S3'],
+  ])('blames neither the start of an election nor a later win for a missed win, event %i', (step, who) => {
+    const row = readRow(91019, step);
+    expect(listRedKinds(row)).toEqual([]);
+    expect(row.notes.join()).toMatch(patternOf(deviations.missesWin, { who, votes: 2, voters: 3 }));
   });
 
   it('tells a follower’s belief about the leader as a belief', () => {

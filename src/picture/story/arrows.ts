@@ -1,5 +1,6 @@
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { missesWin } from '#story/facts/notes.ts';
 import { isSignificant } from '#story/significance.ts';
 import { type StoryStep, startsElection } from '#story/story-step.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -191,8 +192,11 @@ export function chooseSign(
   const isWrong = wrong !== undefined;
 
   const start = campaigns.find(({ host }) => host === server);
-  if (start !== undefined)
-    return { marks: drawElectionStart(server, start, { isWrong, isSmall }), step: (wrong ?? start).step };
+  if (start !== undefined) {
+    // For a missed win, a red diamond would blame the start of the election or a later win.
+    const isBlamed = own.some((step) => step.differsFromEngine && !missesWin(step));
+    return { marks: drawElectionStart(server, start, { isWrong: isBlamed, isSmall }), step: (wrong ?? start).step };
+  }
   const arrival = arrows.findLast(({ to, outcome }) => to === server && outcome !== 'lost');
   // A red tick would blame the answer.
   const isOnlyCommitWrong = isWrong && own.every((step) => !step.differsFromEngine || commitFaults.includes(step.step));

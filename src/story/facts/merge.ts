@@ -37,6 +37,7 @@ const MAX_MERGE_DISTANCE = 12;
 /**
  * Says once what several hosts do alike, and what one host does with several commands. A fact never moves before a
  * turning point, or before something else that its own host did first.
+ * Nor does the loss of a client's request move before its sending.
  */
 export function mergeFacts(facts: readonly StoryFact[]): StoryFact[] {
   const merged: StoryFact[] = [];
@@ -53,9 +54,14 @@ function mergeInto(merged: StoryFact[], fact: StoryFact): boolean {
     }
 
     const isSameHost = earlier.hosts.some((host) => fact.hosts.includes(host));
-    if (isTurningFact(earlier) || isSameHost) return false;
+    if (isTurningFact(earlier) || isSameHost || sendsLostRequest(earlier, fact)) return false;
   }
   return false;
+}
+
+function sendsLostRequest(earlier: StoryFact, later: StoryFact): boolean {
+  const sentStep = later.steps[0].transit?.envelope.sentStep;
+  return earlier.kind === 'sends' && later.kind === 'lost' && earlier.steps.some(({ step }) => step === sentStep);
 }
 
 function combine(earlier: StoryFact, later: StoryFact): Statement | null {

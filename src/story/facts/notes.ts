@@ -6,6 +6,7 @@ import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
 import type { RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { countVotersAmong, isQuorum } from '#raft/configuration.ts';
 import { type Decision, evaluate } from '#raft/rules.ts';
 import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -29,6 +30,7 @@ interface Remarks {
   raftAgrees: { hasRival: boolean };
   raftRefuses: { isVote: boolean; sender: Address | null; objection: Objection | null };
   raftWaits: { votes: number; voters: number };
+  raftWins: { votes: number; voters: number };
   raftKeeps: { entries: EntrySpan };
   raftCommit: { commits: boolean; entries: EntrySpan; entryTerm: number; currentTerm: number; count: CopyCount };
   raftCommitIndex: { index: number; allowed: number };
@@ -189,7 +191,8 @@ function readDecision(decision: Decision, step: StoryStep): Remark | null {
     case 'logMatchingCheck':
       return evaluate(rule, values) === outcome ? null : readAnswer(decision, step);
     case 'electionRule':
-      if (!outcome || evaluate(rule, values) || 'oldVoters' in values) return null;
+      if (!outcome) return readMissedWin(step);
+      if (evaluate(rule, values) || 'oldVoters' in values) return null;
       return { kind: 'raftWaits', votes: values.votes, voters: values.voters };
     case 'conflictRule': {
       const { removed } = getLogChange(step);
@@ -208,6 +211,24 @@ function readDecision(decision: Decision, step: StoryStep): Remark | null {
     default:
       return null;
   }
+}
+
+/** One count does not describe the two majorities of a joint configuration. */
+function readMissedWin(step: StoryStep): Remark | null {
+  const server = getRaftState(step.after);
+  if (server?.role !== 'candidate' || server.configuration.old !== null || !missesWin(step)) return null;
+
+  const { voters } = server.configuration;
+  return { kind: 'raftWins', votes: countVotersAmong(voters, server.votesGranted), voters: voters.length };
+}
+
+/** Whether the election rule in use keeps a candidate with a majority from winning. */
+export function missesWin(step: StoryStep): boolean {
+  const server = getRaftState(step.after);
+  if (server?.role !== 'candidate' || findFact(step, 'VoteCounted') === undefined) return false;
+
+  const isDenied = listOverruledDecisions(step).some(({ rule, outcome }) => rule === 'electionRule' && !outcome);
+  return isDenied && isQuorum(server.configuration, server.votesGranted);
 }
 
 function readAnswer({ rule, outcome }: Decision, step: StoryStep): Remark | null {

@@ -3,6 +3,7 @@ import { createWeakCache } from '#base/memoize.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import type { Operation } from '#raft/command.ts';
 import { isQuorum, votersOf } from '#raft/configuration.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { isRuleReplaced } from '#timeline/decisions.ts';
@@ -112,6 +113,12 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
     return { ...fact, outranked: votes.flatMap(({ hosts }) => hosts) };
   }
 
+  if (fact.kind === 'lost' && fact.message.type === 'ClientRequest') {
+    const lost = getContentKey(fact.message.operation);
+    const operations = stepFacts.flatMap(listOperations);
+    return { ...fact, isOneOfSeveral: operations.some((operation) => getContentKey(operation) !== lost) };
+  }
+
   // The row already names the servers that store the entry, so the commit needs no count of copies.
   if (fact.kind === 'commits' && stepFacts.some(({ kind }) => kind === 'stores' || kind === 'erases'))
     return { ...fact, count: null, ...findCountedCopies(fact, stepFacts, spec) };
@@ -123,6 +130,11 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
   const mismatches = stepFacts.filter(({ kind, steps }) => kind === 'rejects' && isLogMismatch(steps[0]));
   const areDifferent = new Set(mismatches.map(getContentKey)).size > 1;
   return areDifferent ? toFact({ kind: 'mismatches', leader: fact.leader }, fact.steps[0]) : fact;
+}
+
+function listOperations(fact: StoryFact): readonly Operation[] {
+  if ('operations' in fact) return fact.operations;
+  return 'message' in fact && fact.message.type === 'ClientRequest' ? [fact.message.operation] : [];
 }
 
 /** Finds which of the row's copies a commit counts and, unless those are enough, which earlier ones. */

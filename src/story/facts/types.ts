@@ -127,7 +127,8 @@ export type DeliveryKind =
 /** These are about a message's receiver. */
 interface MessageStatements {
   receives: { from: Address; message: WireMessage; manner: DeliveryKind };
-  lost: { from: Address; message: WireMessage; isReceiverDown: boolean };
+  /** With `isOneOfSeveral`, the message is a client's request in a row that tells other commands too. */
+  lost: { from: Address; message: WireMessage; isReceiverDown: boolean; isOneOfSeveral?: boolean };
   /** About the reply's sender. */
   replyLost: { to: Address };
   delayed: { from: Address; message: WireMessage };

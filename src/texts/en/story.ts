@@ -97,6 +97,9 @@ export const story = {
     emptyLog: '{sender}’s log is empty',
     olderLog: '{sender}’s last entry is from an older term ({theirs} < {own})',
     shorterLog: '{sender}’s log ends at index {theirs}, and {count:its own|theirs} at {own}',
+    emptyLogThen: '{sender}’s log was empty when it asked',
+    olderLogThen: 'when {sender} asked, its last entry was from an older term ({theirs} < {own})',
+    shorterLogThen: 'when {sender} asked, its log was shorter (last index {theirs} < {own})',
     otherEntry: '{count:its|their} entry {index} is from term {own}, not {theirs}',
     missingEntry: '{count:it has|they have} no entry {index}',
     voted: '{count:it has|they have} already voted for {votedFor}',
@@ -256,6 +259,7 @@ export const story = {
     accepts: 'Under Raft, {who} would reject it',
     refuses: 'Under Raft, {who} would agree.',
     refusesOneOfRivals: 'Under Raft, {who} would agree, unless {count:its vote|their votes} had gone to a rival first.',
+    missesWin: 'Under Raft, {who} would already have won with {votes} of {voters} votes.',
     winsWithCount: 'Raft would wait for more than {votes} of {voters} votes.',
     oldTerm:
       'Raft would not commit {entries} yet: it is from term {entryTerm}, not from {leader}’s term {currentTerm}.',

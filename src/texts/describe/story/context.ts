@@ -126,9 +126,14 @@ export function addObjection(
 ): string {
   if (objection === null) return statement + texts.fullStop;
   const values = { ...toTemplateValues(objection, name), sender, count };
-  const key = objection.kind === 'olderLog' && objection.theirs === 0 ? 'emptyLog' : objection.kind;
-  const reason = fillTemplateUnchecked(texts.story.objections[key], values);
+  const reason = fillTemplateUnchecked(texts.story.objections[chooseObjectionKey(objection)], values);
   return fillTemplate(texts.story.because, { statement, reason });
+}
+
+function chooseObjectionKey(objection: Objection): keyof StoryTextContext['texts']['story']['objections'] {
+  if (objection.kind !== 'olderLog' && objection.kind !== 'shorterLog') return objection.kind;
+  const key = objection.kind === 'olderLog' && objection.theirs === 0 ? 'emptyLog' : objection.kind;
+  return objection.isOutdated === true ? `${key}Then` : key;
 }
 
 /** More commands than this are only counted. */

@@ -190,6 +190,8 @@ const DESCRIBERS: Describers = {
     // A server's repeated requests carry the same news, but each of a client's may be another command.
     if (fact.message.type === 'ClientRequest' && fact.steps.length > fact.hosts.length)
       return fillTemplate(fact.isReceiverDown ? messages.requestsLostByCrash : messages.requestsLost, values);
+    if (fact.message.type === 'ClientRequest' && fact.isOneOfSeveral === true && fact.steps.length === 1)
+      values.message = nameOperations([fact.message.operation], context);
     return fillTemplate(fact.isReceiverDown ? messages.lostByCrash : messages.lost, values);
   },
   replyLost: ({ to, steps }, { messages, subjects, name }) =>

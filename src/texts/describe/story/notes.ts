@@ -72,6 +72,8 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
     }
     case 'raftWaits':
       return fillTemplate(deviations.winsWithCount, { votes: note.votes, voters: note.voters });
+    case 'raftWins':
+      return fillTemplate(deviations.missesWin, { ...subjects, votes: note.votes, voters: note.voters });
     case 'raftKeeps':
       return fillTemplate(deviations.keeps, { ...subjects, entries: nameRemovedEntries(note.entries, context) });
     case 'raftCommit': {

@@ -152,6 +152,9 @@ const OBJECTIONS: Record<keyof typeof objections, Condition> = {
   emptyLog: (t) => requestOf(t)['lastLogIndex'] === 0,
   olderLog: (t) => requestOf(t)['lastLogTerm'] === t.n('theirs') && t.step.was.log.lastTerm === t.n('own'),
   shorterLog: (t) => requestOf(t)['lastLogIndex'] === t.n('theirs') && t.step.was.log.lastIndex === t.n('own'),
+  emptyLogThen: (t) => OBJECTIONS.emptyLog(t),
+  olderLogThen: (t) => OBJECTIONS.olderLog(t),
+  shorterLogThen: (t) => OBJECTIONS.shorterLog(t),
   otherEntry: (t) =>
     requestOf(t)['prevLogTerm'] === t.n('theirs') && t.step.was.log.termAt(t.n('index')) === t.n('own'),
   missingEntry: ({ step, n }) => step.was.log.lastIndex < n('index'),

@@ -41,6 +41,8 @@ export function isTrueNote(note: StoryNote, step: Step, timeline: Timeline, hist
       return agrees(step) && !agrees(raft) && isTrueObjection(note.objection, step);
     case 'raftWaits':
       return wins(step) && !wins(raft) && step.is.configuration.voters.length === note.voters;
+    case 'raftWins':
+      return !wins(step) && wins(raft) && step.is.configuration.voters.length === note.voters;
     case 'raftKeeps':
       return loses(step, note.entries) && holds(raft.is, note.entries);
     case 'raftCommit': {
