@@ -1,8 +1,9 @@
 import type { Work } from '#base/work.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
+import { isInOwnWhatIf } from '../store/current-run.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
-import { appStore, currentBranch, currentTimeline, seekToCursor } from '../store/store.ts';
+import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
 import type { AppState, Branch } from '../store/types.ts';
 import { chooseOpenNote } from '../store/view/view-actions.ts';
 import { findNoteAtCursor, isMomentMissing, locateNote, peekMoment } from './note-moments.ts';
@@ -36,12 +37,6 @@ export function goToNote(note: LinkNote): void {
     switchBranch(branch.id);
     seekToCursor(note.cursor);
   });
-}
-
-/** Whether the user has left the runs of the link for a what-if of their own. */
-export function isInOwnWhatIf(state: AppState): boolean {
-  const { parent, isReceived = false } = currentBranch(state);
-  return parent !== null && !isReceived;
 }
 
 /** Returns the note to which Back or Next leads: the neighbour of the shown one, or else the nearest in this run. */

@@ -24,7 +24,7 @@ import { useScenarioTitle, useTextContext, useTexts } from '../store/texts.ts';
 import { clearFocusRequest } from '../store/view/view-actions.ts';
 import { NoteCaption } from './note-caption.tsx';
 import { describeNoteMark, listServerMarks, toNoteMark } from './note-marks.ts';
-import { findOwnNoteAtCursor, getTitleText, pointNoteAt, removeNote, writeNote, writeTitle } from './share-draft.ts';
+import { discardNote, findOwnNoteAtCursor, getTitleText, pointNoteAt, writeNote, writeTitle } from './share-draft.ts';
 
 /** A link may not contain control characters, which pasted text can have. */
 function toPlainText(typed: string, maxLength: number): string {
@@ -55,7 +55,7 @@ export function NoteEditor({ isDocked }: Props) {
         </span>
         <NoteCaption note={note} run={runs?.[index]} />
       </Button>
-      <Button variant="icon" aria-label={labels.removeNote(index + 1)} onClick={() => removeNote(note)}>
+      <Button variant="icon" aria-label={labels.removeNote(index + 1)} onClick={() => discardNote(note)}>
         <Icon name="close" size={14} />
       </Button>
     </li>

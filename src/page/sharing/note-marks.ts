@@ -10,6 +10,7 @@ import { isSmallProtocol } from '#scenario/types.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { ClickTarget } from '../input/pointing.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
+import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
 /** What a note can point at, and what the page calls it. */
@@ -30,8 +31,10 @@ export function toNoteMark(target: ClickTarget | null, state: AppState): NoteMar
     case 'entry':
       return target;
     case 'message': {
-      const isInFlight = messagesInFlight(getWorldAtCursor(state)).some((other) => isSameMessage(other, target.ref));
-      return isInFlight ? target : undefined;
+      // The picture also shows the message that has just arrived.
+      const before = currentTimeline(state).worldAt(Math.max(0, state.cursor.step - 1));
+      const shown = [...messagesInFlight(getWorldAtCursor(state)), ...messagesInFlight(before)];
+      return shown.some((other) => isSameMessage(other, target.ref)) ? target : undefined;
     }
     case 'mark': {
       // The table shows a follower's progress in that follower's row.

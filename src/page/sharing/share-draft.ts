@@ -57,11 +57,27 @@ export function writeTitle(titleDraft: string): void {
 }
 
 /** Removes a draft, and the note that it edits. Removing a note that has been sent is an undo step. */
-export function removeNote(removed: LinkNote): void {
+function removeNote(removed: LinkNote): void {
   const { notes, noteDrafts, editRemarks } = appStore.getState();
   const sent = notes.includes(removed) ? removed : findEditedNote(notes, removed);
   if (sent !== undefined) editRemarks({ notes: notes.filter((note) => note !== sent) });
   if (noteDrafts.includes(removed)) changeDraft({ noteDrafts: noteDrafts.filter((draft) => draft !== removed) });
+}
+
+/** Removes a note at the user's request. A draft is in no undo step, so a notice offers it back. */
+export function discardNote(removed: LinkNote): void {
+  const { noteDrafts, language, setNotice } = appStore.getState();
+  removeNote(removed);
+  if (!noteDrafts.includes(removed)) return;
+
+  const remaining = appStore.getState().noteDrafts;
+  const { menus, dialogs } = getTexts(language);
+  setNotice({
+    kind: 'info',
+    text: dialogs.share.notes.removed,
+    holds: () => appStore.getState().noteDrafts === remaining,
+    action: { label: menus.undo, run: () => changeDraft({ noteDrafts }) },
+  });
 }
 
 function replaceOwnNote(earlier: LinkNote | undefined, note: LinkNote): void {

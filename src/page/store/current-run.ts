@@ -107,6 +107,11 @@ export function hasReceivedNotes({ notes }: Pick<UndoSnapshot, 'notes'>): boolea
   return notes.some(({ isOwn }) => isOwn !== true);
 }
 
+/** Whether the user has left the runs of a link for a what-if of their own. */
+export function isInOwnWhatIf({ branches, branchId }: Pick<UndoSnapshot, 'branches' | 'branchId'>): boolean {
+  return branches.some(({ id, parent, isReceived }) => id === branchId && parent !== null && isReceived !== true);
+}
+
 /** Whether the run is free play or a what-if of it. No scene, script, playlist or tool then has a screen of its own. */
 export function isPlainRun(state: ShownRunState): boolean {
   const isFree = getCurrentRun(state).base === 'free' && isStandaloneRun(state) && getExampleRun(state) === undefined;

@@ -259,6 +259,7 @@ export const dialogs = {
       copy: (count: number) => `Copy link with ${count} notes`,
       copied: 'Link copied, with its notes.',
       removeNote: (number: number) => `Remove note ${number}`,
+      removed: 'The note has been removed.',
       atLengthLimit: (limit: number) => `A note can have up to ${limit} characters. Anything beyond that is cut off.`,
       atCountLimit: (limit: number) => `A link can carry up to ${limit} notes. Remove one to add yours.`,
       marks: {

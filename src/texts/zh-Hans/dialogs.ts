@@ -248,6 +248,7 @@ export const dialogs: Texts['dialogs'] = {
       copy: (count) => `复制链接（含 ${count} 条留言）`,
       copied: '链接已复制，其中带有留言。',
       removeNote: (number) => `删除第 ${number} 条留言`,
+      removed: '留言已删除。',
       atLengthLimit: (limit) => `一条留言最多 ${limit} 个字符，超出的部分会被截去。`,
       atCountLimit: (limit) => `一个链接最多带 ${limit} 条留言。请先删除一条，再添加您的留言。`,
       marks: {

@@ -217,6 +217,18 @@ it('shows a note in a scene at its moment, and leaves the scene’s stops as the
   expect(readNote()).toBeUndefined();
 });
 
+it('offers a reply in a what-if of a scene that came with a note', async () => {
+  await tab.load('#/scene/first-election?stop=1');
+  writeNote('Look here');
+  await receive(await copyLink(), 'phone');
+  act(() => performActions({ do: 'crash', server: 1 }));
+  await settle();
+  expect(readNote()).toBeUndefined();
+
+  await press(reader.reply);
+  expect(app().dialog).toMatchObject({ kind: 'share' });
+});
+
 it('keeps Share open on a laptop while the user moves in time, and copies all its notes', async () => {
   await receive(LOST_WRITE, 'laptop');
   act(openShare);

@@ -1,6 +1,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { runToCompletion } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
@@ -12,9 +13,10 @@ import ReceivedChanges from '#page/headline/received-changes.tsx';
 import { getPictureFocus } from '#page/scene/narration.ts';
 import { locateNote } from '#page/scene/note-moments.ts';
 import { findPointedStop } from '#page/scene/pointed-stop.ts';
+import { toNoteMark } from '#page/sharing/note-marks.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
-import { pointNoteAt, withSentDraft, writeNote } from '#page/sharing/share-draft.ts';
+import { discardNote, pointNoteAt, withSentDraft, writeNote } from '#page/sharing/share-draft.ts';
 import { AppShell } from '#page/shell/shell.tsx';
 import { serializeActions } from '#page/store/branches/scenario-actions.ts';
 import { findReceivedOriginal, hasStops } from '#page/store/current-run.ts';
@@ -128,6 +130,29 @@ it.each<[string, () => NoteMark | undefined, object]>([
 
   act(() => app().stepBack());
   expect(getPictureFocus(app())).toMatchObject({ servers: [], messages: [], entries: [] });
+});
+
+it('lets a note point at the message that has just arrived, but not at an earlier one', async () => {
+  await tab.load(RUN.replace('505ms', '518ms'));
+  const request = findRequestToS2() as Extract<NoteMark, { kind: 'message' }>;
+  while (isDeepEqual(findRequestToS2(), request)) app().stepForward();
+  expect(toNoteMark(request, app())).toEqual(request);
+
+  app().stepForward();
+  expect(toNoteMark(request, app())).toBeUndefined();
+});
+
+it('offers a removed draft back', async () => {
+  await tab.load(RUN);
+  writeNote('First');
+  app().stepForward();
+  writeNote('Second');
+  const drafts = app().noteDrafts;
+
+  drafts.slice(0, 1).forEach(discardNote);
+  expect(app().noteDrafts).toEqual([drafts[1]]);
+  app().notice?.action?.run();
+  expect(app().noteDrafts).toEqual(drafts);
 });
 
 it('gives the recipient the sender’s timeline', async () => {
