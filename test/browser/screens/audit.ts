@@ -44,7 +44,7 @@ function findClippedText({ lines }: Measurements): string[] {
   return lines.flatMap((line) => {
     const clip = findClip(line);
     if (clip === undefined) return [];
-    if (clip.hasEllipsis)
+    if (clip.hasEllipsis && !line.isActionLabel)
       return widthOf(clip.box) < MIN_ELLIPSIS_EM * line.fontSize ? [`${line.name} is shortened to nothing`] : [];
 
     // A box of one line may drop a text that wraps onto a second one, but only as a whole.
@@ -94,7 +94,7 @@ function findBadScrollers({ scrollers, viewport }: Measurements): string[] {
 
 function findTinyText({ lines }: Measurements): string[] {
   return lines
-    .filter(({ fontSize }) => fontSize < MIN_FONT_PX - 0.05)
+    .filter(({ fontSize, isMiniature }) => !isMiniature && fontSize < MIN_FONT_PX - 0.05)
     .map(({ name, fontSize }) => `${name} is only ${fontSize.toFixed(1)} px high`);
 }
 
@@ -103,6 +103,38 @@ function findSmallTouchTargets({ controls, isTouch }: Measurements): string[] {
   return controls
     .filter(({ box, needsTouchSize }) => needsTouchSize && Math.min(widthOf(box), heightOf(box)) < MIN_TOUCH_PX - 0.5)
     .map(({ name, box }) => `${name} is too small to tap: ${Math.round(widthOf(box))}x${Math.round(heightOf(box))}`);
+}
+
+/** A thin line over a text is as bad as a solid shape, which `findCovered` would report. */
+function findTextUnderDrawing({ lines, shapes }: Measurements): string[] {
+  return lines
+    .filter(({ isInDrawing, isSticky }) => !isInDrawing && !isSticky)
+    .flatMap(({ name, inView }) => {
+      const shape = shapes.find(({ box }) => overlap(box, inView));
+      return shape === undefined ? [] : [`${name} meets ${shape.name}`];
+    });
+}
+
+function findCrushedRows({ tableRows }: Measurements): string[] {
+  const rows = tableRows.map(({ box }) => box).sort((a, b) => a.top - b.top);
+  const isCrushed = rows.some((row, index) => row.bottom - (rows[index + 1]?.top ?? Infinity) > 0.5);
+  return isCrushed ? ['the rows of the table are lower than their text'] : [];
+}
+
+/** A touch screen shows no scrollbar, so that scrolling alone is no way to an action. */
+function findHiddenActions({ controls, hasWayToChoices }: Measurements): string[] {
+  return controls
+    .filter(({ isMainAction, name }) => isMainAction && !(hasWayToChoices && name.includes('.answer')))
+    .filter(({ box, inView }) => inView === null || !isInside(box, inView))
+    .map(({ name }) => `${name} is out of sight`);
+}
+
+function findCollidingChips({ chips, serverNames }: Measurements): string[] {
+  return chips.flatMap((chip, index) =>
+    [...chips.slice(index + 1), ...serverNames]
+      .filter(({ box }) => overlap(box, chip.box))
+      .map(({ name }) => `${chip.name} lies on ${name}`),
+  );
 }
 
 const RULES = [
@@ -115,6 +147,10 @@ const RULES = [
   findBadScrollers,
   findTinyText,
   findSmallTouchTargets,
+  findTextUnderDrawing,
+  findCrushedRows,
+  findHiddenActions,
+  findCollidingChips,
 ];
 
 /** Describes each fault of a screen in a sentence. */

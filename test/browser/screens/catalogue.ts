@@ -35,6 +35,7 @@ export const SIZES = {
   lowLaptop: { viewport: { width: 1366, height: 650 }, hasTouch: false },
   tallLaptop: { viewport: { width: 1440, height: 790 }, hasTouch: false },
   desktop: { viewport: { width: 1920, height: 950 }, hasTouch: false },
+  narrowLaptop: { viewport: { width: 1280, height: 800 }, hasTouch: false },
   laptop: { viewport: { width: 1366, height: 768 }, hasTouch: false },
   wide: { viewport: { width: 1920, height: 1080 }, hasTouch: false },
 } as const;
@@ -176,12 +177,6 @@ async function editRuleWhilePresenting(page: Page): Promise<void> {
   await runPaletteCommand(page, ruleLabels.changeThis(ruleLabels.rules.vote));
 }
 
-async function addBreakpoint(page: Page): Promise<void> {
-  await runPaletteCommand(page, en.menus.breakpoints);
-  await page.getByLabel(en.dialogs.breakpoints.condition).fill('event.type == "VoteDecided"');
-  await page.keyboard.press('Enter');
-}
-
 async function stepThroughMistake(page: Page): Promise<void> {
   await page.goto('./#/experiment/bug-matchWholeLog');
   await click(page, listing.debug);
@@ -233,15 +228,6 @@ async function countHands(page: Page): Promise<void> {
   await advanceToQuestion(page);
 }
 
-async function showClassBars(page: Page): Promise<void> {
-  await countHands(page);
-  await click(page, classTexts.theClass.more('B'));
-  await page.keyboard.press('PageDown');
-  await page.getByText(classTexts.theClass.talk, { exact: true }).waitFor();
-  await click(page, classTexts.theClass.more('A'));
-  await page.keyboard.press('PageDown');
-}
-
 async function finishElections(page: Page): Promise<void> {
   await page.goto('./#/scene/election-timeout/t30?stop=2');
   await page.locator('.elections-said [role="status"]:not(:empty)').waitFor({ state: 'attached' });
@@ -277,15 +263,6 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   'first-visit': { open: openStillFirstVisit, shows: '.first-steps', sizes: ALL },
   'after-a-bet': { open: betAndSeeWinner, shows: '.first-steps .quiet', sizes: ['phone', ...TOUCH] },
   'vote-step-by-step': { open: seeVote, shows: '.story-row[aria-current]', sizes: ['smallPhone'] },
-  'nine-servers': { open: visit('#/run?servers=9&clients=3&at=250ms'), shows: '.cluster-drawing', sizes: COMMON },
-  violation: {
-    open: visit('#/run?servers=3&break=voteTwice&do=time-out-S1@0ms,time-out-S2@0ms&at=100ms'),
-    shows: '.topbar-not-raft',
-    // Two actions at the very start share a pin, which reaches over the track on a tablet.
-    accepts: /^div.scrubber .* lies under button.pin.pin-count$/,
-    sizes: COMMON,
-  },
-  notice: { open: afterCommand(en.logs.toDifference), shows: '.notice', sizes: ['phone', 'sideways', 'tablet'] },
   debugger: {
     open: afterKey('p'),
     shows: '.event-card',
@@ -302,7 +279,6 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     accepts: /^button “(event \d+|the start).* is too small to tap/,
   },
   choices: { open: afterKey('n'), shows: '.action-bar', sizes: ['smallPhone', 'laptop'] },
-  breakpoint: { open: inRun(FREE_PLAY, addBreakpoint), shows: '.query', sizes: ['laptop'] },
   'selected-server': { open: inRun(FREE_PLAY, selectServer), shows: '.action-bar', sizes: MOUSE },
 
   // The course
@@ -374,7 +350,6 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   'vote-code': { open: visit('#/scene/request-vote-slide?stop=1'), shows: '.headline', sizes: TOUCH },
   'two-clocks': { open: visit('#/scene/term-is-a-clock?stop=3'), shows: '.headline', sizes: TOUCH },
   lab: { open: withFixedSeed('#/practise', practiseTexts.practise.lab.start), shows: '.headline', sizes: TOUCH },
-  chinese: { open: visit('#/scene/old-term-trap?stop=4&l=zh-Hans'), shows: '.headline-next', sizes: TOUCH },
 
   // Scripts
   'script-answer': {
@@ -522,19 +497,13 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: PRESENTED,
   },
   'presenting-to-a-class': { open: countHands, shows: '.answer', sizes: PRESENTED },
-  'class-bars': { open: showClassBars, shows: '.class-bars', sizes: PRESENTED },
   'class-phone': { open: joinClass, shows: '#option0', sizes: TOUCH, hasOwnServer: true },
   'scene-editor': {
     open: afterCommand(en.menus.author),
     shows: '.action-bar',
     sizes: PRESENTED,
   },
-  speaker: {
-    open: visit('#/scene/old-term-trap?m=speaker&stop=4'),
-    shows: '.headline',
-    sizes: ['lowLaptop', 'laptop', 'wide'],
-  },
-  embedded: { open: visit('#/scene/split-vote?m=embed&stop=2'), shows: '.frame-bar', sizes: [...TOUCH, 'projector'] },
+  embedded: { open: visit('#/scene/split-vote?m=embed&stop=2'), shows: '.frame-bar', sizes: ['projector'] },
 
   // Menus and dialogs
   menu: {
@@ -633,7 +602,11 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.program-editor',
     sizes: ['smallPhone', 'laptop'],
   },
-  'edited-code': { open: removeCodeLine, shows: '.code-verdict [data-tone="failed"]', sizes: ['smallPhone', 'laptop'] },
+  'edited-code': {
+    open: removeCodeLine,
+    shows: '.code-verdict [data-tone="failed"]',
+    sizes: ['smallPhone', 'laptop', 'narrowLaptop'],
+  },
   'demonstration-timed': {
     open: visit('#/experiment/bug-countUnwritten'),
     shows: '.code-diff',

@@ -22,17 +22,30 @@ export interface Item {
 interface TextLine extends Item {
   /** In px on the screen, after any scaling. */
   readonly fontSize: number;
+  readonly isMiniature: boolean;
+  /** Whether it names a main action. The title of the next scene, which follows such a name, does not. */
+  readonly isActionLabel: boolean;
   /** The blocks that the text is laid out in. */
   readonly blocks: readonly { readonly name: string; readonly box: Box }[];
   /** Whether it stays in place while other text scrolls under it. */
   readonly isSticky: boolean;
   /** Whether it has scrolled under something that stays in place. */
   readonly isUnderSticky: boolean;
+  /** Whether it belongs to a drawing, or stands on one on purpose. */
+  readonly isInDrawing: boolean;
 }
 
 interface Control extends Item {
   /** Whether it is a button or a field, rather than a link or a mark in a drawing. */
   readonly needsTouchSize: boolean;
+  /** Whether the screen is of little use without it: an action on the run, the way on or back, or an answer. */
+  readonly isMainAction: boolean;
+}
+
+/** A part of a drawing, as far as it is in view. */
+interface Shape {
+  readonly name: string;
+  readonly box: Box;
 }
 
 interface Scroller {
@@ -48,6 +61,15 @@ export interface Measurements {
   readonly lines: readonly TextLine[];
   readonly controls: readonly Control[];
   readonly scrollers: readonly Scroller[];
+  /** What the ring and the table have painted. */
+  readonly shapes: readonly Shape[];
+  /** The messages in the ring that have words on them, and the names inside its servers. */
+  readonly chips: readonly Shape[];
+  readonly serverNames: readonly Shape[];
+  /** The name of each row of the server table, with the whole height of its line. */
+  readonly tableRows: readonly Shape[];
+  /** Whether a button leads to the choices of a question that are out of sight. */
+  readonly hasWayToChoices: boolean;
   /** The labels of the controls in each navigation bar, toolbar and tab list that is meant to have one row. */
   readonly bars: readonly { readonly name: string; readonly labels: readonly Box[] }[];
 }
@@ -56,6 +78,9 @@ export interface Measurements {
 export function measurePage(): Measurements {
   const FIELDS = 'button, select, textarea, input:not([type="file"]), [role="tab"]';
   const CONTROLS = `${FIELDS}, a[href], summary, [role="button"], [role="menuitem"], [role="option"], [role="slider"]`;
+  const MAIN_ACTIONS =
+    ':is(.action-bar, .transport, .original-run, .what-if) > button, .action-group > button, .action-unfold, .primary, button.answer';
+  const DRAWINGS = '.cluster-drawing, .log-table';
   const viewport = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
   const overlays = [...document.querySelectorAll('dialog[open], [role="dialog"], [role="menu"], :popover-open')];
   const root = overlays.findLast((overlay) => overlay.checkVisibility()) ?? document.body;
@@ -162,9 +187,24 @@ export function measurePage(): Measurements {
       box,
       ...placed,
       coveredBy: element.matches(':disabled') ? null : findCover(placed.inView, () => true, owner),
-      // The marks of a story are as far apart as its lanes and rows, and lines of code as their text.
-      needsTouchSize: element.matches(FIELDS) && drawing === null && element.closest('.code-line') === null,
+      // The marks of a story are as far apart as its lanes and rows, and lines of code and a table's rows as their text.
+      needsTouchSize: element.matches(FIELDS) && drawing === null && element.closest('.code-line, .processes') === null,
+      isMainAction:
+        root === document.body && element.matches(MAIN_ACTIONS) && !element.closest('.side-pane, .shell-place'),
     };
+  }
+
+  function measureShapes(selector: string, getName: (element: Element) => string): Shape[] {
+    return [...root.querySelectorAll(selector)].filter(isShown).flatMap((element) => {
+      const box = clip(boxOf(element), element.closest(DRAWINGS)?.parentElement ?? null).inView;
+      return box === null ? [] : [{ name: getName(element), box }];
+    });
+  }
+
+  function measurePaintedShapes(): Shape[] {
+    const isPainted = (shape: Element): boolean => !fillOf(shape).endsWith('00') || styleOf(shape).stroke !== 'none';
+    const nameOf = (shape: Element): string => (isPainted(shape) ? selectorOf(shape.closest(DRAWINGS) ?? shape) : '');
+    return measureShapes(`:is(${DRAWINGS}) :is(circle, rect, text)`, nameOf).filter(({ name }) => name !== '');
   }
 
   /** Lists the blocks around an element, up to one that clips or scrolls, or that is positioned on its own. */
@@ -180,6 +220,8 @@ export function measurePage(): Measurements {
     const range = document.createRange();
     range.selectNodeContents(node);
     const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
+    // The speaker sees a miniature of the audience's screen, and reads its words in the notes.
+    const isMiniature = element.closest('.speaker-picture') !== null;
     const scale = matrix === null ? 1 : Math.hypot(matrix.a, matrix.b);
     const fontSize = Number.parseFloat(styleOf(element).fontSize) * scale;
     const blocks = listBlocks(element).map((block) => ({ name: selectorOf(block), box: boxOf(block) }));
@@ -199,9 +241,12 @@ export function measurePage(): Measurements {
           ...placed,
           coveredBy: findCover(placed.inView, (hit) => !hit.contains(element) && isOpaque(hit), owner),
           fontSize,
+          isMiniature,
+          isActionLabel: element.closest(MAIN_ACTIONS) !== null && element.closest('.next-scene-label') === null,
           isSticky: stickies.includes(element),
           isUnderSticky:
             !stickies.includes(element) && stickies.some((sticky) => intersect(box, boxOf(sticky)) !== null),
+          isInDrawing: element.closest('svg, .cluster-view') !== null,
           blocks,
         };
       });
@@ -254,6 +299,17 @@ export function measurePage(): Measurements {
     scrollers: [document.documentElement, ...elements]
       .map(describeScrolling)
       .filter(({ scrollsDown, scrollsSideways }) => scrollsDown || scrollsSideways),
+    shapes: measurePaintedShapes(),
+    chips: measureShapes(
+      '.message-body:has(text:not(.answer-symbol))',
+      ({ textContent }) => `the chip ${quote(textContent)}`,
+    ),
+    serverNames: measureShapes('.cluster-drawing .server-name', ({ textContent }) => textContent),
+    tableRows: [...root.querySelectorAll('.log-table .row-label')].filter(isShown).flatMap((row) => {
+      const name = row.querySelector('text');
+      return name === null ? [] : [{ name: name.textContent, box: boxOf(name) }];
+    }),
+    hasWayToChoices: controlElements.some((control) => control.matches('.more-choices > button')),
     bars: elements.filter(isBar).map((bar) => ({
       name: selectorOf(bar),
       labels: controlElements.filter((control) => bar.contains(control)).map(measureLabel),

@@ -1,11 +1,8 @@
 /** The screens that rarely change or resemble another, and are audited only at the release level. */
 export const RELEASE_SCREENS: readonly string[] = [
   'vote-step-by-step',
-  'violation',
-  'notice',
   'why-not',
   'choices',
-  'breakpoint',
   'question-about-servers',
   'right-answer',
   'wrong-answer-dark',
@@ -20,7 +17,6 @@ export const RELEASE_SCREENS: readonly string[] = [
   'vote-code',
   'two-clocks',
   'lab',
-  'chinese',
   'script-stale-read',
   'script-refused',
   'script-versions',
@@ -30,7 +26,6 @@ export const RELEASE_SCREENS: readonly string[] = [
   'presenting-long-logs',
   'presenting-rule',
   'presenting-to-a-class',
-  'class-bars',
   'class-phone',
   'scene-editor',
   'menu',

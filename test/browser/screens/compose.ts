@@ -1,0 +1,127 @@
+import type { Page } from '@playwright/test';
+import { LANGUAGE_NAMES } from '#texts/languages.ts';
+import { en } from '../../../plugins/class/test/texts.ts';
+import { expect } from '../fixture.ts';
+import { waitUntilIdle } from '../idle.ts';
+import { runPaletteCommand } from '../palette.ts';
+import type { Ingredients } from './ingredients.ts';
+
+/** Puts the ingredients of a random screen together as a user would. It uses keys and the palette, which every size has. */
+
+const MODE_PARAMETERS = { app: '', presentation: '&m=stage', speaker: '&m=speaker', embed: '&m=embed' };
+const WATCHES = ['S1.currentTerm', 'S2.commitIndex', 'S3.role', 'S2.votedFor', 'S1.lastApplied'];
+
+async function press(page: Page, key: string): Promise<void> {
+  // A field would take the key for itself.
+  await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+  await page.keyboard.press(key);
+  await waitUntilIdle(page);
+}
+
+async function runCommand(page: Page, label: string): Promise<void> {
+  await runPaletteCommand(page, label);
+  await waitUntilIdle(page);
+}
+
+async function open(page: Page, hash: string): Promise<void> {
+  await page.goto('about:blank');
+  await page.goto(`./${hash}`);
+  await page.locator('#root .live').first().waitFor({ state: 'attached' });
+  await waitUntilIdle(page);
+}
+
+/** Clicks a button wherever it is. Whether it can be reached is for the audit to say. */
+async function clickIfPresent(page: Page, selector: string): Promise<void> {
+  const button = page.locator(selector).first();
+  if ((await button.count()) > 0) await button.dispatchEvent('click');
+  await waitUntilIdle(page);
+}
+
+const isAsking = async (page: Page): Promise<boolean> => (await page.locator('html[data-asking]').count()) > 0;
+
+async function countHands(page: Page): Promise<void> {
+  await runCommand(page, en.theClass.command);
+  await page.getByRole('button', { name: en.theClass.count, exact: true }).click();
+  await page.keyboard.press('Escape');
+  await waitUntilIdle(page);
+}
+
+async function pollTwice(page: Page): Promise<void> {
+  for (const votes of [
+    [1, 2, 2],
+    [1, 1, 2],
+  ]) {
+    for (const row of votes) await clickIfPresent(page, `.answer:nth-child(${row}) .class-count > :last-child`);
+    await press(page, 'PageDown');
+  }
+}
+
+async function goToMoment(page: Page, { advances, answer }: Ingredients): Promise<void> {
+  if (answer === 'poll') await countHands(page);
+  for (let count = 0; count < advances && !(await isAsking(page)); count++) await press(page, 'ArrowRight');
+  if (!(await isAsking(page))) return;
+
+  if (answer === 'user') await clickIfPresent(page, 'button.answer');
+  if (answer === 'poll') await pollTwice(page);
+}
+
+async function startWhatIf(page: Page, { kind }: Ingredients): Promise<void> {
+  if (kind === 'free') await press(page, 'ArrowLeft');
+  await clickIfPresent(page, '.action-unfold');
+  await clickIfPresent(
+    page,
+    ':is(.action-servers > :not([aria-haspopup]), .action-restart):not([aria-disabled="true"])',
+  );
+}
+
+async function openDebugger(page: Page, { tab, list }: NonNullable<Ingredients['debugger']>): Promise<void> {
+  await press(page, 'p');
+  if (tab === 'spaceTime') await runCommand(page, en.actionBar.showPanel(en.shell.spaceTime));
+  if (tab === 'whatIfs') await runCommand(page, en.menus.branches);
+  if (tab === 'code') await press(page, 's');
+  // A small protocol has nothing to watch.
+  if (list === null || (await page.locator('[data-small-protocol]').count()) > 0) return;
+
+  await runCommand(page, en.menus[list]);
+  for (const query of list === 'watches' ? WATCHES : ['event.type == "VoteDecided"']) {
+    await page.keyboard.insertText(query);
+    await page.keyboard.press('Enter');
+  }
+  await waitUntilIdle(page);
+}
+
+async function sendAndReceive(page: Page, { title, notes }: NonNullable<Ingredients['received']>): Promise<void> {
+  const { share } = en.dialogs;
+  for (const text of notes) {
+    await press(page, 'Shift+ArrowRight');
+    await runCommand(page, en.menus.share);
+    await page.getByPlaceholder(share.notes.example).fill(text);
+    await page.keyboard.press('Escape');
+  }
+
+  await runCommand(page, en.menus.share);
+  if (title !== '') await page.getByLabel(share.momentTitle, { exact: true }).fill(title);
+  await waitUntilIdle(page);
+  const link = page.getByLabel(share.link, { exact: true });
+  await expect(link).toHaveValue(/#/);
+  const { hash } = new URL(await link.inputValue());
+
+  await page.evaluate(() => localStorage.clear());
+  await open(page, hash);
+}
+
+export async function composeScreen(page: Page, ingredients: Ingredients): Promise<void> {
+  const { address, mode, kind, received } = ingredients;
+  // A window in full screen cannot be resized.
+  await page.addInitScript(() => Object.assign(Element.prototype, { requestFullscreen: () => Promise.resolve() }));
+  await open(page, address + MODE_PARAMETERS[mode]);
+  await goToMoment(page, ingredients);
+  if (ingredients.hasWhatIf && kind !== 'script') await startWhatIf(page, ingredients);
+  if (ingredients.debugger !== null) await openDebugger(page, ingredients.debugger);
+  if (received !== null) await sendAndReceive(page, received);
+
+  if (ingredients.isSharing) await runCommand(page, en.menus.share);
+  if (ingredients.isChinese) await runCommand(page, en.menus.language(LANGUAGE_NAMES['zh-Hans']));
+  // A command that cannot run says why.
+  if (ingredients.hasNotice) await press(page, 'Control+y');
+}

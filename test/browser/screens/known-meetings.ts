@@ -1,0 +1,105 @@
+import type { Ingredients } from './ingredients.ts';
+
+/** Meetings of features that have gone wrong before, and that a small random sample would miss. */
+
+const PLAIN: Ingredients = {
+  isTouch: true,
+  sizes: [],
+  isChinese: false,
+  mode: 'app',
+  kind: 'free',
+  address: '#/run?do=set-x-1@400ms,partition-S1-S2/S3-S4-S5@620ms,set-y-3@700ms,crash-S2@1200ms&at=900ms',
+  advances: 0,
+  answer: 'none',
+  hasWhatIf: false,
+  debugger: null,
+  received: null,
+  hasNotice: false,
+  isSharing: false,
+  isOnTimeline: false,
+};
+
+const NINE_SERVERS = '#/run?servers=9&do=partition-S1-S2/S3-S4-S5-S6-S7-S8-S9@400ms,set-y-3@410ms&at=424ms';
+const NINE_IN_SCRIPT = `#/run?script=${encodeURIComponent('servers: 9\nS1 wins\nS1 commits x=1\nS1 crashes')}`;
+const NOTE = { title: '', notes: ['Why does S3 not commit here?'] };
+
+const poll = (scene: string, mode: Ingredients['mode'] = 'presentation'): Partial<Ingredients> => ({
+  isTouch: false,
+  sizes: [
+    [1024, 768],
+    [1920, 1080],
+  ],
+  mode,
+  kind: 'scene',
+  address: `#/scene/${scene}?stop=1`,
+  advances: 12,
+  answer: 'poll',
+});
+
+const MEETINGS: Record<string, Partial<Ingredients>> = {
+  'a received what-if': {
+    hasWhatIf: true,
+    received: { title: '', notes: [] },
+    sizes: [
+      [768, 1024],
+      [360, 640],
+      [844, 340],
+    ],
+  },
+  'a what-if in the past': {
+    hasWhatIf: true,
+    sizes: [
+      [768, 1024],
+      [667, 331],
+      [844, 340],
+    ],
+  },
+  'nine servers on a phone': {
+    address: NINE_SERVERS,
+    sizes: [
+      [390, 664],
+      [844, 340],
+      [667, 331],
+    ],
+  },
+  'nine servers on a laptop': { address: NINE_SERVERS, isTouch: false, sizes: [[1366, 650]] },
+  'seven servers and a note': { address: '#/run?servers=7&at=500ms', received: NOTE, sizes: [[390, 664]] },
+  'nine servers beside a script': { kind: 'script', address: NINE_IN_SCRIPT, sizes: [[768, 1024]] },
+  'the Chinese debugger with a breakpoint': {
+    isTouch: false,
+    isChinese: true,
+    debugger: { tab: 'code', list: 'breakpoints' },
+    sizes: [
+      [1280, 800],
+      [1366, 650],
+    ],
+  },
+  'five watches': { isTouch: false, debugger: { tab: 'code', list: 'watches' }, sizes: [[1280, 800]] },
+  'a poll on a split vote': poll('split-vote'),
+  'a poll on a shared voter': poll('shared-voter'),
+  'a poll on an index': poll('safe-to-apply'),
+  'a what-if above the timeline’s tools': {
+    ...poll('two-leaders'),
+    advances: 1,
+    answer: 'none',
+    hasWhatIf: true,
+    isOnTimeline: true,
+  },
+  'the answer of a majority that is not enough': { ...poll('old-term-trap'), answer: 'user' },
+  'a poll in the speaker view': poll('shared-voter', 'speaker'),
+  'an embedded question': {
+    mode: 'embed',
+    kind: 'scene',
+    address: '#/scene/shared-voter?stop=1',
+    advances: 12,
+    sizes: [
+      [360, 480],
+      [390, 480],
+    ],
+  },
+};
+
+export const KNOWN_MEETINGS = Object.entries(MEETINGS).map(([name, changes]) => ({
+  name,
+  ingredients: { ...PLAIN, ...changes },
+}));

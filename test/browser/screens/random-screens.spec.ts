@@ -1,0 +1,43 @@
+import { firstSeed, sampleSize } from '../../level.ts';
+import { expect, test } from '../fixture.ts';
+import { auditScreen } from './audit.ts';
+import { composeScreen } from './compose.ts';
+import { drawIngredients, SIZES_PER_SEED } from './ingredients.ts';
+import { KNOWN_MEETINGS } from './known-meetings.ts';
+import { keepPointerAwake, measure } from './still-page.ts';
+
+/** Features that fit alone must also fit together. `SEED=7 SAMPLES=1` repeats a seed, and `PICTURES=1` keeps every picture. */
+
+const SEEDS = sampleSize(4, 600 / SIZES_PER_SEED, 16);
+const KEEPS_PICTURES = process.env['PICTURES'] === '1';
+
+const RANDOM = Array.from({ length: SEEDS }, (_, index) => firstSeed() + index).map((seed) => ({
+  name: `seed ${seed}`,
+  ingredients: drawIngredients(seed),
+}));
+
+for (const { name, ingredients } of [...RANDOM, ...KNOWN_MEETINGS]) {
+  const viewports = ingredients.sizes.map(([width, height]) => ({ width, height }));
+
+  test.describe(() => {
+    test.use({ hasTouch: ingredients.isTouch, viewport: viewports[0] ?? null });
+
+    test(`the screens of ${name} are in order`, async ({ page }) => {
+      await page.addInitScript(keepPointerAwake);
+      await composeScreen(page, ingredients);
+      if (!ingredients.isTouch) await page.mouse.move(0, 0);
+
+      for (const viewport of viewports) {
+        await page.setViewportSize(viewport);
+        if (ingredients.isOnTimeline) await page.getByRole('slider').first().hover();
+        const measurements = await measure(page);
+        const faults = auditScreen(measurements);
+        const path = `.cache/random-screens/${name.replaceAll(' ', '-')}-${viewport.width}x${viewport.height}.png`;
+        if (faults.length > 0 || KEEPS_PICTURES) await page.screenshot({ path });
+
+        expect(measurements.lines.length, 'the lines of text').toBeGreaterThan(0);
+        expect.soft(faults, `${path} ${JSON.stringify(ingredients)}`).toEqual([]);
+      }
+    });
+  });
+}
