@@ -24,7 +24,7 @@ const SCREENS: readonly Screen[] = [
   {
     media: '(max-width: 699.9px) and (min-height: 440px), (max-width: 559.9px)',
     viewport: [390, 844],
-    cluster: [374, 298],
+    cluster: [374, 291],
     table: [358, 182],
     timeline: [172, 44],
   },
@@ -123,6 +123,7 @@ function matchesQuery(query: string, [width, height]: Size): boolean {
 }
 
 function measure(element: Element, screen: Screen): Size {
+  if (element.matches('.fitted-picture')) return [screen.table[0], screen.cluster[1] + screen.table[1]];
   if (element.closest('.region-cluster') !== null) return screen.cluster;
   if (element.closest('.region') !== null) return screen.table;
   return element.closest('.transport') === null ? screen.viewport : screen.timeline;

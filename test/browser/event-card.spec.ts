@@ -48,19 +48,21 @@ async function openViolation(page: Page, tab: string): Promise<void> {
   await openDebugger(page, await encodeRunLink(link, deflateCompression), tab);
 }
 
+const BUTTONS = '[role=tab], .follow-bar button, .transport-play';
+
 /** Notes in every frame where the card, the tabs and the buttons are. The returned function lists each place once. */
-async function watchPlaces(page: Page): Promise<() => Promise<string[]>> {
-  const places = await page.evaluateHandle(() => {
+async function watchPlaces(page: Page, selector = `.event-card, ${BUTTONS}`): Promise<() => Promise<string[]>> {
+  const places = await page.evaluateHandle((watched) => {
     const seen = new Set<string>();
     const note = (): void => {
-      const parts = document.querySelectorAll('.event-card, [role=tab], .follow-bar button, .transport-play');
+      const parts = document.querySelectorAll(watched);
       const boxes = [...parts].map((part) => part.getBoundingClientRect());
       seen.add(boxes.map(({ x, y, width, height }) => [x, y, width, height].map(Math.round).join()).join(' '));
       requestAnimationFrame(note);
     };
     note();
     return seen;
-  });
+  }, selector);
   return () => places.evaluate((seen) => [...seen]);
 }
 
@@ -108,10 +110,10 @@ for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE, s
       }
     });
 
-    test('a notice moves nothing', async ({ page }) => {
+    test('a notice moves neither the code nor a button', async ({ page }) => {
       await openDebugger(page, '#/run?at=400ms', en.shell.code);
       const code = await page.locator('.code-view').boundingBox();
-      const listPlaces = await watchPlaces(page);
+      const listPlaces = await watchPlaces(page, BUTTONS);
       await runPaletteCommand(page, en.logs.toDifference);
 
       await expect(page.locator('.notice')).toBeVisible();

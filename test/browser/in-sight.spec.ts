@@ -32,7 +32,8 @@ for (const servers of [3, 5, 9]) {
             hasMessages: count('.message') > 0,
           };
         });
-      const inTable = height < 600 && width < 560 ? null : servers;
+      const isTableATab = height < 600 && (width < 560 || (height < 440 && servers > 5));
+      const inTable = isTableATab ? null : servers;
       await expect.poll(countShown, { message: `at ${width}x${height}`, timeout: 5000 }).toMatchObject({
         logs: inTable,
         commitIndexes: inTable,

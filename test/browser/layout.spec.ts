@@ -47,10 +47,10 @@ for (const { width, height, touch } of sampleCases(SIZES, 3, 'release')) {
       const panes = { isOpen: false, tabs: ['cluster', 'details'], maximised: null };
       const { hash } = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300);
       await page.goto(`./${await appendLinkScreen(hash, { panes }, deflateCompression)}`);
-      await page.locator('.region-details, .live > .tab-list').waitFor();
+      await page.locator('.region-details, .transport-reader').waitFor();
       await expect(page.locator('.cluster-drawing [data-server]')).toHaveCount(5);
       await requested;
-      // On a phone, that panel is behind a tab.
+      // On a phone, the reader covers that panel.
       if (width > 1000) await expect(page.locator('html')).toHaveAttribute('data-busy');
       const before = await getServerCentres(page);
       release();

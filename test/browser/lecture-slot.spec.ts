@@ -56,7 +56,7 @@ test('Again, Pen and Pointer appear with the speed, and the pen can be put down'
   await openPage(page, '#/scene/old-term-trap?stop=3&m=stage');
   const tools = page.locator('.presenter-tools');
   await expect(tools).toHaveCSS('opacity', '0');
-  await page.locator('.scrubber').hover();
+  await page.locator('.transport-play').hover();
   await expect(tools).toHaveCSS('opacity', '1');
 
   const pen = button(page, en.presentation.pen);

@@ -141,8 +141,21 @@ test('on a low screen, the table does not run under the buttons', async ({ page 
   const covered = await page.locator('.action-bar button').evaluateAll((buttons) =>
     buttons.filter((button) => {
       const { x, y, width } = button.getBoundingClientRect();
-      return document.elementsFromPoint(x + width / 2, y + 4).some((element) => element.closest('.live-panels'));
+      return document.elementsFromPoint(x + width / 2, y + 4).some((element) => element.closest('.region-logs'));
     }),
   );
   expect(covered).toEqual([]);
+});
+
+test('touch alone leads from the first screen to a commit’s line of code, and back', async ({ page }) => {
+  const tap = (name: string) => page.getByRole('button', { name, exact: true }).tap();
+  await openFirstVisit(page);
+  await tap(en.topbar.debug);
+  await page.getByRole('button', { name: /copies y=2 .* commits it/ }).tap({ position: { x: 300, y: 12 } });
+  await page.getByRole('tab', { name: en.shell.code }).tap();
+  await expect(page.locator('.code-view').getByText('commitIndex = n').first()).toBeInViewport();
+
+  await tap(en.topbar.watch);
+  await expect(page.locator('.cluster-drawing')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('tab')).toHaveCount(0);
 });

@@ -121,14 +121,11 @@ test('Learn opens the exam checker, the symptoms and the lab', async ({ page }) 
   }
 });
 
-test('a small phone reaches the library from the menu, and from the top bar of Learn', async ({ page }) => {
+test('a small phone reaches Learn from the menu, and the library from there', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto('./#/run?at=500ms');
   await page.getByRole('button', { name: topbar.more, exact: true }).click();
-  await page.getByRole('menuitem', { name: topbar.scenes }).click();
-  await expect(page.getByRole('searchbox')).toBeInViewport();
-
-  await linkTo(page, 'learn').click();
+  await page.getByRole('menuitem', { name: topbar.places.learn }).click();
   await page.getByRole('link', { name: topbar.scenes, exact: true }).click();
   await expect(page.getByRole('searchbox')).toBeInViewport();
 });
@@ -224,5 +221,5 @@ test('a long title takes one line on a phone', async ({ page }) => {
   await page.goto('./#/scene/figure-4-6');
   const title = page.locator('.topbar-title', { hasText: 'Figure 4.6' });
   // The subtitle is a second line.
-  expect((await title.boundingBox())?.height).toBeLessThan(36);
+  await expect.poll(async () => (await title.boundingBox())?.height ?? Infinity).toBeLessThan(36);
 });

@@ -203,6 +203,7 @@ test('after rewinding, the pointer goes straight from the line to the action bar
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.goto('./#/run?servers=5&at=400ms&m=stage');
   await page.locator('.scrubber').click({ position: { x: 300, y: 30 } });
+  await page.locator('.transport-play').hover();
   await page.locator('.transport-speed').hover();
   await page.locator('.scrubber').hover();
   const crash = await page.getByRole('button', { name: startingWith(en.actionBar.crash('S{any}')) }).boundingBox();

@@ -37,7 +37,7 @@ function visit(page: Page, moment: { readonly hash: string; readonly step: numbe
     return {
       text: document.querySelector('.headline')?.textContent,
       overflow: Math.max(...overflows) / head.height,
-      picture: [head.bottom, measure('.live > .region')[0]?.top].join(),
+      picture: [head.bottom, measure('.live .region')[0]?.top].join(),
       buttons: buttons.map(Math.round).join(),
     };
   }, moment);
@@ -64,19 +64,20 @@ for (let index = 0; index < sampleSize(1, 3 * SCREENS.length); index++) {
   });
 }
 
-test('a notice does not move the picture', async ({ page }) => {
+test('a notice moves no button', async ({ page }) => {
   await openPage(page, '#/scene/two-leaders');
   for (const { width, height } of SCREENS) {
     await page.setViewportSize({ width, height });
     await runPaletteCommand(page, en.logs.toDifference);
     await expect(page.locator('.notice')).toBeInViewport({ ratio: 1 });
     await waitUntilIdle(page);
-    const picture = page.locator('.live .region').first();
-    const withNotice = await picture.boundingBox();
+    const button = page.locator('.transport-play');
+    const unfold = page.locator('.action-unfold');
+    const withNotice = [await button.boundingBox(), await unfold.boundingBox()];
 
     await page.locator('.notice-box').getByRole('button', { name: en.shell.dismiss }).click();
     await expect(page.locator('.notice')).toBeHidden();
-    expect(await picture.boundingBox()).toEqual(withNotice);
+    expect([await button.boundingBox(), await unfold.boundingBox()]).toEqual(withNotice);
   }
 });
 

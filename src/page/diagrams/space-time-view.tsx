@@ -1,5 +1,6 @@
 import './spacetime.css';
 import {
+  type CSSProperties,
   type KeyboardEvent,
   type MouseEvent,
   memo,
@@ -278,7 +279,7 @@ function Diagram() {
     .flatMap(({ address }) => drawInitialStamp(frame, address, stamps));
 
   return (
-    <div className="st-panel">
+    <div className="st-panel" style={{ '--lanes': hosts.length } as CSSProperties}>
       {hasPaneControls && (
         <Toolbar
           stamps={stamps}

@@ -104,7 +104,7 @@ interface NextStepsProps {
 function NextSteps({ next, hasTakenOver }: NextStepsProps) {
   const { firstSteps } = useTexts();
   const name = useHostNamer();
-  if (next === 'wait') return <div className="live-buttons" />;
+  if (next === 'wait') return <p className="first-question">{firstSteps.wait}</p>;
 
   const betAgain = (restart: Invitation): void => {
     // Restart the crashed server first, so that repeated bets never exhaust the cluster.

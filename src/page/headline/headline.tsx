@@ -77,7 +77,6 @@ export function Headline() {
         className="headline"
         data-kind={kind}
         data-verdict={content.verdict}
-        data-received={original !== null || undefined}
         aria-label={context.texts.narration.region}
       >
         {isVisible && changes}

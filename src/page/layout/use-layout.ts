@@ -2,6 +2,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { createWeakCache } from '#base/memoize.ts';
+import { listLogRows } from '#picture/logs/log-facts.ts';
 import { areLogsPremise, findPremises } from '#story/moment/premises.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
@@ -95,6 +96,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     isFirstVisit: state.firstVisit,
     hasReceivedNotes: hasReceivedNotes(state),
     isPlainRun: isPlainRun(state),
+    rows: listLogRows(getWorldAtCursor(state)).length,
     isSlide: getOpenSlide(state) !== null,
     isScriptOpen: state.scriptDraft !== null,
     isAwaitingAnswer: isAwaitingAnswer(state),

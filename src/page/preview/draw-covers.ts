@@ -93,7 +93,7 @@ async function drawCover({ id, title, goal }: ListedScene, language: Language): 
   const hasQuestions = stops.some(({ question }) => question !== undefined);
   const getStage = (isOneFrame: boolean): Stage => {
     const tallyColumns = countFrameTallyColumns(survey, scenario.view, { questionIndex: -1, isOneFrame });
-    return arrangeStage(listStageNeeds(survey, scenario.view, tallyColumns), ['cluster', 'logs'], 'laptop', false);
+    return arrangeStage(listStageNeeds(survey, scenario.view, tallyColumns), ['cluster', 'logs'], 'laptop', null);
   };
   const stage = getStage(false);
   const framed = { stage: getStage(true), column: 'reading' } as const;

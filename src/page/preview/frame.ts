@@ -2,7 +2,7 @@ import { escapeHtml } from '#base/escape-html.ts';
 import type { Size } from '#picture/layout/point.ts';
 import { SVG_PATTERN_DEFS } from '#picture/svg/page-paint.ts';
 import type { NoteMark } from '#scenario/links/link-screen.ts';
-import { choosePaneForMark, splitPicture, splitReaderPicture } from '../layout/picture-split.ts';
+import { choosePaneForMark, fitPicture, splitPicture } from '../layout/picture-split.ts';
 import type { Stage } from '../layout/stage.ts';
 import { isLargeScreen, isSmallScreen, readViewport } from '../layout/viewport.ts';
 import type { ScreenSize, Viewport } from '../store/view/view-types.ts';
@@ -74,16 +74,21 @@ function measure(element: Element): Size {
   return { width: element.clientWidth, height: element.clientHeight };
 }
 
-function dividePicture(preview: HTMLElement, { preferredSizes, notes, rows }: PreviewContent): void {
+function dividePicture(preview: HTMLElement, { preferredSizes, notes, rows, stage }: PreviewContent): void {
   const picture = preview.querySelector<HTMLElement>('.frame-picture');
   if (picture === null) return;
 
   const space = measure(picture);
-  const split = preferredSizes === null ? splitReaderPicture(space, rows) : splitPicture(space, ...preferredSizes);
-  if (split === null) return picture.querySelector(`.region:not(.region-${choosePaneForMark(notes?.mark)})`)?.remove();
+  const { direction, share } =
+    preferredSizes === null || picture.matches('.fitted-picture')
+      ? fitPicture(space, rows, { stage, isDebugging: false })
+      : splitPicture(space, ...preferredSizes);
+  picture.dataset['direction'] = direction;
+  if (share !== null) return picture.style.setProperty('--share', `${100 * share}%`);
 
-  picture.dataset['direction'] = split.direction;
-  picture.style.setProperty('--share', `${100 * split.share}%`);
+  const kept = stage?.subject === 'cluster' ? 'cluster' : choosePaneForMark(notes?.mark);
+  picture.querySelector(`.region:not(.region-${kept})`)?.remove();
+  picture.insertAdjacentHTML('beforeend', '<div class="quiet other-drawing"></div>');
 }
 
 function fillRegions(preview: HTMLElement, { drawRing, drawTable }: PreviewContent): void {
@@ -108,7 +113,7 @@ function renderFrame(content: PreviewContent, headline: string, viewport: Viewpo
 
   return `<div class="shell shell-app">
     <div class="topbar" data-link-title><b class="topbar-title" dir="auto">${escapeHtml(content.title)}</b></div>
-    <div class="work">${content.notes === null ? withoutNotes : renderReader(content.notes, content.rows, parts)}</div>
+    <div class="work">${content.notes === null ? withoutNotes : renderReader(content.notes, parts)}</div>
     <div class="transport ${hasReaderBar ? 'transport-reader' : ''}"></div>
     <svg width="0" height="0">${SVG_PATTERN_DEFS}</svg>
   </div>`;
@@ -135,9 +140,12 @@ function renderStacked({ rows, stage }: PreviewContent, { head, ring, table, scr
   // In a scene on a phone, the actions are folded into the row of "Continue".
   const hasFoot = screen !== 'phone' || stage === null;
 
+  let picture = ring;
+  if (table !== '')
+    picture = screen === 'phone' ? renderFitted(ring, table) : `${ring}<div class="live-panels">${table}</div>`;
+
   return `<div class="pane live live-${screen}" ${attributes.join(' ')} style="${style}">
-    ${head}${ring}
-    ${table && `<div class="live-panels">${table}</div>`}
+    ${head}${picture}
     ${isSmallScreen(screen) ? '<div class="live-asks"><div class="live-more"></div></div>' : ''}
     ${isSmallScreen(screen) && table === '' ? '<div class="tab-list"></div>' : ''}
     ${hasFoot ? '<div class="live-foot"></div>' : ''}
@@ -154,15 +162,20 @@ function renderFramed({ head, ring, table, screen }: FrameParts): string {
   </div>`;
 }
 
-/** Mirrors `ReaderWords` and `ReaderPicture`. */
-function renderReader(notes: PreviewNotes, rows: number, { ring, table, screen }: FrameParts): string {
+/** Mirrors `ReaderWords`. */
+function renderReader(notes: PreviewNotes, { ring, table, screen }: FrameParts): string {
   const words = isLargeScreen(screen) ? renderNoteColumn(notes) : renderNoteStack(notes);
-  return `<div class="live live-${screen} frame" data-column="notes" style="--rows: ${rows}">
+  return `<div class="live live-${screen} frame" data-column="notes">
     <div class="pane picture-pane"></div>
     ${words}
-    <div class="frame-picture">${ring}${table}</div>
+    ${renderFitted(ring, table)}
     <div class="live-foot"></div>
   </div>`;
+}
+
+/** Mirrors `FittedPicture`. */
+function renderFitted(ring: string, table: string): string {
+  return `<div class="frame-picture fitted-picture">${ring}${table}</div>`;
 }
 
 function renderNoteText(text: string): string {

@@ -10,12 +10,12 @@ import { NoticeArea } from './notice-area.tsx';
 export default memo(function EventCardArea() {
   return (
     <div className="event-card-area">
+      <NoticeArea at="card" />
       <StoreContext value={paneStore}>
         <ErrorBoundary>
           <FeaturePane id="eventCard" />
         </ErrorBoundary>
       </StoreContext>
-      <NoticeArea at={['eventCard']} />
     </div>
   );
 });

@@ -14,7 +14,7 @@ import { NoticeArea } from './notice-area.tsx';
 export function Footer({ layout }: { readonly layout: Layout }) {
   return (
     <div className="live-foot">
-      <NoticeArea at={['picture']} />
+      <NoticeArea at="foot" />
       <ErrorBoundary>
         <ActionBar />
       </ErrorBoundary>

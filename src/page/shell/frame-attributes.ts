@@ -2,7 +2,6 @@ import type { CSSProperties } from 'react';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { Layout } from '../layout/layout.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
-import { listSceneColumns } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getCurrentRun } from '../store/current-run.ts';
@@ -12,11 +11,6 @@ import { countTableRows } from './framed-picture.tsx';
 
 /** Everything by which the style sheets arrange a run. They read these attributes, and never inspect its content. */
 
-function mayShowProgress(state: AppState): boolean {
-  const isAskedFor = state.columns.progress === true || listSceneColumns(state).includes('progress');
-  return isAskedFor || state.scenario.raft?.pipelining === true;
-}
-
 function selectContent(state: AppState) {
   const question = getDisplayedQuestion(state);
   const { kind, base } = getCurrentRun(state);
@@ -25,26 +19,23 @@ function selectContent(state: AppState) {
     rows: countTableRows(getWorldAtCursor(state)),
     'data-question': question?.stage,
     'data-what-if': (kind === 'whatIf' && (base === 'scene' || base === 'recording')) || undefined,
-    'data-has-way-back': kind === 'whatIf' || undefined,
     'data-first-visit': state.firstVisit || undefined,
     'data-diagram': getSceneDiagram(state),
     'data-small-protocol': isSmallProtocol(state.scenario) || undefined,
     'data-wide-table': shouldShowFileSystemComparison(state) || undefined,
-    'data-progress': mayShowProgress(state) || undefined,
   };
 }
 
 export function useFrameAttributes(layout: Layout, isFramed: boolean) {
   const { screen, stage, main, beside, tabs, verdicts } = layout;
   const { rows, ...content } = useAppStateShallow(selectContent);
-  const shared = { ...content, 'data-card': layout.card, 'data-debugging': layout.isDebugging };
+  const shared = { ...content, 'data-card': layout.card };
 
   if (isFramed)
     return {
       ...shared,
       className: `live live-${screen} frame`,
       'data-column': layout.column,
-      'data-acting': (layout.column === 'notes' && !layout.foldsActions) || undefined,
       'data-one-frame': layout.isOneFrame || undefined,
       'data-one-pane': tabs?.panes.includes('cluster') === true || undefined,
     };

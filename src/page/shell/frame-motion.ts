@@ -76,6 +76,8 @@ export class FrameMotion extends Component<Props> {
     if (root === null) return;
 
     this.easer.finish();
+    // The first pass may divide the room anew between the drawings, which the second then measures.
+    flushSync(remeasureElements);
     flushSync(remeasureElements);
 
     for (const selector of GLIDING_PARTS) {

@@ -12,10 +12,10 @@ import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeMenu } from '../store/view/open-menu.ts';
 
-/** Shows the page's notices, if the layout puts them in one of these places. */
-export function NoticeArea({ at }: { readonly at: readonly Layout['notices'][] }) {
+/** Shows the page's notices, if the layout puts them in this place. */
+export function NoticeArea({ at }: { readonly at: Layout['notices'] }) {
   const place = useLayout().notices;
-  if (!at.includes(place)) return null;
+  if (place !== at) return null;
 
   return (
     <div id={NOTICE_AREA_ID} className="notice-area" data-place={place}>

@@ -71,7 +71,7 @@ export function AppShell() {
         </ErrorBoundary>
       )}
       {hasMomentNotes && <MomentNote />}
-      <NoticeArea at={['page']} />
+      <NoticeArea at="page" />
       {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}
       {kind === 'presentation' && <PresentationView />}
@@ -81,7 +81,6 @@ export function AppShell() {
         <>
           <main className="work" data-script-dominant={isScriptDominant ? screen : undefined} data-verdicts={verdicts}>
             <SidePanes />
-            <NoticeArea at={['script']} />
             <LivePicture />
             {hasDockedShare && <SharePane />}
           </main>

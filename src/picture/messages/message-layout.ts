@@ -174,7 +174,11 @@ export function layOutMessages(moment: MessageMoment, context: ClusterDrawContex
   const isAtRest = moment.usPerMs === undefined;
   if (isCrowd(messages)) {
     const withoutLines = placed.map((message) => ({ ...message, hasLineAhead: false }));
-    return keepFirstLabel(withoutLines, isAtRest && messages.some((envelope) => moment.isSubject?.(envelope)));
+    if (!isAtRest || !messages.some((envelope) => moment.isSubject?.(envelope)))
+      return keepFirstLabel(withoutLines, false);
+
+    const [subject, ...others] = keepFirstLabel(withoutLines, true);
+    return subject === undefined ? [] : [...dropCoveredLabels([subject], moment, context), ...others];
   }
   if (!context.layout.ring.detail.labelsAllMessages)
     return isAtRest ? dropCoveredLabels(keepFirstLabel(placed, true), moment, context) : placed.map(labelOneOfRound);

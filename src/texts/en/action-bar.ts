@@ -61,5 +61,6 @@ export const actionBar = {
   script: 'Script',
   fromLogs: 'Start from these logs',
   lineOf: (line: number, count: number) => `Line ${line} of ${count}`,
+  showDrawing: (drawing: string) => `Show “${drawing}”`,
   showPanel: (panel: string) => `Open the “${panel}” panel`,
 };

@@ -193,6 +193,7 @@ export const firstSteps = {
     lost: 'You bet on {who}. It was bad luck: each server waits for a random time.',
     again: 'Place a bet',
   },
+  wait: 'Watch what the servers do. A suggestion will follow.',
   toCourse: 'Continue: learn why this works',
   next: {
     crash: 'Crash {who}',

@@ -19,5 +19,4 @@ export const reader = {
   changed: (changes: string) => `The run was changed. ${changes}`,
   inOriginal: 'This is the original run.',
   inRun: (name: string) => `This is the run “${name}”.`,
-  show: { cluster: 'Show the cluster', logs: 'Show the logs' },
 };

@@ -59,5 +59,6 @@ export const actionBar: Texts['actionBar'] = {
   script: '脚本',
   fromLogs: '从这些日志开始',
   lineOf: (line: number, count: number) => `第 ${line} 行，共 ${count} 行`,
+  showDrawing: (drawing) => `显示“${drawing}”`,
   showPanel: (panel) => `打开“${panel}”面板`,
 };

@@ -182,6 +182,7 @@ export const firstSteps: Texts['firstSteps'] = {
     lost: '您看好 {who}。只是运气不好：每台服务器等待的时间是随机的。',
     again: '猜下一轮',
   },
+  wait: '看看服务器会怎么做。稍后会有新的建议。',
   toCourse: '继续：弄懂其中的道理',
   next: {
     crash: '使 {who} 崩溃',

@@ -20,5 +20,4 @@ export const reader: Texts['reader'] = {
   changed: (changes) => `这次运行有改动。${changes}`,
   inOriginal: '这是原来的运行。',
   inRun: (name) => `这是“${name}”这次运行。`,
-  show: { cluster: '显示集群', logs: '显示日志' },
 };

@@ -286,10 +286,10 @@ it("shares a pane between a script's story and its picture, unless three panes f
 });
 
 it.each([
-  ['laptop', {}, null, 'picture'],
-  ['laptop', { isScriptOpen: true }, 'script', 'script'],
-  ['laptop', { isScriptOpen: true, features: { side: 'editor' } }, 'editor', 'picture'],
-  ['laptop', { isScriptOpen: true, features: { side: 'editor' }, showsVerdicts: true }, 'editor', 'picture'],
+  ['laptop', {}, null, 'foot'],
+  ['laptop', { isScriptOpen: true }, 'script', 'foot'],
+  ['laptop', { isScriptOpen: true, features: { side: 'editor' } }, 'editor', 'foot'],
+  ['laptop', { isScriptOpen: true, features: { side: 'editor' }, showsVerdicts: true }, 'editor', 'foot'],
   ['laptop', { features: { side: 'cover' } }, 'cover', 'page'],
   ['phone', {}, null, 'headline'],
 ] as const)('places the side pane and the notices on a %s with %j', (screen, scene, side, notices) => {

@@ -63,7 +63,7 @@ it('shows a script that also has stored stops', async () => {
 it('widens the table for each of four extra columns', () => {
   const needs = { subject: 'both', entries: 2, tallyColumns: 0, hasQuestions: false } as const;
   const stages = [0, 1, 2, 3, 4].map((extraColumns) =>
-    arrangeStage({ ...needs, extraColumns }, ['logs'], 'laptop', false),
+    arrangeStage({ ...needs, extraColumns }, ['logs'], 'laptop', null),
   );
   expect(stages.map(({ tableShare }) => tableShare)).toEqual([53, 56, 59, 62, 65]);
 });

@@ -1,4 +1,4 @@
-import { act, within } from '@testing-library/react';
+import { act } from '@testing-library/react';
 import { afterEach, expect, it, type MockInstance, onTestFinished, vi } from 'vitest';
 import type { Work } from '#base/work.ts';
 import { quizStore } from '#features/practise/state/quiz-session.ts';
@@ -74,7 +74,7 @@ it.each(['', '#/run?servers=3&at=300ms', '#/scene/split-vote', '#/learn'])(
 
     const onReady = vi.fn();
     act(() => void startTestPage({ container, followsAddress: true }).then(onReady));
-    while (onReady.mock.calls.length === 0 || within(container).queryByRole('main') === null) {
+    while (onReady.mock.calls.length === 0 || container.querySelector('main') === null) {
       await act(async () => {
         await vi.dynamicImportSettled();
         await vi.advanceTimersByTimeAsync(50);

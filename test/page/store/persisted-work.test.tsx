@@ -9,6 +9,7 @@ import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
 import { bestMoveCountByTask } from '#features/practise/state/solved-tasks.ts';
 import { solvedRules } from '#features/rules/state/solved-rules.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
+import { getLayout } from '#page/layout/use-layout.ts';
 import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
 import { updateUserPlaylist } from '#page/scene/update-playlist.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
@@ -109,7 +110,7 @@ describe.each(Object.entries(KINDS))('with full storage, %s', (_, [make, isThere
 
 it('keeps the warning through edits and other notices, until the work is saved', () => {
   const free = fillStorage();
-  render(<NoticeArea at={['picture', 'eventCard', 'script', 'headline', 'page']} />);
+  render(<NoticeArea at={getLayout(app()).notices} />);
   act(() => {
     saveScript('S1 wins', '');
     openDefaultRun();

@@ -52,7 +52,7 @@ export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProp
         const label = view.kind === 'letters' || view.kind === 'numbers' ? formatChoiceLabel(view.kind, index) : '';
         return (
           <div key={option} className={isRight ? 'button answer right' : 'button answer'}>
-            {(isRight || label !== '') && <b>{isRight ? '✓' : label}</b>}
+            {(right !== null || label !== '') && <b>{isRight ? '✓' : label}</b>}
             <div className="class-option">
               {option}
               {rounds.map(({ roundIndex, bars }) => (

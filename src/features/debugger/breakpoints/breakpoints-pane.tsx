@@ -58,12 +58,14 @@ export default function BreakpointsPane() {
       getLabel={getLabel}
       onChange={setBreakpoints}
       renderPrefix={(breakpoint, index) => (
-        <input
-          type="checkbox"
-          aria-label={labels.isOn(getLabel(breakpoint))}
-          checked={breakpoint.isOn}
-          onChange={({ target }) => setBreakpoints(breakpoints.with(index, { ...breakpoint, isOn: target.checked }))}
-        />
+        <label className="query-switch">
+          <input
+            type="checkbox"
+            aria-label={labels.isOn(getLabel(breakpoint))}
+            checked={breakpoint.isOn}
+            onChange={({ target }) => setBreakpoints(breakpoints.with(index, { ...breakpoint, isOn: target.checked }))}
+          />
+        </label>
       )}
       renderDetails={(breakpoint, index) =>
         reasonsIfOff[index] ?? (

@@ -1,6 +1,5 @@
 import type { Slide } from '#scenario/library/playlist.ts';
 import { NextButton } from '../../headline/next-button.tsx';
-import { NoticeArea } from '../notice-area.tsx';
 import { SlideView } from './slide-view.tsx';
 
 /** A slide for a reader, in place of the picture and the timeline. */
@@ -10,7 +9,6 @@ export default function SlideScreen({ slide }: { readonly slide: Slide }) {
       <div className="pane slide-screen">
         <SlideView slide={slide} />
         <footer className="live-buttons">
-          <NoticeArea at={['picture', 'headline', 'eventCard']} />
           <NextButton />
         </footer>
       </div>
