@@ -225,7 +225,13 @@ function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
   );
 }
 
-const getBlockCache = memoizeRecent(MAX_CACHED_TIMELINES, (_: Timeline) => new Map<number, RowGrouper>());
+/** Stands for a timeline without keeping it alive. */
+const getTimelineKey = weakMemoize((_: Timeline) => Symbol('timeline'));
+
+/** The blocks of the runs that were told last. A timeline is held weakly, so that a released run can be collected. */
+const getBlockCaches = memoizeRecent(MAX_CACHED_TIMELINES, (_: symbol) =>
+  weakMemoize((_: Timeline) => new Map<number, RowGrouper>()),
+);
 
 /**
  * Later blocks do not repeat the differences that the first one has told. Asking all earlier blocks would make a window
@@ -237,7 +243,7 @@ const getEarlyDifferences = weakMemoize(
 
 /** Groups a block up to `lastStep`. Recent blocks are cached and resume where they ended. */
 function groupBlock(timeline: Timeline, block: number, lastStep: number): RowGrouper {
-  const cache = getBlockCache(timeline);
+  const cache = getBlockCaches(getTimelineKey(timeline))(timeline);
   const grouper = cache.get(block) ?? new RowGrouper(timeline, block);
   cache.delete(block);
   cache.set(block, grouper);
