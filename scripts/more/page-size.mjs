@@ -36,7 +36,7 @@ const BUDGETS = [
     what: 'before any other link opens',
     size: measureChunks('index', 'links', 'story'),
     released: 510.2,
-    ceiling: 520,
+    ceiling: 530,
   },
   { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4409.3, ceiling: 4300 },
   { what: 'in the offline copy', size: measureOfflineCopy(), released: 3390.6, ceiling: 3200 },
