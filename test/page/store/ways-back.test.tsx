@@ -251,7 +251,7 @@ describe('in a tab', () => {
 
   it('runs an example script under Raft’s code', async () => {
     await tab.load(RUN);
-    await play({ kind: 'removeLine', pick: 0 }, { kind: 'switch', to: 'script' });
+    await play({ kind: 'switch', to: 'script' }, { kind: 'removeLine', pick: 0 });
     expect(app().scenario.code).toBeDefined();
 
     await play(TOOLS.exampleScript);
