@@ -16,9 +16,9 @@ import type {
   TraceEvent,
   World,
 } from '#engine/cluster/types.ts';
+import type { AppendedRequest, RepeatedCommand } from '#engine/safety/facts/settings.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '#engine/safety/monitor.ts';
-import type { AppendedRequest, RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
 import { computePlanProgress, listTakenActions, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { resolveCauses } from './causality/causes.ts';
 import {

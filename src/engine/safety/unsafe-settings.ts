@@ -1,16 +1,9 @@
-import type { ServerId } from '#raft/configuration.ts';
 import { hasUnchangedRules } from '../cluster/run-traits.ts';
 import type { ServerChange } from './change.ts';
 import type { MonitorFacts } from './facts/facts.ts';
+import type { EarlyChange } from './facts/settings.ts';
 
 /** Two combinations of settings let servers that follow every rule violate an invariant. */
-
-/** A leader has changed the configuration before it had committed an entry of its own term. */
-export interface EarlyChange {
-  readonly kind: 'changeBeforeCommit';
-  readonly server: ServerId;
-  readonly term: number;
-}
 
 /** The settings that have caused a violation. With `scanLogAfterSnapshot`, a snapshot has hidden a duplicate. */
 export type SettingsCause = EarlyChange | { readonly kind: 'scanLogAfterSnapshot' };

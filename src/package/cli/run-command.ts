@@ -20,9 +20,10 @@ import {
   type TraceEvent,
   type World,
 } from '#engine/cluster/types.ts';
+import type { RepeatedCommand } from '#engine/safety/facts/settings.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
-import { countRepeatedCommands, type RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
+import { countRepeatedCommands } from '#engine/safety/outcomes/repeated-commands.ts';
 import type { DescribedLine } from '#languages/script/describe/script.ts';
 import { formatOnOneLine } from '#scenario/conditions/tokens.ts';
 import { scheduledActionsFromJson, triggerFromJson } from '#scenario/json/action-json.ts';

@@ -1,6 +1,7 @@
 import { type ToggleEvent, useId, useRef, useState } from 'react';
+import type { RepeatedCommand } from '#engine/safety/facts/settings.ts';
 import { INVARIANTS, type InvariantName, listCheckedInvariants, type Violation } from '#engine/safety/invariants.ts';
-import { countRepeatedCommands, type RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
+import { countRepeatedCommands } from '#engine/safety/outcomes/repeated-commands.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { type Departures, deviationNotesPort } from '#story/deviations.ts';
 import { Button } from '../controls/button.tsx';

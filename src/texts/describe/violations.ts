@@ -1,6 +1,6 @@
 import { BROKEN_RULES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import type { RepeatedCommand } from '#engine/safety/facts/settings.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import type { RepeatedCommand } from '#engine/safety/outcomes/repeated-commands.ts';
 import type { SettingsCause } from '#engine/safety/unsafe-settings.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../template.ts';
 import type { Texts } from '../texts.ts';

@@ -4,14 +4,13 @@ import type { Entry } from '#raft/log.ts';
 import type { Switches } from '#raft/switches.ts';
 import { createSessionRules } from '../../cluster/sessions.ts';
 import type { ClusterHost, ClusterSpec } from '../../cluster/types.ts';
-import type { AppendedRequest, RepeatedCommand } from '../outcomes/repeated-commands.ts';
-import type { EarlyChange } from '../unsafe-settings.ts';
 import type { ObservedAnswers } from './answers.ts';
 import { ElectedLeaders, VoteHistory } from './elections.ts';
 import { RequiredEntries, SeenEntries } from './entries.ts';
 import { RewindableList, RewindableMap } from './journal.ts';
 import type { LeaseExcuse, UnsafePeriod } from './leases.ts';
 import { LogReplay, ReferenceMachines } from './replay.ts';
+import type { AppendedRequest, EarlyChange, RepeatedCommand } from './settings.ts';
 
 /** An entry that a leader committed, and the configuration whose majority had to store it. */
 export interface CommittedEntry {

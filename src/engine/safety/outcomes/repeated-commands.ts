@@ -1,40 +1,11 @@
-import type { Operation } from '#raft/command.ts';
-import type { ServerId } from '#raft/configuration.ts';
 import type { ServerChange } from '../change.ts';
 import type { MonitorFacts } from '../facts/facts.ts';
+import type { AppendedRequest, RepeatedCommand } from '../facts/settings.ts';
 
 /**
  * Finds the commands that run more than once. Without sessions, an entry does not say which request it is for, and equal
  * commands may be different requests. So each request is recorded when a leader appends it.
  */
-
-/** An entry that a leader has appended for a client's request. */
-export interface AppendedRequest {
-  readonly client: number;
-  readonly request: number;
-  readonly index: number;
-  readonly term: number;
-  readonly step: number;
-  /** The previous entry for the same request, in any log. */
-  readonly earlier: AppendedRequest | null;
-}
-
-/** A further run of a command that the settings allow. It is not a violation. */
-export interface RepeatedCommand {
-  readonly client: number;
-  readonly request: number;
-  readonly operation: Operation;
-  /** How often the command has run, including this time. */
-  readonly runs: number;
-  /** The log indexes of its first run and of this one. */
-  readonly firstIndex: number;
-  readonly index: number;
-  /** The first server that applies this entry, and when it does. */
-  readonly server: ServerId;
-  readonly step: number;
-  readonly atUs: number;
-  readonly allowedBy: 'noSessions';
-}
 
 /** Counts commands rather than runs. */
 export function countRepeatedCommands(repeats: readonly RepeatedCommand[]): number {
