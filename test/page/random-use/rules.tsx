@@ -20,6 +20,7 @@ import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { en } from '#texts/en/index.ts';
 import { app, timeline, world } from '../page.tsx';
+import { withoutLinkPart } from '../sharing/link-parts.ts';
 import type { Tab } from '../tab.ts';
 import { pressKey } from './play-input.ts';
 import { readPlace } from './read-place.ts';
@@ -141,13 +142,16 @@ function readLinkedScreen() {
 export async function expectLinksOpenScreen(tab: Tab): Promise<void> {
   const shown = readLinkedScreen();
   const address = location.hash;
+  // A link opens at the first note that its sender added. Without naming that note, it opens at its position.
+  const hasOwnNote = app().notes.some(({ isOwn }) => isOwn);
+  const atPosition = (link: string): string => (hasOwnNote ? withoutLinkPart(link, 'moment') : link);
   const [{ url: shared }] = await Promise.all([buildShareUrl(''), tab.settle()]);
 
-  await tab.load(address);
+  await tab.load(atPosition(address));
   expect(readLinkedScreen(), 'rule 4: the address bar').toMatchObject(shown);
   if (shared === address) return;
 
-  await tab.load(shared);
+  await tab.load(atPosition(shared));
   expect(readLinkedScreen(), 'rule 4: Share').toMatchObject(shown);
 }
 

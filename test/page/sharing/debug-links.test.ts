@@ -3,6 +3,7 @@ import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
 import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';
 import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.ts';
+import { switchWorkspace } from '#page/commands/workspace.ts';
 import { isPaneInView, openPane } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
@@ -142,7 +143,7 @@ it('keeps the arrow keys on the followed server', async () => {
   }
 });
 
-it('shows a phone the fields of the message that was shared from the debugger', async () => {
+it('shows a phone the fields of the message that was shared from the debugger, one tap away', async () => {
   await tab.load('#/run?servers=3&do=set-k-7@400ms&at=402ms');
   openPane('story');
   const [envelope] = messagesInFlight(world());
@@ -153,6 +154,7 @@ it('shows a phone the fields of the message that was shared from the debugger', 
   const { viewport } = app();
   resizeViewport({ ...viewport, screen: 'phone' });
   await tab.visit(url);
+  switchWorkspace('debug');
   expect(isPaneInView(app(), 'details')).toBe(true);
 
   resizeViewport(viewport);

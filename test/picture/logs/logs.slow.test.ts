@@ -37,9 +37,12 @@ function collectTexts(
 }
 
 function findLayoutProblems(options: LogViewOptions, box: Size): string[] {
-  const words = collectTexts(flattenLogsDrawing(drawLogs(options, box)));
+  const drawing = drawLogs(options, box);
+  const words = collectTexts(flattenLogsDrawing(drawing));
+  // A table whose rows are as low as their text is higher than its box, and scrolls.
+  const height = drawing.grid.rowHeight <= 16 ? Math.max(box.height, drawing.grid.height) : box.height;
   return words.flatMap((word, index) => [
-    ...(isBoxInside(word, { x: 0, y: 0, ...box }) ? [] : [`${word.text} is cut off at ${box.width} px`]),
+    ...(isBoxInside(word, { x: 0, y: 0, ...box, height }) ? [] : [`${word.text} is cut off at ${box.width} px`]),
     ...(word.size >= 12 ? [] : [`${word.text} is too small`]),
     ...words
       .slice(index + 1)
