@@ -119,7 +119,7 @@ describe.each(listNames(INHERITING_TOOLS))('%s', (second) => {
 });
 
 it('keeps edited code from the exam checker, but not from a script of the run', async () => {
-  await startInFreshProfile('#/run?servers=3&at=400ms');
+  await startInFreshProfile('#/run?script=S1%20wins');
   await open('the code editor');
   typeIntoDraft(findDraft()?.text.replace('currentTerm = 0', 'currentTerm = 0 + 0') ?? '', 1);
   closeCodeEditor();
