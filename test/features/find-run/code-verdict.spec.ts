@@ -127,6 +127,8 @@ test('a presentation shows the harm of a removed line, sends it to a phone, and 
   const phone = await context.newPage();
   await phone.setViewportSize({ width: 360, height: 640 });
   await phone.goto(await link.inputValue());
+  await expect(phone.locator('.headline[data-kind="broken"]')).toBeInViewport();
+  await phone.getByRole('button', { name: en.topbar.debug, exact: true }).click();
   await expect(phone.locator('.event-violation')).toBeInViewport();
   expect(await getHash(phone)).toBe(await getHash(page));
   expect((await phone.locator('.code-view').boundingBox())?.height).toBeGreaterThan(200);
