@@ -226,10 +226,10 @@ function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
 }
 
 /** Stands for a timeline without keeping it alive. */
-const getTimelineKey = weakMemoize((_: Timeline) => Symbol('timeline'));
+const getTimelineKey = weakMemoize((_: Timeline): object => ({}));
 
 /** The blocks of the runs that were told last. A timeline is held weakly, so that a released run can be collected. */
-const getBlockCaches = memoizeRecent(MAX_CACHED_TIMELINES, (_: symbol) =>
+const getBlockCaches = memoizeRecent(MAX_CACHED_TIMELINES, (_: object) =>
   weakMemoize((_: Timeline) => new Map<number, RowGrouper>()),
 );
 

@@ -16,14 +16,10 @@ import { firstChangedLogIndex, type ServerChange } from './change.ts';
 import { type FactCounts, MonitorFacts } from './facts/facts.ts';
 import { RewindableList } from './facts/journal.ts';
 import { recordLeaseAssumptions } from './facts/leases.ts';
+import type { AppendedRequest, RepeatedCommand } from './facts/settings.ts';
 import type { Counterexample } from './invariant.ts';
 import { INVARIANTS_IN_CHECK_ORDER, type InvariantName, listCountedInvariants, type Violation } from './invariants.ts';
-import {
-  type AppendedRequest,
-  type RepeatedCommand,
-  recordAppendedRequest,
-  recordRepeatedCommands,
-} from './outcomes/repeated-commands.ts';
+import { recordAppendedRequest, recordRepeatedCommands } from './outcomes/repeated-commands.ts';
 import { findSettingsCause, recordEarlyChange } from './unsafe-settings.ts';
 
 /** A point in a monitor's history that it can rewind to or fork from. */
