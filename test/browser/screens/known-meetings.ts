@@ -46,6 +46,14 @@ const MEETINGS: Record<string, Partial<Ingredients>> = {
       [844, 340],
     ],
   },
+  'a stalled what-if of a scene': {
+    kind: 'scene',
+    address: '#/scene/stale-read?stop=1',
+    advances: 3,
+    answer: 'user',
+    hasWhatIf: true,
+    sizes: [[844, 340]],
+  },
   'a what-if in the past': {
     hasWhatIf: true,
     sizes: [
