@@ -396,6 +396,8 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
     revision: before.revision + 1,
     hasStepped: false,
     notice: keepIfSticky(before.notice),
+    // A goal of playback is a step of one run, which another run may never reach.
+    playUntil: run === currentTimeline(before) ? before.playUntil : null,
     ...overrides,
     ...pickWork(next),
     branches: withDistinctNames(next.branches),
