@@ -25,25 +25,29 @@ export function findOwnNoteAtCursor(state: AppState): LinkNote | undefined {
   return [...state.noteDrafts, ...sent].find((note) => isAtNote(state, note));
 }
 
-function joinTexts(notes: readonly LinkNote[]): string {
-  return notes.map(({ text }) => text).join('\n\n');
+/** Returns the text by which *Your work* lists a draft: its notes or, without any, its title. */
+function getDraftText({ noteDrafts, titleDraft }: ShareDraft): string {
+  return noteDrafts.map(({ text }) => text).join('\n\n') || (titleDraft ?? '');
 }
 
-function forgetSavedDraft(notes: readonly LinkNote[]): void {
-  savedNotes.update((pieces) => pieces.filter(({ text }) => text !== joinTexts(notes)));
+function forgetSavedDraft(draft: ShareDraft): void {
+  savedNotes.update((pieces) => pieces.filter(({ text }) => text !== getDraftText(draft)));
 }
 
 /** *Your work* has the draft too, since a history entry can be dropped, and ends with its tab. */
 function changeDraft(change: Partial<ShareDraft>): void {
-  const before = appStore.getState().noteDrafts;
+  const before = appStore.getState();
   editShareDraft(change);
 
-  const { noteDrafts: notes, titleDraft: title } = appStore.getState();
-  const text = joinTexts(notes);
+  const after = appStore.getState();
+  const text = getDraftText(after);
   if (text.trim() === '') return forgetSavedDraft(before);
 
-  const name = [title ?? '', text].join(' ').trim();
-  savePiece(savedNotes, { text, title: name, link: location.hash, draft: { notes, title } }, joinTexts(before));
+  const { noteDrafts: notes, titleDraft: title } = after;
+  const name = [title ?? '', ...notes.map((note) => note.text)].join(' ').trim();
+  // The first note goes on with a draft that had only a title.
+  if (before.noteDrafts.length === 0) forgetSavedDraft(before);
+  savePiece(savedNotes, { text, title: name, link: location.hash, draft: { notes, title } }, getDraftText(before));
 }
 
 /** Makes a draft from *Your work* that of the open run. One that it replaces stays in that list. */
@@ -145,6 +149,6 @@ export function markDraftAsSent(): void {
   const { notes, sharedMoment } = withSentDraft(state);
   const withoutRoom = listNotesWithDrafts(state).slice(MAX_NOTES);
   state.editRemarks(titleDraft === null ? { notes } : { notes, sharedMoment });
-  forgetSavedDraft(noteDrafts);
+  forgetSavedDraft(state);
   changeDraft({ noteDrafts: withoutRoom, titleDraft: null });
 }

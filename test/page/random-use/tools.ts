@@ -15,7 +15,13 @@ import { askWhyNot } from '#page/layout/panes.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
 import { openPlaylist } from '#page/scene/playlist.ts';
 import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
-import { findOwnNoteAtCursor, markDraftAsSent, writeNote, writeTitle } from '#page/sharing/share-draft.ts';
+import {
+  findOwnNoteAtCursor,
+  getChosenTitle,
+  markDraftAsSent,
+  writeNote,
+  writeTitle,
+} from '#page/sharing/share-draft.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { isEditorShown } from '#page/store/script/script.ts';
 import { isPresentationMode } from '#page/store/store.ts';
@@ -124,7 +130,7 @@ export const WORK_FIELDS = {
   },
   title: (text: string): boolean => {
     if (isShownToOthers(app())) return false;
-    writeTitle(`${app().titleDraft ?? ''} ${text}`);
+    writeTitle(`${getChosenTitle(app()) ?? ''} ${text}`);
     return true;
   },
   slideTitle: (text: string): boolean => typeIntoSlide('title', text),

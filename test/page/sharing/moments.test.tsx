@@ -16,11 +16,12 @@ import { findPointedStop } from '#page/scene/pointed-stop.ts';
 import { toNoteMark } from '#page/sharing/note-marks.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
-import { discardNote, pointNoteAt, withSentDraft, writeNote } from '#page/sharing/share-draft.ts';
+import { discardNote, pointNoteAt, withSentDraft, writeNote, writeTitle } from '#page/sharing/share-draft.ts';
 import { AppShell } from '#page/shell/shell.tsx';
 import { serializeActions } from '#page/store/branches/scenario-actions.ts';
 import { findReceivedOriginal, hasStops } from '#page/store/current-run.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
+import { savedNotes } from '#page/store/saved-work.ts';
 import type { NoteMark } from '#scenario/links/link-screen.ts';
 import { en } from '#texts/en/index.ts';
 import { findActionChanges } from '#timeline/editing/action-changes.ts';
@@ -140,6 +141,15 @@ it('lets a note point at the message that has just arrived, but not at an earlie
 
   app().stepForward();
   expect(toNoteMark(request, app())).toBeUndefined();
+});
+
+it('keeps a title without a note in Your work, as one draft', async () => {
+  await tab.load(RUN);
+  writeTitle('A lost write');
+  expect(savedNotes.get().map(({ draft }) => draft)).toEqual([{ notes: [], title: 'A lost write' }]);
+
+  writeNote('Why?');
+  expect(savedNotes.get().map(({ title }) => title)).toEqual(['A lost write Why?']);
 });
 
 it('offers a removed draft back', async () => {
