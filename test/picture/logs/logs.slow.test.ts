@@ -1,11 +1,15 @@
+import assert from 'node:assert';
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { type Box, boxesOverlap, isBoxInside, type Size } from '#picture/layout/point.ts';
 import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
 import { findLogComparison } from '#picture/logs/log-comparison.ts';
+import { getRowMiddleY } from '#picture/logs/log-grid.ts';
 import { createComparisonLayer } from '#picture/logs/log-relation.ts';
+import { drawCommitBar } from '#picture/logs/log-row.ts';
 import { drawLogs, flattenLogsDrawing, requestColumns } from '#picture/logs/logs.ts';
 import type { LogViewOptions } from '#picture/logs/table-types.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
@@ -139,4 +143,17 @@ it.each([360, 470, 630])('widens only the columns of long commands, and folds no
   expect(first).toBe(1);
   expect(last).toBeGreaterThanOrEqual(5);
   expect(columnWidths[1]).toBeGreaterThan(1.5 * (columnWidths[0] ?? Infinity));
+});
+
+it('keeps the commit bar clear of the title of a collapsed range', () => {
+  const options = longLogs(3, 98);
+  const { grid } = drawLogs(options, SMALLEST);
+  const [server] = listRaftStates(options.world);
+  assert(server !== undefined);
+
+  const [bar] = drawCommitBar(grid, 0, { ...server, commitIndex: 5 });
+  const [tick, ...others] = bar?.marks ?? [];
+  assert(bar !== undefined && tick?.kind === 'rect');
+  expect(others).toEqual([]);
+  expect(bar.y + tick.y).toBeGreaterThan(getRowMiddleY(grid, 0) + 5);
 });
