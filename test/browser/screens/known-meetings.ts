@@ -54,6 +54,29 @@ const MEETINGS: Record<string, Partial<Ingredients>> = {
     hasWhatIf: true,
     sizes: [[844, 340]],
   },
+  'a long title and a long note above a stalled what-if': {
+    kind: 'scene',
+    address: '#/scene/class-is-the-cluster?stop=1',
+    advances: 4,
+    answer: 'user',
+    hasWhatIf: true,
+    received: { title: 'A long title. '.repeat(8), notes: ['A long note. '.repeat(30)] },
+    sizes: [
+      [360, 640],
+      [844, 340],
+    ],
+  },
+  'an answered question in the debugger': {
+    kind: 'scene',
+    address: '#/scene/which-follower?stop=1',
+    advances: 4,
+    answer: 'user',
+    debugger: { tab: 'story', list: null },
+    sizes: [
+      [667, 331],
+      [390, 664],
+    ],
+  },
   'a what-if in the past': {
     hasWhatIf: true,
     sizes: [
