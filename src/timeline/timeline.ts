@@ -16,6 +16,7 @@ import type {
   TraceEvent,
   World,
 } from '#engine/cluster/types.ts';
+import type { RequestFacts } from '#engine/safety/facts/facts.ts';
 import type { AppendedRequest, RepeatedCommand } from '#engine/safety/facts/settings.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '#engine/safety/monitor.ts';
@@ -98,6 +99,7 @@ export class Timeline {
   readonly reappendedRequests: readonly AppendedRequest[];
   /** The steps of the answers whose linearizability is neither proved nor refuted. */
   readonly uncheckedAnswers: readonly number[];
+  readonly requestFacts: RequestFacts;
   readonly termChanges: TermChange[];
   readonly commitments: CommitHistory;
   readonly elections: ElectionHistory;
@@ -133,6 +135,7 @@ export class Timeline {
     this.repeatedCommands = monitor.repeatedCommands;
     this.reappendedRequests = monitor.reappendedRequests;
     this.uncheckedAnswers = monitor.uncheckedAnswers;
+    this.requestFacts = monitor.requestFacts;
     this.frontier = last.engine.open(last.world, false);
     this.replayRun = last.engine.open(last.world, false);
     this.worldCache.set(step, last.world);

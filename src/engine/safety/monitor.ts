@@ -13,12 +13,13 @@ import {
 import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
 import { messagesInFlight } from '../simulation/world.ts';
 import { firstChangedLogIndex, type ServerChange } from './change.ts';
-import { type FactCounts, MonitorFacts } from './facts/facts.ts';
+import { type FactCounts, MonitorFacts, type RequestFacts } from './facts/facts.ts';
 import { RewindableList } from './facts/journal.ts';
 import { recordLeaseAssumptions } from './facts/leases.ts';
 import type { AppendedRequest, RepeatedCommand } from './facts/settings.ts';
 import type { Counterexample } from './invariant.ts';
 import { INVARIANTS_IN_CHECK_ORDER, type InvariantName, listCountedInvariants, type Violation } from './invariants.ts';
+import { recordRemoval } from './outcomes/removals.ts';
 import { recordAppendedRequest, recordRepeatedCommands } from './outcomes/repeated-commands.ts';
 import { findSettingsCause, recordEarlyChange } from './unsafe-settings.ts';
 
@@ -132,6 +133,10 @@ export class InvariantMonitor {
     return this.facts.reappendedRequests.all;
   }
 
+  get requestFacts(): RequestFacts {
+    return this.facts;
+  }
+
   /** The steps of the answers so far whose linearizability is neither proved nor refuted. */
   get uncheckedAnswers(): readonly number[] {
     return this.facts.uncheckedAnswers.all;
@@ -235,6 +240,7 @@ export class InvariantMonitor {
     const { facts } = this;
     const firstUnapplied = facts.applied.count + 1;
     recordAppendedRequest(change, facts);
+    recordRemoval(change, facts);
     recordEarlyChange(change, facts);
     this.check(change, this.checks.changes);
     recordRepeatedCommands(change, firstUnapplied, facts);

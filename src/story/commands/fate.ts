@@ -8,14 +8,15 @@ import {
 import type { TaggedUnion } from '#base/variants.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
-import type { World } from '#engine/cluster/types.ts';
+import { type ClusterPlacedAction, isRetryOrder, type World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
+import type { RequestTag } from '#raft/command.ts';
 import type { Server } from '#raft/server.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type CommandObstacle, findLeaderObstacle } from './obstacles.ts';
-import { type CommandEntry, type CommandTracker, holdsEntry } from './tracker.ts';
+import { type CommandEntry, type CommandRecord, type CommandTracker, holdsEntry, isMessageOf } from './tracker.ts';
 
 /** What has become of a command in the cluster, whatever its client knows. */
 export type CommandFate = TaggedUnion<'kind', Fates>;
@@ -42,16 +43,22 @@ export function areCommitsFinal({ spec, violations, tamperingActions }: Timeline
 }
 
 /** Whether the client may still send the command, or one of its requests may still arrive. */
-export function mayBeAppended(tracker: CommandTracker, world: World): boolean {
-  const isOnItsWay = messagesInFlight(world).some(
-    (envelope) => envelope.message.type === 'ClientRequest' && tracker.isOwnMessage(envelope),
-  );
-  return tracker.mayBeSentAgain() || isOnItsWay;
+export function mayBeAppended({ spec }: Timeline, { command, finished }: CommandRecord, world: World): boolean {
+  if (finished === null || isRequestInFlight(command, world)) return true;
+
+  // A client that has given up may still be told to retry.
+  const isOwnRetry = ({ action }: ClusterPlacedAction): boolean =>
+    action.do === 'tell' && action.address === command.client && isRetryOrder(action.order);
+  return finished.outcome === 'unknown' && spec.actions.some(isOwnRetry);
 }
 
-/** The tracker must have seen the run up to `step`. */
-export function judgeCommand(timeline: Timeline, tracker: CommandTracker, step: number): CommandFate {
-  const { command, entries, commitSteps, finished } = tracker;
+export function isRequestInFlight(tag: RequestTag, world: World): boolean {
+  return messagesInFlight(world).some((envelope) => envelope.from === tag.client && isMessageOf(tag, envelope));
+}
+
+/** The record must cover the run up to `step`. */
+export function judgeCommand(timeline: Timeline, record: CommandRecord, step: number): CommandFate {
+  const { command, entries, commitSteps, finished } = record;
   if (entries.length === 0)
     return command.operation.kind === 'get'
       ? { kind: 'read', isAnswered: finished?.outcome === 'ok' }
@@ -61,7 +68,9 @@ export function judgeCommand(timeline: Timeline, tracker: CommandTracker, step: 
   const world = timeline.worldAt(step);
   const isRaft = areCommitsFinal(timeline, step);
   const known: LogMoment = { spec, world, committed: commitments.at(step) };
-  const actual = isRaft ? { ...known, committed: commitments.getActualCommitPoint(spec, world) } : known;
+  const hasOpenEntry = commitSteps.size < entries.length;
+  const actual =
+    isRaft && hasOpenEntry ? { ...known, committed: commitments.getActualCommitPoint(spec, world) } : known;
 
   const committed = entries.filter((entry) => commitSteps.has(entry) || (isRaft && isCommitted(actual, entry)));
   if (committed.length > 0) {
@@ -80,7 +89,7 @@ export function judgeCommand(timeline: Timeline, tracker: CommandTracker, step: 
   const rival = rivals[position];
   const entry = entries[position];
   if (rival === undefined || rival === null || entry === undefined) return { kind: 'erased' };
-  const isFinal = isRaft && !rivals.includes(null) && !mayBeAppended(tracker, world);
+  const isFinal = isRaft && !rivals.includes(null) && !mayBeAppended(timeline, record, world);
   return { kind: 'replaced', index: entry.index, rival, isFinal };
 }
 

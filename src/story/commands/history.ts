@@ -161,7 +161,7 @@ function* observeSteps(timeline: Timeline, tracker: CommandTracker, first: numbe
  */
 function isSettled(timeline: Timeline, tracker: CommandTracker, step: number, lastStep: number): boolean {
   const world = timeline.worldAt(step);
-  if (!areCommitsFinal(timeline, lastStep) || mayBeAppended(tracker, world)) return false;
+  if (!areCommitsFinal(timeline, lastStep) || mayBeAppended(timeline, tracker, world)) return false;
 
   const committedIndex = timeline.commitments.at(step)?.index ?? 0;
   return tracker.entries.every(

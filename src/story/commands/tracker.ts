@@ -2,13 +2,7 @@ import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers, hasUnchangedRules } from '#engine/cluster/run-traits.ts';
-import {
-  type ClusterEnvelope,
-  type ClusterHost,
-  type ClusterPlacedAction,
-  type FinishedOperation,
-  isRetryOrder,
-} from '#engine/cluster/types.ts';
+import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Command, Operation, RequestTag } from '#raft/command.ts';
 import { votersOf } from '#raft/configuration.ts';
@@ -38,15 +32,31 @@ export interface CommandEntry extends EntryId {
   readonly command: Command | undefined;
 }
 
+/** What has been observed of a command up to some step. Its fate follows from this and the world at that step. */
+export interface CommandRecord {
+  readonly command: SentCommand;
+  readonly entries: readonly CommandEntry[];
+  /** The step in which the first server's commitIndex reached each entry. */
+  readonly commitSteps: ReadonlyMap<CommandEntry, number>;
+  /** What the client has concluded. Null while it waits. */
+  readonly finished: FinishedOperation | null;
+}
+
+type MessageEnds = Pick<ClusterEnvelope, 'from' | 'to' | 'message'>;
+
+/** Whether a message is the client's request with this tag, or a server's response to that. */
+export function isMessageOf({ client, request }: RequestTag, { from, to, message }: MessageEnds): boolean {
+  if (message.type === 'ClientRequest') return from === client && message.request === request;
+  return message.type === 'ClientResponse' && to === client && message.request === request;
+}
+
 /** Follows a command through the steps of a run, from its `sentStep` on. It may be spared the quiet steps. */
-export class CommandTracker {
+export class CommandTracker implements CommandRecord {
   readonly command: SentCommand;
   readonly entries: CommandEntry[] = [];
-  /** The step in which the first server's commitIndex reached each entry. */
   readonly commitSteps = new Map<CommandEntry, number>();
   /** The faults, repairs and changes of leader that bear on the command without touching it. */
   readonly contextSteps = new Set<number>();
-  /** What the client has concluded. Null while it waits. */
   finished: FinishedOperation | null = null;
   /** The first obstacle of each kind since the attempt that has come furthest. */
   pastObstacles: CommandObstacle[] = [];
@@ -63,19 +73,8 @@ export class CommandTracker {
     this.command = command;
   }
 
-  /** Whether a message is the client's request for the command, or a server's response to that. */
-  isOwnMessage({ from, to, message }: Pick<ClusterEnvelope, 'from' | 'to' | 'message'>): boolean {
-    const { client, request } = this.command;
-    if (message.type === 'ClientRequest') return from === client && message.request === request;
-    return message.type === 'ClientResponse' && to === client && message.request === request;
-  }
-
-  /** Whether the client still waits, or has given up in a run that may tell it to retry. */
-  mayBeSentAgain(): boolean {
-    if (this.finished === null) return true;
-    const isOwnRetry = ({ action }: ClusterPlacedAction): boolean =>
-      action.do === 'tell' && action.address === this.command.client && isRetryOrder(action.order);
-    return this.finished.outcome === 'unknown' && this.timeline.spec.actions.some(isOwnRetry);
+  isOwnMessage(envelope: MessageEnds): boolean {
+    return isMessageOf(this.command, envelope);
   }
 
   isOwnTag({ client, request }: RequestTag): boolean {

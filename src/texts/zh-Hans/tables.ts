@@ -28,6 +28,7 @@ export * from './present.ts';
 export * from './protocols/labels.ts';
 export * from './questions.ts';
 export * from './reader.ts';
+export * from './requests.ts';
 export * from './rule-sources.ts';
 export * from './rules.ts';
 export * from './scenes.ts';

@@ -1,6 +1,6 @@
 import type { Configuration, ServerId } from '#raft/configuration.ts';
 import type { Snapshot } from '#raft/extensions/state.ts';
-import type { Entry } from '#raft/log.ts';
+import type { Entry, Log } from '#raft/log.ts';
 import type { Switches } from '#raft/switches.ts';
 import { createSessionRules } from '../../cluster/sessions.ts';
 import type { ClusterHost, ClusterSpec } from '../../cluster/types.ts';
@@ -19,6 +19,22 @@ export interface CommittedEntry {
   readonly configuration: Configuration;
   /** The highest index among this and earlier commits. A deposed leader can commit a lower index later. */
   readonly highestIndex: number;
+}
+
+/** A server's application of an entry to its state machine. */
+export interface AppliedEntry {
+  readonly entry: Entry;
+  readonly server: ServerId;
+  readonly step: number;
+}
+
+/** A step in which a log has lost its last entry, or a snapshot has taken that entry's place. */
+export interface LogRemoval {
+  readonly step: number;
+  readonly before: Log;
+  readonly after: Log;
+  /** Whether a message caused it, rather than a crash or an edit. */
+  readonly isOverwrite: boolean;
 }
 
 /** The linearizability search state for a key whose answers the log order does not explain. */
@@ -41,6 +57,8 @@ const KINDS = [
   'entries',
   'applied',
   'appliedBelowSnapshot',
+  'appliedInConflict',
+  'removals',
   'committed',
   'acknowledged',
   'durable',
@@ -60,6 +78,9 @@ const KINDS = [
   'tamperingSteps',
 ] as const;
 
+/** The facts from which the outcome of a client's request is derived. Each has its step, so they serve any moment. */
+export type RequestFacts = Pick<MonitorFacts, 'appendedRequests' | 'applied' | 'appliedInConflict' | 'removals'>;
+
 /** The history that the invariant checks accumulate during a run. */
 export class MonitorFacts {
   readonly spec: ClusterSpec;
@@ -75,9 +96,12 @@ export class MonitorFacts {
    * The entry that was first applied at each index, and by which server; log index 1 is at position 0. Null for indexes
    * covered by an initial snapshot.
    */
-  readonly applied = new RewindableList<{ readonly entry: Entry; readonly server: ServerId } | null>();
+  readonly applied = new RewindableList<AppliedEntry | null>();
   /** The entries that were first applied at the indexes for which `applied` has null, by log index. */
-  readonly appliedBelowSnapshot = new RewindableMap<number, { readonly entry: Entry; readonly server: ServerId }>();
+  readonly appliedBelowSnapshot = new RewindableMap<number, AppliedEntry>();
+  /** The applications of entries that differ from the one first applied at their index. */
+  readonly appliedInConflict = new RewindableList<AppliedEntry & { readonly index: number }>();
+  readonly removals = new RewindableList<LogRemoval>();
   readonly committed = new RequiredEntries();
   readonly acknowledged = new RequiredEntries();
   /** Committed entries in commit order. Null marks a disk wipe. */

@@ -1,4 +1,4 @@
-import type { Operation } from '#raft/command.ts';
+import type { Command, Operation } from '#raft/command.ts';
 import type { ServerId } from '#raft/configuration.ts';
 
 /** What the monitor records where the settings allow something that the usual ones prevent. */
@@ -9,6 +9,7 @@ export interface AppendedRequest {
   readonly request: number;
   readonly index: number;
   readonly term: number;
+  readonly command: Command;
   readonly step: number;
   /** The previous entry for the same request, in any log. */
   readonly earlier: AppendedRequest | null;

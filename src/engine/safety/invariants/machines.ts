@@ -41,10 +41,11 @@ export const STATE_MACHINE_INVARIANTS = {
 } as const satisfies InvariantTable;
 
 function checkApplied(
-  { was, is }: ServerChange,
-  { applied, appliedBelowSnapshot }: MonitorFacts,
+  { was, is, step: record }: ServerChange,
+  { applied, appliedBelowSnapshot, appliedInConflict }: MonitorFacts,
   report: ViolationReporter,
 ): void {
+  const step = record?.step ?? 0;
   let differedBefore = false;
   for (let index = was.lastApplied + 1; index <= is.lastApplied; index++) {
     const entry = is.log.entryAt(index);
@@ -52,16 +53,17 @@ function checkApplied(
 
     if (index > applied.count) {
       while (applied.count < index - 1) applied.add(null);
-      applied.add({ entry, server: is.id });
+      applied.add({ entry, server: is.id, step });
       continue;
     }
     const known = applied.at(index - 1) ?? appliedBelowSnapshot.at(index);
     if (known === undefined) {
-      appliedBelowSnapshot.set(index, { entry, server: is.id });
+      appliedBelowSnapshot.set(index, { entry, server: is.id, step });
       continue;
     }
 
     const differs = !entriesEqual(known.entry, entry);
+    if (differs) appliedInConflict.add({ index, entry, server: is.id, step });
     // Entries after a difference differ because of it, so only the first one is reported.
     if (differs && !differedBefore) {
       const values = { appliedTerm: entry.term, earlierTerm: known.entry.term };

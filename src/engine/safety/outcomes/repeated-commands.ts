@@ -12,15 +12,20 @@ export function countRepeatedCommands(repeats: readonly RepeatedCommand[]): numb
   return repeats.filter(({ runs }) => runs === 2).length;
 }
 
-export function recordAppendedRequest({ was, is, step }: ServerChange, facts: MonitorFacts): void {
+export function recordAppendedRequest({ was, is, firstNew, step }: ServerChange, facts: MonitorFacts): void {
   const envelope = step?.envelope ?? null;
-  if (step === null || envelope?.message.type !== 'ClientRequest' || is.log.lastIndex <= was.log.lastIndex) return;
+  if (step === null || envelope?.message.type !== 'ClientRequest') return;
+
+  // Under a broken rule, a leader can write the command over its last entry.
+  const index = Math.min(firstNew, was.log.lastIndex + 1);
+  const entry = is.log.entryAt(index);
+  if (entry?.command.kind !== 'client') return;
 
   const client = envelope.from;
   const { request } = envelope.message;
   const key = `${client}#${request}`;
   const earlier = facts.appendedRequests.at(key) ?? null;
-  const appended = { client, request, index: was.log.lastIndex + 1, term: is.currentTerm, step: step.step, earlier };
+  const appended = { client, request, index, term: entry.term, command: entry.command, step: step.step, earlier };
   facts.appendedRequests.set(key, appended);
   if (earlier === null) return;
 
