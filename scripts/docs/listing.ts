@@ -1,7 +1,7 @@
 import { structuredPatch } from 'diff';
 import { formatLines, type Line } from '#languages/code/model/language/lines.ts';
 import { getListing } from '#languages/code/model/listing.ts';
-import { LISTED_SWITCHES, type ListedSwitch } from '#languages/code/model/source/switches.ts';
+import { EDITABLE_SWITCHES, type ListedSwitch } from '#languages/code/model/source/switches.ts';
 import { listing } from '#languages/code/texts/en/listing.ts';
 
 function formatWithComments(lines: readonly Line[]): string {
@@ -16,7 +16,7 @@ export function formatListing(): string {
 
 /** Formats the lines of each switch as a diff against basic Raft. */
 export function formatSwitchLines(): string {
-  return LISTED_SWITCHES.map(formatSwitch).join('\n\n');
+  return EDITABLE_SWITCHES.map(formatSwitch).join('\n\n');
 }
 
 function formatSwitch(name: ListedSwitch): string {

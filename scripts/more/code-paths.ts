@@ -18,6 +18,7 @@ const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
 const FREE_PLAY_ACTIONS = [
   { at: 300, do: 'submit', client: 'C1', command: 'add n 1', every: 100, until: 4000 },
   { at: 350, do: 'submit', client: 'C1', command: 'get n', every: 400, until: 4000 },
+  { at: 450, do: 'submit', client: 'C2', server: 'S3', command: 'get n', every: 400, until: 4000 },
   { at: 800, do: 'crash', server: 'S1' },
   { at: 1400, do: 'restart', server: 'S1' },
   {
@@ -36,11 +37,21 @@ function getEventKind([first]: readonly HandledInput[]): string {
   return first?.input.type === 'Received' ? first.input.message.type : (first?.input.type ?? '');
 }
 
+/** Whether an input brings a read or its readIndex, or finds one waiting. */
+function concernsRead({ before, input }: HandledInput): boolean {
+  if (before.raft.reads.length > 0) return true;
+  if (input.type !== 'Received') return false;
+
+  const { message } = input;
+  return message.type.startsWith('ReadIndex') || (message.type === 'ClientRequest' && message.read !== undefined);
+}
+
 function report(title: string, timelines: readonly Timeline[]): void {
   const reasons = new Map<string, number>();
   const kinds = new Map<string, { all: number; withPath: number }>();
   let events = 0;
   let withPath = 0;
+  const reads = { all: 0, withPath: 0 };
 
   for (const timeline of timelines.filter(({ spec }) => canHavePaths(spec))) {
     for (const [, inputs] of replayInputs(timeline, 1, timeline.steps)) {
@@ -48,6 +59,11 @@ function report(title: string, timelines: readonly Timeline[]): void {
       events++;
       if ('handlers' in path) withPath++;
       else reasons.set(path.reason, (reasons.get(path.reason) ?? 0) + 1);
+
+      if (inputs.some(concernsRead)) {
+        reads.all++;
+        if ('handlers' in path) reads.withPath++;
+      }
 
       const kind = getEventKind(inputs);
       const counts = kinds.get(kind) ?? { all: 0, withPath: 0 };
@@ -59,6 +75,7 @@ function report(title: string, timelines: readonly Timeline[]): void {
 
   const others = [...reasons].map(([reason, count]) => `, ${count} ${reason}`).join('');
   console.log(`${title}: ${((100 * withPath) / events).toFixed(2)}% of ${events} events${others}`);
+  if (reads.all > 0) console.log(`  events of reads that bypass the log: ${reads.withPath} of ${reads.all}`);
   for (const [kind, counts] of kinds) {
     if (counts.withPath < counts.all) console.log(`  ${kind}: ${counts.withPath} of ${counts.all}`);
   }
@@ -69,8 +86,20 @@ function isBasicRaft({ spec }: Timeline): boolean {
   return hasDefaults && spec.broken.length === 0 && spec.rules === undefined;
 }
 
-for (const { id, raft } of PRESETS) {
-  const scenarios = SEEDS.map((seed) => ({ raftlight: 1, servers: 5, seed, raft, actions: FREE_PLAY_ACTIONS }));
+const READ_SETTINGS = (['readIndex', 'lease', 'local'] as const).map((reads) => ({
+  id: `reads=${reads}`,
+  raft: { reads, noOpOnElection: true, stickiness: reads === 'lease' },
+}));
+
+for (const { id, raft } of [...PRESETS, ...READ_SETTINGS]) {
+  const scenarios = SEEDS.map((seed) => ({
+    raftlight: 1,
+    servers: 5,
+    clients: 2,
+    seed,
+    raft,
+    actions: FREE_PLAY_ACTIONS,
+  }));
   const runs = scenarios.map((scenario) => runTimeline(scenario, { atUs: 5_000_000 }));
   report(`free play, ${id}`, runs);
 }

@@ -360,3 +360,16 @@ it('offers a line for a breakpoint that is typed in words', async () => {
   await userEvent.click(screen.getByText(/# back up/));
   expect(app().breakpoints[0]?.trigger.stored.line?.id).toBe('ack.back');
 });
+
+it('shows the line that answered a read, at the server’s event and when the reply arrives', () => {
+  showScript('with: reads=local', 'A wins', 'A commits x=1', 'A commits x=2 with B', 'C reads x');
+  seekToFirstEvent('ReadServed');
+  const { step } = app().cursor;
+  expect(called('answer.respond')).toHaveTextContent(/stateMachine\.read\(read\.command\)\).*1/);
+  expect(find('.handler [data-rule="monotonicReadRule"]')).toBeNull();
+
+  seekStep(step + 1);
+  expect(factTypesAtCursor()).toContain('ClientFinished');
+  expect(screen.getByText(listing.repliedIn('C', step))).toBeInTheDocument();
+  expect(called('answer.respond')).toHaveAttribute('data-key');
+});

@@ -4,7 +4,7 @@ import { MESSAGES, splitWarnings } from '#languages/code/model/language/problems
 import { getListing } from '#languages/code/model/listing.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
 import { BUG_PATCHES } from '#languages/code/model/source/bugs.ts';
-import { LISTED_SWITCHES } from '#languages/code/model/source/switches.ts';
+import { EDITABLE_SWITCHES } from '#languages/code/model/source/switches.ts';
 import { codeProblems } from '#texts/zh-Hans/code-problems.ts';
 import { DESIGNS } from './designs.ts';
 import { CORRECT_VARIATIONS, compileOrThrow, editCode, IDIOMATIC_CODE, RAFT_CODE } from './programs.ts';
@@ -201,7 +201,7 @@ it.each([
   ...DESIGNS,
   ...Object.entries(CORRECT_VARIATIONS),
   ['idiomatic code', IDIOMATIC_CODE],
-  ...LISTED_SWITCHES.map((name) => [name, formatLines(getListing({ [name]: true }).lines)]),
+  ...EDITABLE_SWITCHES.map((name) => [name, formatLines(getListing({ [name]: true }).lines)]),
 ])('has no warning for a correct program: %s', (_, text) => {
   expect(listWarnings(text)).toEqual([]);
 });

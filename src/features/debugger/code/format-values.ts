@@ -88,6 +88,12 @@ function formatValue(value: Value, context: ValueContext): string {
       return context.name(value.address);
     case 'client':
       return context.name(value.tag.client);
+    case 'read': {
+      const client = context.name(value.tag.client);
+      return value.asker.type === 'client'
+        ? `${client} ${formatCommandLabel(value.asker.command, context.name)}`
+        : client;
+    }
     case 'log':
       return context.texts.listing.entryCount(value.log.lastIndex - value.log.baseIndex);
     case 'table': {

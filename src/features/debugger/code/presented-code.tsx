@@ -27,6 +27,7 @@ import { ListingView } from './listing-view.tsx';
 import { moveFocusByArrowKey, pinHandlerName } from './navigation.ts';
 import { SearchResults } from './search-results.tsx';
 import { useReadingPosition } from './use-reading-position.ts';
+import { useReplyOrigin } from './use-reply-origin.ts';
 import { useTracedEvent } from './use-traced-event.ts';
 
 /** The code in a presentation. At a stop, it is about the latest event that the story tells. */
@@ -35,8 +36,10 @@ export default function PresentedCode() {
   const looksBack = useAppState((state) => hasStops(state) && !state.playing && !isEventRequested(state));
   const shownStep = useMemo(() => (looksBack ? findDecidingStep(timeline, step) : null), [looksBack, timeline, step]);
 
+  const reply = useReplyOrigin();
+
   return (
-    <ShownStepContext value={shownStep}>
+    <ShownStepContext value={shownStep ?? reply?.step ?? null}>
       <LargeCode />
     </ShownStepContext>
   );

@@ -7,6 +7,7 @@ import { Button } from '#page/controls/button.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
+import { SWITCHES } from '#raft/switches.ts';
 import { definesName } from '../model/text-edits.ts';
 import { getRowKey } from './code-block.tsx';
 import { useCodeView } from './code-context.ts';
@@ -57,7 +58,7 @@ function SwitchOffer({ name }: { readonly name: ListedSwitch }) {
   return (
     <div className="text-buttons code-results">
       <p role="status">{switchIsOff(title)}</p>
-      {canEdit && name !== 'snapshots' && <Button onClick={apply}>{turnOn(title)}</Button>}
+      {canEdit && name in SWITCHES && <Button onClick={apply}>{turnOn(title)}</Button>}
     </div>
   );
 }

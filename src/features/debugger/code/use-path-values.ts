@@ -8,6 +8,7 @@ import type { JumpSubject } from '#page/store/view/view-types.ts';
 import { findCrashStack, findLastVisit, getAssignedName, listSends } from '../model/code-path.ts';
 import type { ValueContext } from './format-values.ts';
 import { useDeviation } from './use-deviation.ts';
+import { useReplyOrigin } from './use-reply-origin.ts';
 
 /** Returns a function that gives each path of an event what its values are shown with. */
 export function usePathValues(
@@ -17,7 +18,9 @@ export function usePathValues(
   const texts = useFeatureTexts(getListingTexts);
   const name = useHostNamer();
   const note = useDeviation({ timeline, step });
-  const subject = useAppState(({ lastJump }) => (lastJump?.step === step ? lastJump.subject : null));
+  const jumpSubject = useAppState(({ lastJump }) => (lastJump?.step === step ? lastJump.subject : null));
+  const reply = useReplyOrigin();
+  const subject = reply?.step === step ? { receiver: reply.to } : jumpSubject;
 
   const areMessagesHeld =
     paths.length > 0 && timeline.eventsOf(step).some(({ fact }) => fact.type === 'MessagesHeldBack');

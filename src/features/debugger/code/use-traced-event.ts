@@ -11,9 +11,10 @@ const NO_PATH: EventPath = { handlers: [] };
 /** The code and the card below it ask for the same path. */
 const cachePath = createWeakCache<Timeline, EventPath>();
 
-/** Returns the listing to show, and the current event's paths through it or the reason why there are none. */
-export function useTracedEvent() {
-  const { timeline, step } = useCurrentEvent();
+/** Returns the listing to show, and an event's paths through it or the reason why there are none. */
+export function useTracedEvent(shownStep?: number) {
+  const { timeline, step: currentStep } = useCurrentEvent();
+  const step = shownStep ?? currentStep;
   const isPlaying = useAppState((state) => state.playing);
   const concealment = useAppState(findConcealment);
 

@@ -83,7 +83,9 @@ function listStartGaps({ serverFlags, configuration, servers, initial, messages,
   if (!coversSnapshots(code) && givesOrOrdersSnapshot({ initial, messages })) gaps.push('snapshots');
 
   for (const { message } of messages) {
-    if (unpackMessage(message) === null) gaps.push(message.type === 'TimeoutNowRequest' ? 'transfer' : 'snapshots');
+    if (message.type.startsWith('ReadIndex')) gaps.push('directReads');
+    else if (unpackMessage(message) === null)
+      gaps.push(message.type === 'TimeoutNowRequest' ? 'transfer' : 'snapshots');
   }
   return gaps;
 }

@@ -1,6 +1,7 @@
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { ClusterSpec, ServerProgram } from '#engine/cluster/types.ts';
 import { CUSTOM_RULE_NAMES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
+import type { ReadMode } from '#raft/command.ts';
 import {
   applyPatch,
   type Block,
@@ -12,10 +13,12 @@ import {
 } from './language/lines.ts';
 import type { CodeProblem } from './language/problems.ts';
 import { type Assignment, listExpressions } from './language/syntax.ts';
+import { chooseReadSwitches } from './read-use.ts';
 import { givesOrOrdersSnapshot, hasSnapshotHandler, type SnapshotSources } from './snapshot-use.ts';
 import { BUG_PATCHES, BUG_PATCHES_WITH_SNAPSHOTS, BUG_PLACES } from './source/bugs.ts';
 import { CUSTOM_RULE_LINES } from './source/custom-rules.ts';
 import { RAFT_SOURCE } from './source/raft.ts';
+import { READ_BUG_PATCHES, READ_SWITCHES, type ReadSwitch } from './source/reads.ts';
 import { SNAPSHOT_PATCHES_BY_SWITCH } from './source/snapshots.ts';
 import { LISTED_SWITCHES, type ListedSwitch, SWITCH_PATCHES } from './source/switches.ts';
 
@@ -34,6 +37,8 @@ export interface Listing {
   readonly hasSnapshots: boolean;
   /** Never true of edited code. */
   readonly hasPipelining: boolean;
+  /** The patches for reads that it has. Edited code has none. */
+  readonly readSwitches: readonly ReadSwitch[];
   readonly unwrittenBugs: readonly UnwrittenBug[];
 }
 
@@ -55,7 +60,10 @@ export interface UnwrittenBug {
   readonly places: readonly string[];
 }
 
-export type ListingSwitches = { readonly [Name in ListedSwitch]?: boolean } & { readonly snapshotEntries?: number };
+export type ListingSwitches = { readonly [Name in ListedSwitch]?: boolean } & {
+  readonly snapshotEntries?: number;
+  readonly reads?: ReadMode;
+};
 type ListingRules = Pick<ClusterSpec, 'broken' | 'rules' | 'code'> & SnapshotSources;
 
 const cache = new Map<string, Listing>();
@@ -66,7 +74,8 @@ export function getListing(switches: ListingSwitches, run: ListingRules = { brok
   if (code !== undefined) return (code as Program).listing;
 
   const hasSnapshots = switches.snapshots ?? ((switches.snapshotEntries ?? 0) > 0 || givesOrOrdersSnapshot(run));
-  const enabled = LISTED_SWITCHES.filter((name) => (name === 'snapshots' ? hasSnapshots : switches[name] === true));
+  const flags: ListingSwitches = { ...switches, snapshots: hasSnapshots, ...chooseReadSwitches(switches, run.actions) };
+  const enabled = LISTED_SWITCHES.filter((name) => flags[name] === true);
   const custom = CUSTOM_RULE_NAMES.filter((name) => rules?.[name] !== undefined);
   const key = [...enabled, ...broken, ...custom].join();
 
@@ -102,7 +111,7 @@ function buildListing(
 
 function getBugPatch(name: BrokenRuleName, lines: readonly Line[]): string | undefined {
   const variant = hasSnapshotHandler(lines) ? BUG_PATCHES_WITH_SNAPSHOTS[name] : undefined;
-  return variant ?? BUG_PATCHES[name];
+  return variant ?? BUG_PATCHES[name] ?? READ_BUG_PATCHES[name];
 }
 
 /** Returns null if the rule's patch can be applied: its lines exist, and no other rule touches them. */
@@ -163,7 +172,8 @@ export function assembleListing(lines: readonly Line[], unwrittenBugs: readonly 
   const expressions = kept.flatMap(({ statement }) => listExpressions(statement));
   const readsContact = expressions.some((each) => each.kind === 'call' && each.name === 'hasRecentContact');
   const hasSnapshots = hasSnapshotHandler(kept);
-  const hasPipelining = kept.some(({ addedBy }) => addedBy?.kind === 'switch' && addedBy.name === 'pipelining');
+  const hasSwitch = (name: ListedSwitch): boolean =>
+    kept.some(({ addedBy }) => addedBy?.kind === 'switch' && addedBy.name === name);
   return {
     lines,
     blocks,
@@ -173,7 +183,8 @@ export function assembleListing(lines: readonly Line[], unwrittenBugs: readonly 
     persistentNames,
     readsContact,
     hasSnapshots,
-    hasPipelining,
+    hasPipelining: hasSwitch('pipelining'),
+    readSwitches: READ_SWITCHES.filter(hasSwitch),
     unwrittenBugs,
   };
 }

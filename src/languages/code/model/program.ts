@@ -32,7 +32,7 @@ function compile(text: string, switches: ListingSwitches): Compiled {
   const { lines } = parsed;
 
   const hasSnapshots = hasSnapshotHandler(lines);
-  const raft = getListing({ ...switches, snapshots: hasSnapshots, pipelining: false });
+  const raft = getListing({ ...switches, snapshots: hasSnapshots, stickiness: false, pipelining: false, reads: 'log' });
   const aligned = alignLines(raft.lines, lines);
   const isOwn = isOwnProgram(text, aligned);
   const listing = assembleListing(isOwn ? toOwnLines(aligned) : aligned);

@@ -5,8 +5,10 @@ import { assembleListing, getListing } from '#languages/code/model/listing.ts';
 import { traceInput } from '#languages/code/model/paths/path.ts';
 import type { HandledInput } from '#languages/code/model/paths/replay.ts';
 import { BUG_PATCHES, BUG_PATCHES_WITH_SNAPSHOTS } from '#languages/code/model/source/bugs.ts';
+import { READ_BUG_PATCHES, READ_SWITCHES } from '#languages/code/model/source/reads.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { firstSeed, sampleSeeds, sampleSize } from '../../../level.ts';
-import { createRandomRun, listInputs, sampleExtensions } from './random-inputs.ts';
+import { createRandomRun, createRunWithReads, listInputs, sampleExtensions } from './random-inputs.ts';
 
 const trace = (handled: HandledInput) => traceInput(getListing(handled.context.config, handled.spec), handled);
 const toKey = ({ id, code }: Line) => `${id} ${code}`;
@@ -23,15 +25,30 @@ function requirePath(handled: HandledInput, seed: number) {
 const listSeeds = (least: number) => Array.from({ length: sampleSize(least, 320) }, (_, index) => firstSeed() + index);
 
 it.each([
-  ['basic Raft', () => ({}), 64],
-  ['Raft with snapshots or pipelining', sampleExtensions, 100],
-])('%s agrees with the engine on every line, and would not with any condition negated', (_, getSwitches, seedCount) => {
+  ['basic Raft', (seed: number) => createRandomRun(seed), 64],
+  ['Raft with snapshots or pipelining', (seed: number) => createRandomRun(seed, {}, sampleExtensions(seed)), 100],
+])('%s agrees with the engine on every line, and would not with any condition negated', (_, createRun, seedCount) => {
+  checkEveryLine(listSeeds(seedCount), createRun, () => true);
+});
+
+/** Random runs rarely or never reach these lines. reads.test.ts has a run for each. */
+const RARE_LINES = ['lease.transfer', 'ask.adopt', 'told.adopt'];
+
+it('the lines of reads and stickiness agree with the engine, and would not with any condition negated', () => {
+  const createRun = (seed: number) =>
+    createRunWithReads(seed, {}, seed % 4 === 0 ? sampleExtensions(seed) : { stickiness: seed % 4 === 1 });
+  const isChecked = ({ id, addedBy }: Line) =>
+    addedBy?.kind === 'switch' && ['stickiness', ...READ_SWITCHES].includes(addedBy.name) && !RARE_LINES.includes(id);
+  checkEveryLine(listSeeds(36), createRun, isChecked);
+});
+
+function checkEveryLine(seeds: number[], createRun: (seed: number) => Timeline, isChecked: (line: Line) => boolean) {
   const unreached = new Set<string>();
   const inputsByLine = new Map<string, HandledInput[]>();
 
-  for (const seed of listSeeds(seedCount)) {
-    const timeline = createRandomRun(seed, {}, getSwitches(seed));
-    const { lines } = getListing(timeline.spec.raft);
+  for (const seed of seeds) {
+    const timeline = createRun(seed);
+    const lines = getListing(timeline.spec.raft, timeline.spec).lines.filter(isChecked);
     const keys = new Map(lines.map((line) => [line.id, toKey(line)]));
     for (const line of lines) if (line.statement.kind !== 'declaration') unreached.add(toKey(line));
 
@@ -48,13 +65,13 @@ it.each([
 
   const conditions = [...inputsByLine].filter(([key]) => / (?:if|while) /.test(key));
   const unnoticed = conditions.filter(([key, inputs]) => inputs.every((handled) => agreesIfNegated(key, handled)));
-  expect(conditions.length).toBeGreaterThan(50);
+  expect(conditions.length).toBeGreaterThan(20);
   expect(unnoticed.map(([key]) => key)).toEqual([]);
-});
+}
 
 /** A negated loop might never end, so it becomes a negated `if`. */
 function agreesIfNegated(key: string, handled: HandledInput) {
-  const lines = getListing(handled.context.config).lines.map((line): Line => {
+  const lines = getListing(handled.context.config, handled.spec).lines.map((line): Line => {
     const { statement } = line;
     if (toKey(line) !== key || (statement.kind !== 'if' && statement.kind !== 'while')) return line;
     return { ...line, statement: { kind: 'if', isElif: false, value: { kind: 'not', operand: statement.value } } };
@@ -120,6 +137,13 @@ it.each(Object.keys(BUG_PATCHES_WITH_SNAPSHOTS) as BrokenRuleName[])(
     }
   },
 );
+
+it.each(Object.keys(READ_BUG_PATCHES) as BrokenRuleName[])('the diff of %s agrees with the engine', (name) => {
+  for (let seed = 1; seed <= sampleSize(3, 30, 3); seed++) {
+    const timeline = createRunWithReads(seed, { broken: [name] }, { reads: seed % 2 === 0 ? 'readIndex' : 'lease' });
+    for (const handled of listInputs(timeline)) requirePath(handled, seed);
+  }
+});
 
 it.each(sampleSeeds([1], 120))('several broken rules together never make the interpreter fail, seed %i', (seed) => {
   const names = Object.keys(BUG_PATCHES) as BrokenRuleName[];

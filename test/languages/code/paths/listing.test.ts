@@ -6,13 +6,16 @@ import { getListing } from '#languages/code/model/listing.ts';
 import { traceEvent } from '#languages/code/model/paths/path.ts';
 import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from '#languages/code/model/runtime/builtins.ts';
 import { BUG_PATCHES, BUG_PLACES } from '#languages/code/model/source/bugs.ts';
-import { LISTED_SWITCHES } from '#languages/code/model/source/switches.ts';
+import { READ_BUG_PATCHES } from '#languages/code/model/source/reads.ts';
+import { EDITABLE_SWITCHES, LISTED_SWITCHES } from '#languages/code/model/source/switches.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
 import { en } from '../../../english.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 import { listInputs } from './random-inputs.ts';
 
 const ALL_SWITCHES = Object.fromEntries(LISTED_SWITCHES.map((name) => [name, true]));
+// The checks are for edited code, and do not know the other names. agreement.slow.test.ts runs those lines.
+const ALL_EDITABLE = Object.fromEntries(EDITABLE_SWITCHES.map((name) => [name, true]));
 const ALL_IDS = [
   ...new Set([getListing({}), getListing(ALL_SWITCHES)].flatMap(({ lines }) => lines.map(({ id }) => id))),
 ];
@@ -28,18 +31,21 @@ it('has a sentence for each function, and names no line that does not exist', ()
   expect(getListing(ALL_SWITCHES).blocks.filter(({ id }) => !(id in sentences))).toEqual([]);
 });
 
-it.each(Object.keys(BUG_PATCHES) as BrokenRuleName[])('the patch of %s applies, and leaves each ID unique', (name) => {
-  const { lines, unwrittenBugs } = getListing(ALL_SWITCHES, { broken: [name] });
-  const ids = lines.filter(({ removedBy }) => removedBy === undefined).map(({ id }) => id);
-  expect(unwrittenBugs).toEqual([]);
-  expect(ids).toEqual([...new Set(ids)]);
-});
+it.each(Object.keys({ ...BUG_PATCHES, ...READ_BUG_PATCHES }) as BrokenRuleName[])(
+  'the patch of %s applies, and leaves each ID unique',
+  (name) => {
+    const { lines, unwrittenBugs } = getListing(ALL_SWITCHES, { broken: [name] });
+    const ids = lines.filter(({ removedBy }) => removedBy === undefined).map(({ id }) => id);
+    expect(unwrittenBugs).toEqual([]);
+    expect(ids).toEqual([...new Set(ids)]);
+  },
+);
 
 const VARIANTS = [
   ['basic Raft', getListing({})] as const,
-  ...LISTED_SWITCHES.map((name) => [name, getListing({ [name]: true })] as const),
+  ...EDITABLE_SWITCHES.map((name) => [name, getListing({ [name]: true })] as const),
   ...(Object.keys(BUG_PATCHES) as BrokenRuleName[]).map(
-    (name) => [name, getListing(ALL_SWITCHES, { broken: [name] })] as const,
+    (name) => [name, getListing(ALL_EDITABLE, { broken: [name] })] as const,
   ),
 ];
 

@@ -1,3 +1,4 @@
+import { at } from '#base/assert.ts';
 import { type ClusterPlacedAction, type ClusterSpec, isClientOrder } from '#engine/cluster/types.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { replayInputs } from '#languages/code/model/paths/replay.ts';
@@ -43,6 +44,25 @@ export function sampleExtensions(seed: number): Partial<Switches> {
   const pipelining = { pipelining: true, maxInFlight: 1 + (seed % 7) };
   if (seed % 5 === 0) return pipelining;
   return seed % 5 === 1 ? { ...snapshots, ...pipelining } : snapshots;
+}
+
+const READ_MODES = ['readIndex', 'lease', 'local'] as const;
+
+/** A random run in which every command is followed by reads at several servers. The seed chooses the kind of read. */
+export function createRunWithReads(seed: number, changes: Partial<ClusterSpec> = {}, switches: Partial<Switches> = {}) {
+  const { actions, servers } = getRandomSpec(seed);
+  const withReads = actions.flatMap((placed, position): ClusterPlacedAction[] => {
+    const { action } = placed;
+    if (action.do !== 'tell' || !isClientOrder(action.order)) return [placed];
+
+    const operation = { kind: 'get', key: action.order.operation.key } as const;
+    const read = position % 4 === 0 ? READ_MODES[position % 3] : undefined;
+    const orders = [1, 2].map((offset) => ({ operation, read, server: 1 + ((position + offset) % servers) }));
+    return [placed, ...orders.map((order) => ({ ...placed, action: { ...action, order } }))];
+  });
+
+  const reads = { reads: at(READ_MODES, seed % 3), monotonicReads: seed % 2 === 0, clockDriftPercent: 10 };
+  return createRandomRun(seed, { actions: withReads, ...changes }, { ...reads, ...switches });
 }
 
 export function listInputs(timeline: Timeline) {

@@ -64,7 +64,7 @@ export function checkItem(item: Value, limit: number = LIMITS.nestedItems): Valu
 export function isKey(value: Value): boolean {
   if (typeof value !== 'object' || value === null) return true;
   if (isList(value)) return false;
-  if (value.type !== 'tuple') return value.type === 'host' || value.type === 'client';
+  if (value.type !== 'tuple') return value.type === 'host' || value.type === 'client' || value.type === 'read';
   return countNestedItems(value, LIMITS.nestedItems) <= LIMITS.nestedItems && value.items.every(isKey);
 }
 

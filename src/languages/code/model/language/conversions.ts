@@ -56,6 +56,8 @@ const EXAMPLES = {
   command: 'noOp',
   snapshot: 'Snapshot(lastIndex, lastTerm, data)',
   data: 'stateMachine.save()',
+  set: 'set()',
+  read: 'read',
   hint: 'Hint(term, index)',
   result: 'stateMachine.apply(entry)',
 };

@@ -11,7 +11,9 @@ import {
   hasType,
   isList,
   quoteValue,
+  type ReadValue,
   readTable,
+  toHost,
   type Value,
   type ValueOf,
   type ValueType,
@@ -189,5 +191,31 @@ export function readField(target: Value, name: string): Value {
     if (name === 'lastIndex' || name === 'lastTerm') return target.snapshot[name];
     if (name === 'data') return { type: 'data', data: target.snapshot.data };
   }
+  const field = hasType(target, 'read') ? findFieldOfRead(target, name) : undefined;
+  if (field !== undefined) return field;
   throw new CodeError('noField', { value: quoteValue(target), name });
+}
+
+/** Edited code has no reads, so `FIELD_NAMES` lacks these. */
+function findFieldOfRead({ asker, tag, mode, leader, term }: ReadValue, name: string): Value | undefined {
+  switch (name) {
+    case 'sender':
+      return asker.type === 'server' ? toHost(asker.id) : { type: 'client', tag };
+    case 'request':
+      return { type: 'client', tag };
+    case 'command':
+      return asker.type === 'client' ? { type: 'command', command: asker.command } : null;
+    case 'minIndex':
+      return asker.type === 'client' ? asker.minIndex : 0;
+    case 'isForwarded':
+      return asker.type === 'server';
+    case 'allowsLease':
+      return mode === 'lease';
+    case 'leader':
+      return toHost(leader);
+    case 'term':
+      return term;
+    default:
+      return undefined;
+  }
 }

@@ -4,7 +4,7 @@ import { formatAddress } from '#engine/cluster/names.ts';
 import type { CommandResult } from '#engine/cluster/sessions.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Command, RequestTag } from '#raft/command.ts';
-import type { Snapshot, SnapshotData } from '#raft/extensions/state.ts';
+import type { Snapshot, SnapshotData, WaitingRead } from '#raft/extensions/state.ts';
 import type { Log } from '#raft/log.ts';
 import type { ConflictHint, Message } from '#raft/messages.ts';
 import { type KeyId, PersistentMap } from './persistent-map.ts';
@@ -30,7 +30,14 @@ export interface Table {
   readonly fallback: Value;
 }
 
+/** A read that bypasses the log, as it arrived. A request can arrive twice, so its position among the reads identifies it. */
+export interface ReadValue extends Pick<WaitingRead, 'asker' | 'tag' | 'mode' | 'leader' | 'term'> {
+  readonly type: 'read';
+  readonly position: number;
+}
+
 type TaggedValue =
+  | ReadValue
   | HostValue
   | EntryValue
   | Table
@@ -88,6 +95,7 @@ function getKeyId(key: Value): KeyId {
 
   assert('type' in key, 'a list is no key');
   if (key.type === 'tuple') return `(${key.items.map(getKeyId).join()})`;
+  if (key.type === 'read') return `read ${key.position}`;
   if (key.type === 'client') return `client ${key.tag.client} ${key.tag.request}`;
 
   assert(key.type === 'host', 'keys are checked before they are used');

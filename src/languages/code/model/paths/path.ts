@@ -21,7 +21,7 @@ export interface HandlerPath {
   readonly visitedIds: ReadonlySet<string>;
 }
 
-/** An input runs a second handler if it makes a snapshot due. */
+/** An input runs a second handler if reads wait, or if it makes a snapshot due. */
 type InputPath = Pick<PathRecorder, 'visits' | 'visitedIds'>;
 
 /** Why an event of a server has no path. */

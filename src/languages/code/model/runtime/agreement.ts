@@ -11,6 +11,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import type { Log } from '#raft/log.ts';
 import { hasType, isList, readTable, toHost, type Value } from '../language/values.ts';
 import { isInLog, toEntries, unpackMessage } from './messages.ts';
+import { hasSameReads } from './reads.ts';
 import type { ServerTurn } from './server-turn.ts';
 import { asOptionalSnapshot, isSameSnapshot } from './snapshots.ts';
 import { toVariables } from './variables.ts';
@@ -29,6 +30,7 @@ export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expe
     if (!agrees) return name;
   }
 
+  if (turn.listing.readSwitches.length > 0 && !hasSameReads(turn, expected.state.raft)) return 'reads';
   if (!hasSameApplied(turn, expected)) return 'stateMachine';
   if (!hasSameMessages(turn, expected)) return 'messages';
   if (![ELECTION_TIMER, HEARTBEAT_TIMER].every((timer) => hasSameTimer(turn, expected, timer))) return 'timers';
@@ -71,7 +73,15 @@ function hasSameApplied({ applied, raft, log, loadedMachine }: ServerTurn, { sta
 
 function hasSameMessages({ sent }: ServerTurn, { effects }: ServerOutcome): boolean {
   const unpack = ({ to, message }: { to: Address; message: WireMessage }): unknown => [to, unpackMessage(message)];
-  return isDeepEqual(sent.map(unpack), effects.filter((effect) => effect.type === 'Send').map(unpack));
+  const expected = effects.filter((effect) => effect.type === 'Send');
+  if (!isDeepEqual(sent.map(unpack), expected.map(unpack))) return false;
+  return expected.every(({ message }, position) => hasSameReadResult(sent[position]?.message, message));
+}
+
+/** The result of a command follows from the applied entries. That of a read also depends on when it is served. */
+function hasSameReadResult(own: WireMessage | undefined, expected: WireMessage): boolean {
+  if (expected.type !== 'ClientResponse' || expected.status !== 'ok' || expected.read === undefined) return true;
+  return own?.type === 'ClientResponse' && own.status === 'ok' && isDeepEqual(own.result, expected.result);
 }
 
 /** Only the last order to a timer counts, and one random timeout is as good as another. */

@@ -6,15 +6,17 @@ import {
   type ServerTask,
   type WireMessage,
 } from '#engine/cluster/types.ts';
+import type { DirectRead, RequestTag } from '#raft/command.ts';
 import type { Configuration } from '#raft/configuration.ts';
-import type { Snapshot } from '#raft/extensions/state.ts';
+import type { ReadAsker, Snapshot } from '#raft/extensions/state.ts';
 import { type EntryRange, entriesOf, Log } from '#raft/log.ts';
 import type { ConflictHint, Message, PreVoteRequest } from '#raft/messages.ts';
+import type { Server } from '#raft/server.ts';
 import { asBoolean, asInteger, asList, asServer, asType } from '../language/conversions.ts';
 import { LIMITS } from '../language/limits.ts';
 import { CodeError } from '../language/problems.ts';
 import type { Signature } from '../language/signatures.ts';
-import { type EntryValue, toHost, type Value } from '../language/values.ts';
+import { type EntryValue, type ReadValue, toHost, type Value } from '../language/values.ts';
 import { asSnapshotData } from './snapshots.ts';
 
 /** Translates between the engine's inputs and messages and a program's values. */
@@ -110,6 +112,10 @@ export function unpackMessage(message: WireMessage): HandlerCall | null {
       const asksForChunk = message.matchIndex === 0 && message.offset !== message.received;
       return asksForChunk ? null : createCall('InstallSnapshotReply', message.term, message.matchIndex);
     }
+    case 'ReadIndexRequest':
+      return createCall('ReadIndex', message.term, { type: 'client', tag: message.read });
+    case 'ReadIndexResponse':
+      return createCall('ReadIndexReply', message.term, { type: 'client', tag: message.read }, message.readIndex);
     case 'ClientResponse':
       return createCall('response', message.status === 'redirect' ? toHost(message.leaderHint) : message.status);
     default:
@@ -118,7 +124,7 @@ export function unpackMessage(message: WireMessage): HandlerCall | null {
 }
 
 /** Returns null if the listing has no handler for this kind of input. */
-export function toHandlerCall({ input, context }: ServerTask): HandlerCall | null {
+export function toHandlerCall({ before, input, context }: ServerTask): HandlerCall | null {
   switch (input.type) {
     case 'Started':
       return createCall('start');
@@ -130,14 +136,29 @@ export function toHandlerCall({ input, context }: ServerTask): HandlerCall | nul
       return !isClientOrder(input.order) && input.order.type === 'TakeSnapshot' ? createCall('snapshotDue') : null;
     case 'Received': {
       const { message, from, localUs } = input;
+      if (message.type === 'ReadIndexRequest') {
+        const mode = message.lease ? 'lease' : 'readIndex';
+        const read = createRead(before.raft, { type: 'server', id: from }, message.read, mode);
+        return createCall('ReadIndex', message.term, read);
+      }
       if (message.type === 'ClientResponse' || !isRequestFromClient(message)) return unpackMessage(message);
 
-      const bypassesLog = message.type === 'ClientRequest' && message.read !== undefined;
-      if (bypassesLog) return null;
+      if (message.type === 'ClientRequest' && message.read !== undefined) {
+        const { operation, request, minIndex = 0, read: mode } = message;
+        const asker = { type: 'client', command: { kind: 'client', operation }, minIndex } as const;
+        const read = createRead(before.raft, asker, { client: from, request }, mode);
+        return createCall(mode === 'local' ? 'LocalRead' : 'ClientRead', read);
+      }
+
       const command = requestToCommand(message, from, localUs, context.config);
       return createCall('ClientRequest', { type: 'command', command });
     }
   }
+}
+
+function createRead(raft: Server, asker: ReadAsker, tag: RequestTag, mode: DirectRead): ReadValue {
+  const leader = raft.role === 'leader' ? raft.id : (raft.leaderId ?? 0);
+  return { type: 'read', position: raft.reads.length, asker, tag, mode, leader, term: raft.currentTerm };
 }
 
 export function asTerm(value: Value, name = 'term'): number {

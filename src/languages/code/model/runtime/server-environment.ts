@@ -15,6 +15,7 @@ import { PROVIDED_FUNCTIONS, PROVIDED_VALUES } from './builtins.ts';
 import { readFromDisk } from './disk.ts';
 import type { HandlerCall } from './messages.ts';
 import type { Arguments } from './provided-function.ts';
+import { READ_FUNCTIONS, READ_VALUES } from './reads.ts';
 import { ServerTurn } from './server-turn.ts';
 import { getEngineVariables, withGivenState } from './variables.ts';
 
@@ -39,7 +40,15 @@ export class ServerEnvironment extends ServerTurn implements Environment {
 
     const { spec, input } = this.task;
     if (isStart && input.step === 0 && spec.initial[this.raft.id - 1]) this.adoptGivenState();
+    this.advanceReads(recorder);
     this.offerSnapshot(recorder);
+  }
+
+  /** Calls `readsWaiting()` if any do. */
+  private advanceReads(recorder?: PathRecorder): void {
+    const handler = this.listing.handlers.get('readsWaiting');
+    if (handler === undefined || countItems(this.get('reads')) === 0) return;
+    new Interpreter(this.listing.functions, this, recorder).run(handler, []);
   }
 
   /** Calls `snapshotDue()` if this input has applied entries, the last snapshot is done and the log is long enough. */
@@ -139,13 +148,14 @@ export class ServerEnvironment extends ServerTurn implements Environment {
   }
 
   read(name: string): Value | undefined {
-    const provided = PROVIDED_VALUES.get(name);
+    const provided =
+      PROVIDED_VALUES.get(name) ?? (this.task.spec.code === undefined ? READ_VALUES.get(name) : undefined);
     if (provided !== undefined) return provided(this);
     return name.startsWith(DISK_PREFIX) ? readFromDisk(this, name.slice(DISK_PREFIX.length)) : undefined;
   }
 
   call(call: Call, args: readonly Value[], details: Detail[] | undefined): Value {
-    const provided = PROVIDED_FUNCTIONS.get(call.name);
+    const provided = PROVIDED_FUNCTIONS.get(call.name) ?? READ_FUNCTIONS.get(call.name);
     assert(provided !== undefined, 'calls are checked before a program runs');
 
     const visitsItems = call.name !== 'len' && call.name !== '.get';

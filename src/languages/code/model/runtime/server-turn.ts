@@ -2,6 +2,7 @@ import { type StateMachine, StateMachineDraft } from '#engine/cluster/machine.ts
 import type { ClusterEffect, ClusterNote, ProgramState, ServerTask, WireMessage } from '#engine/cluster/types.ts';
 import { firstChangedLogIndex } from '#engine/safety/change.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import type { Command } from '#raft/command.ts';
 import { entriesDurable } from '#raft/extensions/disk.ts';
 import { Log } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
@@ -121,7 +122,7 @@ export class ServerTurn {
 
     const entryCount = before.raft.log.lastIndex + countReceivedEntries(task);
     this.earlierUsage = memory?.usage?.step === input.step ? memory.usage : NO_USAGE;
-    this.budget = new Budget(entryCount, this.earlierUsage.steps);
+    this.budget = new Budget(entryCount + before.raft.reads.length, this.earlierUsage.steps);
     this.maxLogLength = Math.min(LIMITS.logLength, entryCount + LIMITS.newEntries);
   }
 
@@ -176,7 +177,8 @@ export class ServerTurn {
 
   /** The limit grows with the waiting clients, since a leader may have to answer all of them at once. */
   send(to: Address, message: WireMessage, shownFields?: readonly Value[]): void {
-    const limit = LIMITS.messages + this.task.before.requests.length;
+    const { requests, raft } = this.task.before;
+    const limit = LIMITS.messages + requests.length + raft.reads.length;
     const position = this.sent.length;
     if (this.earlierUsage.messages + position >= limit) throw new CodeError('tooManyMessages', { limit });
 
@@ -195,6 +197,14 @@ export class ServerTurn {
     this.machine = machine;
     this.machineDraft = null;
     this.loadedMachine = machine;
+  }
+
+  /** Runs a `get` on the state machine as it is. */
+  readMachine(command: Command): Value {
+    const index = asNumber(this.get('lastApplied'), 'lastApplied');
+    const result = new StateMachineDraft(this.finishMachine()).apply(index, command);
+    if (result.ok) this.details?.push({ kind: 'value', value: result.value });
+    return { type: 'result', result, index, term: 0 };
   }
 
   apply(entry: EntryValue): Value {

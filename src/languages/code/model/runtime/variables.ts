@@ -16,6 +16,7 @@ import {
 } from '../language/values.ts';
 import type { Listing } from '../listing.ts';
 import { adoptValue } from './bookkeeping.ts';
+import { toReadVariables, toRoundVariables } from './reads.ts';
 import { toSnapshotValue } from './snapshots.ts';
 
 /** The variables that the engine and the views read, with the values that they have if a program does not declare them. */
@@ -96,6 +97,7 @@ export function toVariables({ raft, requests }: ServerMember, listing: Listing):
   for (const { name, field, min } of PEER_TABLES) setTable(name, min, (id) => raft[field][id]);
   if (listing.hasSnapshots) setTable('installing', 0, (id) => raft.installing[id]?.snapshot.lastIndex);
   if (listing.hasPipelining) setTable('inFlight', null, (id) => raft.inFlight[id]);
+  for (const [name, value] of toRoundVariables(raft, listing)) variables.set(name, value);
   return variables;
 }
 
@@ -106,6 +108,9 @@ export function withGivenState(own: Variables, member: ServerMember, listing: Li
     variables.set(name, adoptValue(name, own.get(name) ?? null, given));
 
   if (listing.hasPipelining && !variables.has('inFlight')) variables.set('inFlight', createTable(null));
+  if (listing.readSwitches.length > 0) {
+    for (const [name, value] of toReadVariables(member.raft, listing)) variables.set(name, value);
+  }
   return variables;
 }
 
@@ -123,6 +128,7 @@ function encodeValue(value: Value): Json {
 
   switch (value.type) {
     case 'host':
+    case 'read':
       return quoteValue(value);
     case 'client':
       return { client: quoteValue(value), request: value.tag.request };

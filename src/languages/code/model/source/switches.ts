@@ -1,4 +1,5 @@
 import type { FlagName } from '#raft/switches.ts';
+import { READ_PATCHES, READ_SWITCHES, type ReadSwitch } from './reads.ts';
 import { SNAPSHOT_PATCH } from './snapshots.ts';
 
 /** The switches that the listing writes out, each as a patch. They are applied in this order. */
@@ -109,6 +110,14 @@ export const SWITCH_PATCHES = {
 +  hasRecentContact()                                              @provided.quorum checkQuorumRule
 `,
 
+  stickiness: `
+= @vote
++  if term >= currentTerm and not byTransfer and hasRecentContact(): @sticky.check ?stickinessRule
++    return                                                        @sticky.ignore *
+= @provided.interval
++  byTransfer, hasRecentContact()                                  @provided.sticky stickinessRule
+`,
+
   pipelining: `
 = @volatile.awaited
 +  inFlight[peer] = none                                           @volatile.inFlight pipelineWindowRule
@@ -154,11 +163,15 @@ export const SWITCH_PATCHES = {
 
   // No single switch turns these lines on: a snapshot can also be given or ordered.
   snapshots: SNAPSHOT_PATCH,
-} as const satisfies { readonly [Name in FlagName | 'snapshots']?: string };
+
+  ...READ_PATCHES,
+} as const satisfies { readonly [Name in FlagName | 'snapshots' | ReadSwitch]?: string };
 
 export type ListedSwitch = keyof typeof SWITCH_PATCHES;
 
 export const LISTED_SWITCHES = Object.keys(SWITCH_PATCHES) as readonly ListedSwitch[];
 
-/** Pipelining has lines only so that its events have paths. */
-export const EDITABLE_SWITCHES = LISTED_SWITCHES.filter((name) => name !== 'pipelining');
+/** These have lines only so that their events have paths. */
+const UNEDITABLE_SWITCHES: readonly ListedSwitch[] = ['stickiness', 'pipelining', ...READ_SWITCHES];
+
+export const EDITABLE_SWITCHES = LISTED_SWITCHES.filter((name) => !UNEDITABLE_SWITCHES.includes(name));

@@ -20,6 +20,10 @@ const shared = {
   pipeline:
     'With a pipeline, the leader sends further entries without waiting for replies, up to maxInFlight requests.',
   slide: 'A success starts the pipeline, or removes the acknowledged requests from it.',
+  local:
+    'Any server answers a local read from its own state machine. It asks no other server, so the value may be old.',
+  rounds: 'A new leader counts its rounds of heartbeats from 0.',
+  accept: 'Before the read is answered, the leader must make sure that it still leads.',
 };
 
 /** By the ID of a line. A sentence also covers the following lines that have none. */
@@ -146,6 +150,8 @@ const sentences = {
   preCount: shared.countOnce,
   'preCount.majority': 'With pre-votes from a majority, the real election starts. They do not count as votes.',
   'quorum.check': 'A leader steps down if it has not heard from a majority within the shortest election timeout.',
+  'sticky.check':
+    'A server that hears from a leader ignores vote requests, unless that leader has told the candidate to take over.',
   'persistent.snapshot': 'The snapshot is on disk too. It stands for all entries up to its last index.',
   'start.snapshot':
     'A restarted server loads its snapshot. It may have crashed before it could discard the entries that the snapshot covers.',
@@ -187,6 +193,51 @@ const sentences = {
   'ack.probing': 'Until a success shows where the follower’s log matches, the leader sends one request at a time.',
   'ack.pipelined':
     'A rejection ends the pipeline, unless it is stale. The leader starts again after matchIndex, one request at a time.',
+  'volatile.reads': 'A server keeps the reads that it cannot answer yet. They leave nothing in the log.',
+  'volatile.unconfirmed':
+    'A read is confirmed when a majority has answered a round of heartbeats that began after the read arrived.',
+  'volatile.roundStart': 'A lease runs from the start of the last round that a majority has answered.',
+  local: shared.local,
+  'local.check': 'With monotonic reads, a read waits until the server has applied everything that the client has seen.',
+  'local.answer': shared.local,
+  waiting: 'After each event, a server checks whether it can answer the reads that wait.',
+  'waiting.checkConfirmed':
+    'An unconfirmed read waits. It is refused if the term has changed, or if its leader has stepped down.',
+  'waiting.checkForwarded':
+    'The leader tells a follower the readIndex of a confirmed read. The follower answers the client.',
+  'waiting.checkApplied': 'A server answers a read only when it has applied all entries that the read must see.',
+  answer: 'The server answers with the value that its state machine has now.',
+  'lead.rounds': shared.rounds,
+  'ack.checkOpen':
+    'A reply shows that its sender still follows this leader, even if it is a rejection. It counts for the round of its request.',
+  read: 'The leader accepts a read without adding an entry to its log.',
+  'read.checkLeader': 'A follower asks its leader for a readIndex. If it knows no leader, it refuses the read.',
+  accept: shared.accept,
+  'accept.checkLease': 'While its lease lasts, the leader needs no round of heartbeats for a read.',
+  'accept.unconfirmed': shared.accept,
+  ask: 'A follower asks for a readIndex. Only the leader of the current term can give one.',
+  'ask.newer': shared.newerTerm,
+  'ask.check': 'Any other server refuses at once. So does a leader that gets a request from an older term.',
+  'ask.accept': shared.accept,
+  told: 'A follower gets the leader’s reply about a read.',
+  'told.newer': shared.newerTerm,
+  'told.stale': shared.staleReply,
+  'told.each': 'The follower learns which entry it must apply before it answers, or that it asked the wrong server.',
+  refuse: 'A refused read has certainly failed, so the client can ask another server.',
+  confirm:
+    'The leader notes its commitIndex as the readIndex of each new read. The next round of heartbeats must confirm it.',
+  'confirm.isNeeded': 'One round is open at a time. Reads that arrive meanwhile share the next one.',
+  'confirm.each': 'If a majority has answered the round, no newer leader had been elected when the read arrived.',
+  barrier:
+    'Until a leader has committed an entry of its own term, its commitIndex may miss entries that an earlier leader committed.',
+  round: 'The leader begins a round. Its requests carry the round’s number, and the replies repeat it.',
+  countRound: 'A round is confirmed when a majority has answered it. The leader counts itself.',
+  'countRound.lease':
+    'The lease lasts for one election timeout from the start of the round, shortened for clock drift.',
+  resetRounds: shared.rounds,
+  'heartbeats.checkRound': 'With leases, each heartbeat begins a round, unless one is open.',
+  lease:
+    'A leader relies on its lease only if it has committed an entry of its term, and has not told another server to take over.',
 };
 
 /** A comment speaks only of its own line, so that it stays true when a diff or an edit changes the others. */
@@ -276,6 +327,7 @@ const comments = {
   'provided.preVote': 'a role, and a request with the fields of its handler',
   'provided.contact': 'with its leader, or as leader with a majority, within the shortest election timeout',
   'provided.quorum': 'as leader: with a majority, within the shortest election timeout',
+  'provided.sticky': 'the leader has ordered this election; contact within the shortest election timeout',
   'hint.short': 'the log is too short',
   'would.stale': 'refuse: stale term',
   'would.voted': 'refuse: already voted',
@@ -303,6 +355,28 @@ const comments = {
   'provided.discard': 'sets the base; later entries keep their indexes',
   'provided.reset': 'sets the base, and removes all entries',
   'provided.maxInFlight': 'requests with entries, for each peer',
+  'volatile.reads': 'not answered yet',
+  'volatile.unconfirmed': 'no majority has confirmed their leader yet',
+  'volatile.readIndex': 'must be applied before the answer',
+  'volatile.neededRound': 'leader: the round that confirms it, or 0',
+  'volatile.round': 'leader: the last round of heartbeats begun',
+  'volatile.confirmedRound': 'leader: the last one that a majority answered',
+  'volatile.leaseEnd': 'leader: 0 without a lease',
+  'local.wait': 'the client has seen newer state',
+  'local.answer': 'without asking anyone',
+  waiting: 'after every handler, while reads wait',
+  'answer.respond': 'answer the read',
+  'accept.lease': 'a lease read',
+  'provided.read': 'who sent the read here, and its get',
+  'provided.minIndex': 'with monotonic reads, the highest index the client has seen; else 0',
+  'provided.readMachine': 'the current value',
+  'provided.request': 'the client’s request; whether a follower sent it on',
+  'provided.arrival': 'currentTerm and currentLeader when it arrived',
+  'provided.repliedRound': 'AppendEntries carries currentRound, and its reply repeats it',
+  'provided.allowsLease': 'unless the client asks for ReadIndex',
+  'provided.now': 'this server’s clock and the shortest election timeout, in µs',
+  'provided.drift': 'how much faster another clock may run',
+  'provided.transfer': 'another server may obey its TimeoutNow',
 };
 
 /** Texts of the debugger's code, and of the diffs in demonstrations. */
@@ -330,13 +404,18 @@ export const listing = {
     conflictHint: 'conflict hints',
     preVote: 'PreVote',
     checkQuorum: 'CheckQuorum',
+    stickiness: 'stickiness',
     pipelining: 'pipelining',
     snapshots: 'snapshots',
+    directReads: 'direct reads',
+    readIndex: 'ReadIndex',
+    lease: 'leases',
   },
   brokenRule: (label: string) => `Broken rule: ${label}.`,
   customRule: 'A custom rule decides here in place of Raft’s.',
   otherRules: 'Rules of extensions',
 
+  repliedIn: (server: string, step: number) => `${server} sent this reply in event ${step}, by this path.`,
   noPath: {
     byHand: 'No path: this was done by hand, and is not in the code.',
     membership: 'No path: the code has no membership changes.',
