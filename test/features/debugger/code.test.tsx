@@ -10,6 +10,7 @@ import { openMistake } from '#features/debugger/code/open-mistake.ts';
 import EventCard from '#features/debugger/event/event-card.tsx';
 import { openExercise } from '#features/rules/state/editor.ts';
 import { BUG_PATCHES } from '#languages/code/model/source/bugs.ts';
+import { READ_BUG_PATCHES } from '#languages/code/model/source/reads.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { listEventCommands } from '#page/commands/event-commands.ts';
 import { runToBreakpointHit } from '#page/commands/stepping.ts';
@@ -294,7 +295,7 @@ it.each(DEMONSTRATIONS)('the demonstration of $rule leads to an event that shows
   render(<CodePane />);
   render(<EventCard />);
 
-  const hasDiff = rule in BUG_PATCHES;
+  const hasDiff = rule in BUG_PATCHES || rule in READ_BUG_PATCHES;
   expect(find('.code-diff [data-change]') !== null).toBe(hasDiff);
   expect(find('.code-path :is([data-mark][data-change="wrong"], [data-change="removed"])') !== null).toBe(hasDiff);
   expect(find('.event-reason[data-against-raft]')).toHaveTextContent('Raft');
@@ -369,7 +370,7 @@ it('shows the line that answered a read, at the server’s event and when the re
   expect(find('.handler [data-rule="monotonicReadRule"]')).toBeNull();
 
   seekStep(step + 1);
-  expect(factTypesAtCursor()).toContain('ClientFinished');
+  expect(factTypesAtCursor()).toContain('OperationFinished');
   expect(screen.getByText(listing.repliedIn('C', step))).toBeInTheDocument();
   expect(called('answer.respond')).toHaveAttribute('data-key');
 });

@@ -55,7 +55,7 @@ export function createRunWithReads(seed: number, changes: Partial<ClusterSpec> =
     const { action } = placed;
     if (action.do !== 'tell' || !isClientOrder(action.order)) return [placed];
 
-    const operation = { kind: 'get', key: action.order.operation.key } as const;
+    const operation = { kind: 'get', key: 'key' in action.order.operation ? action.order.operation.key : 'x' } as const;
     const read = position % 4 === 0 ? READ_MODES[position % 3] : undefined;
     const orders = [1, 2].map((offset) => ({ operation, read, server: 1 + ((position + offset) % servers) }));
     return [placed, ...orders.map((order) => ({ ...placed, action: { ...action, order } }))];
