@@ -28,19 +28,7 @@ export function lowerBound(low: number, high: number, isBefore: (index: number) 
   return first;
 }
 
-/** Groups items by a key, in the order in which the keys first occur. Some supported engines lack Map.groupBy. */
-export function groupToMap<T, Key>(items: readonly T[], getKey: (item: T) => Key): Map<Key, [T, ...T[]]> {
-  const groups = new Map<Key, [T, ...T[]]>();
-  for (const item of items) {
-    const key = getKey(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-}
-
-/** Like `groupToMap`, without the keys. */
+/** Returns the groups of `Map.groupBy` without their keys, typed as not empty. */
 export function groupBy<T>(items: readonly T[], getKey: (item: T) => unknown): (readonly [T, ...T[]])[] {
-  return [...groupToMap(items, getKey).values()];
+  return [...Map.groupBy(items, getKey).values()] as [T, ...T[]][];
 }

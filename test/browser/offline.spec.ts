@@ -247,12 +247,12 @@ test('an old browser is told that it is too old, not to check the connection', {
   baseURL,
 }) => {
   const page = await browser.newPage();
-  await page.addInitScript('delete HTMLElement.prototype.popover; delete window.DecompressionStream');
+  await page.addInitScript('delete Map.groupBy');
   await page.route('**/assets/*.js', (route) => route.abort());
   for (const url of [baseURL ?? '', pathToFileURL(SINGLE).href]) {
     await page.goto(url);
     await expect(page.getByRole('alert')).toHaveText(
-      /^This browser is too old .* Chrome or Edge 114, Firefox 125, Safari 17/,
+      /^This browser is too old .* Chrome or Edge 123, Firefox 127, Safari 17\.4/,
     );
     await expect(page.locator('#late')).toHaveCSS('display', 'none');
   }

@@ -1,5 +1,4 @@
 import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
-import { groupToMap } from '#base/arrays.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun, TraceEvent } from '#engine/cluster/types.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
@@ -66,7 +65,7 @@ class ShivizWriter {
     const logged = run.events.filter(({ server, fact }) => server !== null && fact.type !== 'MessageLost');
     if (logged.length === 0) return;
     const { hosts } = run.world();
-    for (const [server, events] of groupToMap(logged, (event) => event.server)) {
+    for (const [server, events] of Map.groupBy(logged, (event) => event.server)) {
       const host = hosts.find(({ address }) => address === server);
       const principal = pickPrincipalEvent(events);
       if (host === undefined || principal === null) continue;

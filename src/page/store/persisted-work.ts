@@ -85,9 +85,5 @@ export function subscribeToUnsavedWork(listener: () => void): () => void {
 
 function confirmLeaving(event: BeforeUnloadEvent): void {
   retryFailedWrites();
-  if (!hasUnsavedWork()) return;
-
-  event.preventDefault();
-  // oxlint-disable-next-line typescript/no-deprecated -- Before version 119, Chrome ignores `preventDefault` here.
-  event.returnValue = true;
+  if (hasUnsavedWork()) event.preventDefault();
 }

@@ -1,4 +1,3 @@
-import { groupToMap } from '#base/arrays.ts';
 import { canonicalJson, type Json } from '#base/canonical.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, ClusterPlacedAction, WireMessage } from '#engine/cluster/types.ts';
@@ -67,7 +66,7 @@ function isAtSameMoment(a: TimedAction, b: TimedAction): boolean {
 /** An action that was moved is both added and removed. */
 export function* findActionChanges(original: Timeline, whatIf: Timeline): Work<ActionChanges> {
   const before = yield* listTimedActions(original);
-  const unmatched: Map<string, TimedAction[]> = groupToMap(before, getActionKey);
+  const unmatched: Map<string, TimedAction[]> = Map.groupBy(before, getActionKey);
 
   const added: TimedAction[] = [];
   for (const timed of yield* listTimedActions(whatIf)) {

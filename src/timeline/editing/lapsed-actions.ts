@@ -1,4 +1,3 @@
-import { groupToMap } from '#base/arrays.ts';
 import type { Work } from '#base/work.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage, World } from '#engine/cluster/types.ts';
 import { findSteeringCommand, type SteeringCommand } from '../steering.ts';
@@ -94,9 +93,9 @@ export function toLeftOutLapse(action: ClusterAction): LapsedAction {
 export function shareActions(spec: ClusterSpec, originals: readonly ClusterPlacedAction[]): ClusterSpec {
   if (originals.length === 0) return spec;
   const getKey = ({ action }: ClusterPlacedAction): string => JSON.stringify(action);
-  const theirs = groupToMap(originals, getKey);
+  const theirs = Map.groupBy(originals, getKey);
   const shared = new Map<ClusterAction, ClusterAction | undefined>();
-  for (const [key, own] of groupToMap(spec.actions, getKey)) {
+  for (const [key, own] of Map.groupBy(spec.actions, getKey)) {
     const twins = theirs.get(key);
     if (twins?.length === own.length)
       for (const [index, { action }] of own.entries()) shared.set(action, twins[index]?.action);

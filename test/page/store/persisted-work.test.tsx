@@ -120,11 +120,6 @@ it('keeps the warning through edits and other notices, until the work is saved',
   expect(screen.getByRole('alert')).toHaveTextContent(en.missing.notSaved);
   expect(screen.getByRole('button', { name: en.missing.saveWork })).toBeVisible();
 
-  // Chrome 114 to 118 read only this property.
-  const legacyEvent = Object.defineProperty(new Event('beforeunload'), 'returnValue', { value: '', writable: true });
-  act(() => void dispatchEvent(legacyEvent));
-  expect(legacyEvent).toHaveProperty('returnValue', true);
-
   free();
   act(() => saveScript('S2 wins', 'S1 wins'));
   expect(screen.queryByRole('alert')).toBeNull();

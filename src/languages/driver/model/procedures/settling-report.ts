@@ -1,4 +1,3 @@
-import { groupToMap } from '#base/arrays.ts';
 import type { Work } from '#base/work.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
@@ -169,7 +168,7 @@ function describeLeaderless(driver: ScriptDriver, freeRuns: readonly FreeRun<Ele
   );
   if (leaderless.length + withLeader.length === 0) return [{ key: 'nobodyRuns' }];
 
-  const remarks = [...groupToMap(leaderless, findReason)].map(([key, others]): Remark => ({ key, others }));
+  const remarks = [...Map.groupBy(leaderless, findReason)].map(([key, others]): Remark => ({ key, others }));
 
   const skipped = leaderless.filter((server) => candidates.has(server));
   const preCandidates = leaderless.filter(
