@@ -9,9 +9,9 @@ export default {
     // Built by vite.config.ts and scripts/vite/covers.ts.
     'src/page/preview/{run-preview,scene-cover,draw-covers}.ts',
     // Scripts that are started by other scripts: see scripts/more/commands.json.
-    'scripts/{lib,more}/*.mjs',
+    'scripts/lib/{build-package,ensure-browsers}.ts',
     'scripts/more/*.ts',
-    'scripts/{bench,compare/main,core/main,docs/main,lib/engine-report}.ts',
+    'scripts/{bench,compare/main,docs/main,lib/engine-report}.ts',
     'plugins/*/scripts/*',
     '{test,plugins}/**/*.spec.ts',
     // Imported by a path that contains the language.
@@ -19,7 +19,7 @@ export default {
     // Its exports are spread into the message table.
     'src/texts/*/tables.ts',
   ],
-  project: ['{src,plugins}/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.{mjs,ts,tsx}'],
+  project: ['{src,plugins}/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.{ts,tsx}'],
   // The built package's type declarations import the frameworks of its users.
   ignore: ['lib/**'],
   // Only the compiler imports `#jsx`.

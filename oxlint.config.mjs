@@ -39,7 +39,7 @@ const on = (prefix, names) =>
 
 export default {
   plugins: ['typescript', 'react', 'import', 'oxc'],
-  jsPlugins: ['./scripts/lint-rules.mjs'],
+  jsPlugins: ['./scripts/lint-rules.ts'],
   categories: { correctness: 'error' },
   options: { reportUnusedDisableDirectives: 'error' },
   // These rules are about types. Biome checks the JavaScript files.

@@ -1,18 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { registerHooks } from 'node:module';
+import { existsSync } from 'node:fs';
 import { defineConfig, devices } from '@playwright/test';
-import * as sceneHooks from './scripts/lib/scenes-in-node.mjs';
+import { BROWSERS_FILE, type InstalledBrowser, readBrowsers } from './scripts/lib/browsers.ts';
+import './scripts/lib/scenes-in-node.ts';
 import { atLevel } from './test/level.ts';
 
-/** Written by scripts/lib/ensure-browsers.mjs. Without it, Playwright looks for a browser of its own. */
-const found = '.cache/browsers.json';
-const browsers = existsSync(found) ? (JSON.parse(readFileSync(found, 'utf8')) as Browsers) : undefined;
-interface Browsers {
-  readonly chromium: { readonly executablePath: string };
-  /** Chromium's headless shell, which opens a page with a third of the work. */
-  readonly headless: { readonly executablePath: string } | null;
-  readonly firefox: { readonly executablePath: string; readonly channel?: string } | null;
-}
+/** Without the file, Playwright looks for a browser of its own. */
+const browsers = existsSync(BROWSERS_FILE) ? readBrowsers() : undefined;
 
 /**
  * The tests of full screen, cross-origin frames, local files and installed apps, which the headless shell does not
@@ -26,7 +19,7 @@ const NEEDS_FULL_BROWSER = [
   'whole-lecture.spec.ts',
 ];
 
-const chromium = (browser: Browsers['chromium'] | undefined) => ({
+const chromium = (browser: InstalledBrowser | undefined) => ({
   ...devices['Desktop Chrome'],
   launchOptions: {
     ...browser,
@@ -54,8 +47,6 @@ const firefoxTests = firefox && atLevel('release') ? ['main.spec.ts', 'picture-t
 
 const port = process.env['TEST_PORT'] ?? '4183';
 const baseURL = `http://127.0.0.1:${port}/`;
-
-registerHooks(sceneHooks);
 
 export default defineConfig({
   testMatch: '**/*.spec.ts', // in test/ and plugins/; folders that git ignores are skipped

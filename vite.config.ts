@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
-import { scenes } from './scripts/lib/scenes.mjs';
+import { scenes } from './scripts/lib/scenes.ts';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
 import {
   createChunkGroup,
@@ -174,7 +174,7 @@ export default defineConfig(({ mode }) => ({
   build: {
     target: BUILD_TARGET,
     chunkSizeWarningLimit: 1500, // the worker has the engine and every job
-    manifest: true, // read by scripts/more/page-size.mjs
+    manifest: true, // read by scripts/more/page-size.ts
     rolldownOptions: {
       ...(mode !== 'single' && { input: ENTRIES }),
       output: mode === 'single' ? { codeSplitting: false } : served,

@@ -1,6 +1,5 @@
-import { existsSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vitest/config';
-import { scenes } from './scripts/lib/scenes.mjs';
+import { scenes } from './scripts/lib/scenes.ts';
 
 /** Parses SVG. A `@vitest-environment` comment would restart a worker in the middle of the Node tests. */
 const FORMATS_TEST = 'test/features/export/formats.test.ts';
@@ -11,8 +10,7 @@ const DOM_TESTS = [
   '{test,plugins}/**/*.test.tsx',
 ];
 
-/** `npm run test:core` runs in a copy without the package. */
-const inNode = { setupFiles: ['test/package/setup.ts'].filter((file) => existsSync(file)) };
+const inNode = { setupFiles: ['test/package/setup.ts'] };
 
 const inDom = {
   environment: './test/dom-environment.ts',

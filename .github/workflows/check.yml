@@ -21,10 +21,10 @@ jobs:
         include:
           - name: Unit tests and lint
             node: 26
-            run: node scripts/check.mjs test lint lint:unused
+            run: node scripts/check.ts test lint lint:unused
           - name: Heavy tests
             node: 26
-            run: node scripts/check.mjs test:heavy
+            run: node scripts/check.ts test:heavy
           - name: Browser tests 1/2
             node: 26
             run: npm run test:build && npm run test:browser -- --shard 1/2
@@ -33,10 +33,10 @@ jobs:
             run: npm run test:build && npm run test:browser -- --shard 2/2
           - name: Package
             node: 26
-            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package
+            run: node scripts/lib/ensure-browsers.ts && node scripts/check.ts test:build test:package
           - name: Newest Node
             node: latest
-            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test test:build test:package
+            run: node scripts/lib/ensure-browsers.ts && node scripts/check.ts test test:build test:package
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:

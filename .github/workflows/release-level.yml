@@ -17,17 +17,17 @@ jobs:
       matrix:
         include:
           - name: Unit tests and lint
-            run: node scripts/check.mjs test lint lint:unused
+            run: node scripts/check.ts test lint lint:unused
           - name: Heavy tests
-            run: node scripts/check.mjs test:heavy
+            run: node scripts/check.ts test:heavy
           - name: Browser tests 1/3
             run: npm run test:build && npm run test:browser -- --shard 1/3
           - name: Browser tests 2/3
             run: npm run test:build && npm run test:browser -- --shard 2/3
           - name: Browser tests 3/3
             run: npm run test:build && npm run test:browser -- --shard 3/3
-          - name: Package and core
-            run: node scripts/lib/ensure-browsers.mjs && node scripts/check.mjs test:build test:package test:core
+          - name: Package
+            run: node scripts/lib/ensure-browsers.ts && node scripts/check.ts test:build test:package
     runs-on: ubuntu-latest
     # As root on Debian, the checks install the browsers and JavaScript engines themselves.
     container:

@@ -19,7 +19,7 @@ import {
   listJumps,
   listNames,
 } from '../../test/browser/motion/jumps.ts';
-import { startChromium } from '../lib/chromium.mjs';
+import { startChromium } from '../lib/chromium.ts';
 import { type CaptionedPicture, savePictureSheet } from '../lib/picture-sheet.ts';
 
 const { values: options, positionals } = parseArgs({

@@ -5,7 +5,7 @@ import { preview } from 'vite';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { createMomentLink } from '../../test/browser/moments.ts';
-import { startChromium } from '../lib/chromium.mjs';
+import { startChromium } from '../lib/chromium.ts';
 
 const SLOWDOWN = 4;
 const ROUNDS = 3;

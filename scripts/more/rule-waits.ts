@@ -2,7 +2,7 @@
 import { preview } from 'vite';
 import { messages } from '#features/rules/texts/en/index.ts';
 import { STUDENT_RULES } from '../../test/features/find-run/model/student-rules.ts';
-import { startChromium } from '../lib/chromium.mjs';
+import { startChromium } from '../lib/chromium.ts';
 
 /** The median does not depend on how long the slow ones take. */
 const MAX_WAIT_MS = 3000;

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { createBrokenRuleSearchTask } from '#features/find-run/state/parallel-search.ts';
 import type { searchJob } from '#features/find-run/state/search-job.ts';
-import { bundleInFolder, extractCommit } from '../lib/other-commit.mjs';
+import { bundleInFolder, extractCommit } from '../lib/other-commit.ts';
 import { parseSeedRange } from '../lib/seed-range.ts';
 
 // npm run more -- search-speed COMMIT [--seeds A..B] [--seconds N] [--goal guarantee] [--finish] [RULE ...]

@@ -17,7 +17,7 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { startChromium } from '../lib/chromium.mjs';
+import { startChromium } from '../lib/chromium.ts';
 import { type CaptionedPicture, savePictureSheet } from '../lib/picture-sheet.ts';
 
 /** More would be too small to read. */

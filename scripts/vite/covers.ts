@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'vite';
-import { bundleForNode } from '../lib/bundle.mjs';
+import { bundleForNode } from '../lib/bundle.ts';
 
 /** Writes the pictures that a link to a scene shows while the page is loading (src/page/preview). */
 export function sceneCoversPlugin(): Plugin {

@@ -3,7 +3,7 @@ import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
 import { escapeHtml } from '#base/escape-html.ts';
-import { bundleForNode } from '../lib/bundle.mjs';
+import { bundleForNode } from '../lib/bundle.ts';
 import { BUILD_TARGET } from './browsers.ts';
 import { toBaseUrl } from './hosting.ts';
 import { LICENSES_FILE, licensesPlugin } from './licenses.ts';

@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite';
-import { scenes } from '../lib/scenes.mjs';
+import { scenes } from '../lib/scenes.ts';
 
 /**
  * Provides the virtual modules with an empty list of scenes. The link module imports that list, so a bundle that opens

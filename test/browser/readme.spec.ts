@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import type { createGifEncoder } from '#features/export/gif.ts';
 import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
-import { bundleForAnyEngine } from '../../scripts/lib/bundle.mjs';
+import { bundleForAnyEngine } from '../../scripts/lib/bundle.ts';
 import { en } from '../english.ts';
 import { MAKES_PICTURES, saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';

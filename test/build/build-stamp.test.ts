@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { checkBuild } from '../../scripts/lib/build-stamp.mjs';
+import { checkBuild } from '../../scripts/lib/build-stamp.ts';
 
 const FOLDER = '.cache/build-stamp-test';
 const SOURCE = `${FOLDER}/src/deep/a.ts`;

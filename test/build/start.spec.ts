@@ -3,9 +3,9 @@ import { EventEmitter, once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
-import { serveFullBuild } from '../../scripts/lib/serve-full-build.mjs';
+import { serveFullBuild } from '../../scripts/lib/serve-full-build.ts';
 
-const START = 'scripts/start.mjs';
+const START = 'scripts/start.ts';
 
 function expectRefusal(port: string, reason: string): void {
   const result = spawnSync(process.execPath, [START, '--port', port], { encoding: 'utf8', timeout: 120_000 });

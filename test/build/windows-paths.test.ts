@@ -18,7 +18,7 @@ it('imports scenes with forward slashes where paths are joined with backslashes'
   const program = `
     import path from 'node:path';
     import { syncBuiltinESMExports } from 'node:module';
-    const { scenes } = await import('./scripts/lib/scenes.mjs');
+    const { scenes } = await import('./scripts/lib/scenes.ts');
     path.join = path.win32.join;
     syncBuiltinESMExports();
     console.log(scenes().load('\\0virtual:scenes'));`;

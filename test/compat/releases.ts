@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Raftlight from '#package/index.ts';
+import { findScript } from '../../scripts/lib/other-commit.ts';
 
 /** The commits that count as released, oldest first. After adding one, run `npm run more -- record-releases`. */
 export const RELEASES = [
@@ -66,12 +67,15 @@ export function buildRelease(release: string, { needsPage = false } = {}): void 
   execFileSync('tar', ['-x'], { cwd, input: execFileSync('git', ['archive', release], { maxBuffer: 1e9 }) });
   execSync('npm ci --include=dev --ignore-scripts --prefer-offline --no-audit --no-fund', { cwd });
   if (needsPage) {
-    execFileSync(process.execPath, ['scripts/prepare.mjs'], { cwd, env: { ...process.env, npm_command: 'pack' } });
+    execFileSync(process.execPath, [findScript(cwd, 'scripts/prepare')], {
+      cwd,
+      env: { ...process.env, npm_command: 'pack' },
+    });
   } else {
     // The package's build embeds this file.
     writeFileSync(join(cwd, 'dist/raftlight.html'), '');
     const folder = isSince(release, '939acb1f') ? 'scripts/lib' : 'scripts';
-    execFileSync(process.execPath, [`${folder}/build-package.mjs`], { cwd });
+    execFileSync(process.execPath, [findScript(cwd, `${folder}/build-package`)], { cwd });
   }
   rmSync(join(cwd, 'node_modules'), { recursive: true });
 }

@@ -6,7 +6,7 @@ import { at } from '#base/assert.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import type * as Compiler from '#languages/script/model/compile.ts';
 import type * as Raftlight from '#package/index.ts';
-import { scenes } from '../../scripts/lib/scenes.mjs';
+import { scenes } from '../../scripts/lib/scenes.ts';
 import { writeScriptWithOddNames } from '../languages/script/random-lines.ts';
 import { readCases } from '../languages/script/transcripts.ts';
 import { CURRENT, importLibrary, isSince, manualBlocks, releaseFolder } from './releases.ts';

@@ -12,7 +12,7 @@ import { listCodeBlocks, listShellLines } from './code-blocks.ts';
 /**
  * Runs every script, scenario and command line in the manual's code blocks, in a folder that contains only the files
  * given on the same page. Example programs and pages are tested with the installed package
- * (scripts/more/installed-package.mjs).
+ * (scripts/more/installed-package.ts).
  */
 
 const PAGES = ['README.md', ...listManualPages()];

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { listImports } from '../../scripts/lib/imports.mjs';
+import { listImports } from '../../scripts/lib/imports.ts';
 import { listSourceFiles } from '../project-files.ts';
 
 /** The linter's rule against cycles does not follow dynamic imports. This follows every kind, type imports included. */

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { resolveImport } from '../../scripts/lib/imports.mjs';
+import { resolveImport } from '../../scripts/lib/imports.ts';
 
 /** Forbidden imports: the importing file, and what it imports. */
 const forbiddenImports: readonly (readonly [file: string, imported: string])[] = [
@@ -158,7 +158,7 @@ beforeAll(() => {
   write('src/page/wrapped.tsx', 'export function Label({ texts }) { return <>{texts.label}</>; }');
   for (const [file, code] of Object.entries(tooLong)) write(file, code);
 
-  for (const file of ['oxlint.config.mjs', 'scripts/lint-rules.mjs', 'scripts/lib/imports.mjs', 'scripts/layers.json'])
+  for (const file of ['oxlint.config.mjs', 'scripts/lint-rules.ts', 'scripts/lib/imports.ts', 'scripts/layers.json'])
     cpSync(file, join(root, file));
   const args = [resolveOxlint(), '-c', 'oxlint.config.mjs', '-f', 'json'];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });

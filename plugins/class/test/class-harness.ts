@@ -81,7 +81,7 @@ export class ClassServerProcess {
 
   /** Starts the server on free ports. A restart reuses the same ports. */
   async start(): Promise<this> {
-    const { bundleForNode } = (await import(/* @vite-ignore */ pathToFileURL('scripts/lib/bundle.mjs').href)) as {
+    const { bundleForNode } = (await import(/* @vite-ignore */ pathToFileURL('scripts/lib/bundle.ts').href)) as {
       bundleForNode: (entry: string) => Promise<string>;
     };
     const program = resolve(this.program ?? (await bundleForNode('src/package/cli/main.ts')));

@@ -1,4 +1,4 @@
-/** The users' pages of the manual, from scripts/lib/manual.mjs. Only the build of the static pages imports them whole. */
+/** The users' pages of the manual, from scripts/lib/manual.ts. Only the build of the static pages imports them whole. */
 declare module 'virtual:manual' {
   export interface ManualPage {
     /** Its folder below `manual/`. */

@@ -1,4 +1,4 @@
-/** The modules that scripts/lib/scenes.mjs generates from the scene files. Scenes are listed in lecture order. */
+/** The modules that scripts/lib/scenes.ts generates from the scene files. Scenes are listed in lecture order. */
 
 declare module 'virtual:scenes' {
   /** What links and playlists need to know of a scene. */
@@ -90,7 +90,7 @@ declare module 'virtual:scene-translations' {
   export const SCENE_TRANSLATIONS: { readonly [language: string]: { readonly raft: Load; readonly protocols: Load } };
 }
 
-/** The page as a single HTML file. Only available in the package build (scripts/lib/build-package.mjs). */
+/** The page as a single HTML file. Only available in the package build (scripts/lib/build-package.ts). */
 declare module 'virtual:one-file' {
   const html: string;
   export default html;

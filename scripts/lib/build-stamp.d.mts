@@ -1,1 +1,0 @@
-export function checkBuild(output: string, inputs: readonly string[]): { isFresh: boolean; markFresh: () => void };

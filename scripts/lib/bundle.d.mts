@@ -1,2 +1,0 @@
-export function bundleForNode(entry: string): Promise<string>;
-export function bundleForAnyEngine(entry: string): Promise<string>;

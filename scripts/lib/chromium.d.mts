@@ -1,3 +1,0 @@
-import type { Browser } from '@playwright/test';
-
-export function startChromium(): Promise<Browser>;
