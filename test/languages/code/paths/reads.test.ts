@@ -9,11 +9,22 @@ import { RAFT_CODE } from '../programs.ts';
 import { listInputs } from './random-inputs.ts';
 
 const FOLLOWER = { currentTerm: 1, votedFor: 'S1' };
-const SERVERS = [{ ...FOLLOWER, role: 'leader' }, FOLLOWER, FOLLOWER];
+const SERVERS = [
+  { id: 'S1', state: { ...FOLLOWER, role: 'leader', votes: ['S1', 'S2'] } },
+  { id: 'S2', state: FOLLOWER },
+  { id: 'S3', state: FOLLOWER },
+];
 
 function run(raft: object, actions: readonly object[], more: object = {}): Timeline {
   const write = { at: 0, do: 'submit', client: 'C1', server: 'S1', command: 'set x 1' };
-  const scenario = { raftlight: 1, servers: SERVERS, raft, actions: [write, ...actions], ...more };
+  const scenario = {
+    raftlight: 1,
+    servers: SERVERS,
+    network: { latencyMs: 5 },
+    raft,
+    actions: [write, ...actions],
+    ...more,
+  };
   return runTimeline(scenario, { atUs: 260_000 });
 }
 
@@ -54,7 +65,7 @@ it.each([
   ['told.adopt', 'S1'],
 ])('runs %s if %s is in a newer term', (id, server) => {
   const newerTerm = { at: 120, do: 'edit', server, currentTerm: 2 };
-  const silence = { at: 90, do: 'freezeTimer', server: 'S1', timer: 'heartbeat' };
+  const silence = { at: 110, do: 'freezeTimer', server: 'S1', timer: 'heartbeat' };
   expect(countHits(run({ reads: 'readIndex' }, [silence, newerTerm, readAt('S2')]), id)).toBe(1);
 });
 
