@@ -129,9 +129,10 @@ test('a deposed leader confirms a read by itself', { tag: '@release' }, async ({
   await user.onLane('S1', SEND);
   await user.onLane('S1', menus.cutOff);
   await user.onLane('S3', SEND);
-  await user.onLane('S1', menus.readByIndex('y'));
+  await user.onLane('S1', menus.groups.read);
+  await user.choose(menus.readBy.readIndex('y'));
   await user.onMark('C1 sends “get y”', 'S1', brokenRules.answerBeforeRound);
-  await expectBug(user, patternOf(en.story.clients.readsNothing, { key: 'y' }), 12);
+  await expectBug(user, patternOf(en.story.clients.readsNothing, { key: 'y' }), 13);
 });
 
 test('akka-raft 29: a follower refuses the same candidate a second time', { tag: '@release' }, async ({ page }) => {

@@ -68,7 +68,7 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
     item('sendCommand', () => openDialog({ kind: 'command', client: null, server }), {
       reasonIfNot: listClientAddresses(world).length === 0 ? why.noClient : null,
     }),
-    ...readCommands(host, context),
+    ...withOptions({ group: 'read' }, readCommands(host, context)),
     ...withOptions({ group: 'connections' }, others),
     ...withOptions({ group: 'clock' }, [freeze, ...clockCommands(host, context)]),
     ...withOptions({ group: 'disk' }, [
@@ -169,19 +169,22 @@ export function createSnapshotCommand(host: ClusterHost, context: CommandContext
   });
 }
 
-/** Where reads go through the log, the server makes no difference, so only a leader offers a read by ReadIndex. */
+/** Reads the last written key at a server. Lease reads are available only if they are the cluster's default. */
 function readCommands({ address: server }: ClusterHost, context: CommandContext): readonly UiCommand[] {
   const { world, store, texts, item, why } = context;
-  const { reads = 'log' } = store.scenario.raft ?? {};
   const address = pickClient(world);
-  if (reads !== 'log') {
-    const open = (): void => openDialog({ kind: 'command', client: null, server, written: 'get x' });
-    return [item('readHere', open, { reasonIfNot: address === null ? why.noClient : null })];
-  }
-  if (address === null || !listLeaders(world).includes(server)) return [];
   const key = findLastWrittenKey(world) ?? 'x';
-  const order = { operation: { kind: 'get', key }, server, read: 'readIndex' } as const;
-  return [createActionCommand(context, 'readByIndex', texts.menus.readByIndex(key), [{ do: 'tell', address, order }])];
+  const modes = ['log', store.scenario.raft?.reads === 'lease' ? 'lease' : 'readIndex', 'local'] as const;
+
+  const reads = modes.map((read) => {
+    const order = { operation: { kind: 'get', key }, server, read } as const;
+    const actions: ClusterAction[] = address === null ? [] : [{ do: 'tell', address, order }];
+    return createActionCommand(context, `read.${read}`, texts.menus.readBy[read](key), actions, {
+      reasonIfNot: address === null ? why.noClient : null,
+    });
+  });
+  const open = (): void => openDialog({ kind: 'command', client: 'further', server, written: `get ${key}` });
+  return [...reads, item('readFromOtherClient', open)];
 }
 
 /** `toggle` cuts the server off or, if it is cut off already, restores its connections. */

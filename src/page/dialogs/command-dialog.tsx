@@ -1,13 +1,18 @@
 import { type SubmitEvent, useState } from 'react';
 import { US_PER_SECOND } from '#base/time.ts';
-import type { ClientOrder } from '#engine/cluster/types.ts';
-import type { Address } from '#engine/simulation/types.ts';
+import type { ClientOrder, ClusterAction } from '#engine/cluster/types.ts';
+import { type Address, CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import type { Operation, ReadMode } from '#raft/command.ts';
+import { LIMITS } from '#scenario/schema/schema.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { whenIdle } from '#scheduler/busy.ts';
 import { changeRunAtCursor, performActions } from '../commands/action-command.ts';
+import { applySettings } from '../commands/apply-settings.ts';
 import { parseTypedOperation } from '../commands/client-commands.ts';
 import { listClientAddresses, listServerAddresses } from '../commands/topology.ts';
 import { SelectField, TextField } from '../controls/fields.tsx';
 import { DialogFooter, ModalDialog } from '../controls/modal-dialog.tsx';
+import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
@@ -28,7 +33,11 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const clients = listClientAddresses(world);
-  const [client, setClient] = useState<Address | undefined>(request.client ?? clients[0]);
+  const hasSettings = useAppState((state) => !['task', 'recording'].includes(getCurrentRun(state).base));
+  const newClient = hasSettings && clients.length < LIMITS.clients ? CLIENT_ADDRESS_BASE + clients.length + 1 : null;
+  const senders = newClient === null ? clients : [...clients, newClient];
+  const asked = request.client === 'further' ? senders[1] : request.client;
+  const [client, setClient] = useState<Address | undefined>(asked ?? senders[0]);
   const [server, setServer] = useState<Address | null>(request.server);
   const [draft, setDraft] = useState(request.written ?? 'x=1');
   const [read, setRead] = useState<ReadMode | undefined>(undefined);
@@ -45,11 +54,19 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
     const operation = parseTypedOperation(draft, texts);
     if (!operation.ok) return setProblem(operation.error);
     if (client === undefined) return;
-    closeDialog();
     const action = { do: 'tell', address: client, order: toOrder(operation.value) } as const;
-    const store = appStore.getState();
-    if (perSecond === 0) performActions(action);
-    else changeRunAtCursor(() => store.repeat(action, { everyUs: US_PER_SECOND / perSecond, forUs: LOAD_DURATION_US }));
+    if (client !== newClient) {
+      closeDialog();
+      return sendCommand(action, perSecond);
+    }
+
+    // The number of clients is a setting, so the run goes on as a what-if.
+    const addClient = (scenario: Scenario): Scenario => ({ ...scenario, clients: clients.length + 1 });
+    applySettings(addClient, labels.newClient(name(client)), ([refusal]) => {
+      if (refusal !== undefined) return setProblem(refusal);
+      closeDialog();
+      afterReplay(() => sendCommand(action, perSecond));
+    });
   };
 
   return (
@@ -75,11 +92,13 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
             onChange={(id) => setServer(id === '' ? null : Number(id))}
           />
           {isRead(draft) && <ReadField value={read} onChange={setRead} />}
-          {clients.length > 1 && (
+          {senders.length > 1 && (
             <SelectField
               label={labels.from}
               value={String(client)}
-              options={clients.map(toOption)}
+              options={senders.map((id) =>
+                id === newClient ? { value: String(id), label: labels.newClient(name(id)) } : toOption(id),
+              )}
               onChange={(id) => setClient(Number(id))}
             />
           )}
@@ -94,6 +113,23 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
       )}
     </ModalDialog>
   );
+}
+
+function sendCommand(action: ClusterAction, perSecond: number): void {
+  if (perSecond === 0) return performActions(action);
+
+  const times = { everyUs: US_PER_SECOND / perSecond, forUs: LOAD_DURATION_US };
+  changeRunAtCursor(() => appStore.getState().repeat(action, times));
+}
+
+/** A what-if of a long run reaches the cursor's moment in time slices. */
+function afterReplay(callback: () => void): void {
+  const { progress, branchId } = appStore.getState();
+  if (progress === null) return callback();
+
+  void whenIdle().then(() => {
+    if (appStore.getState().branchId === branchId) callback();
+  });
 }
 
 function isRead(draft: string): boolean {

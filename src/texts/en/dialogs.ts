@@ -14,6 +14,7 @@ export const dialogs = {
     title: 'Send a command',
     from: 'From',
     to: 'To',
+    newClient: (client: string) => `new client ${client}`,
     anyServer: 'any server',
     text: 'Command',
     help: 'x=3, get x, add x 1, delete x, cas x 3 4 (if x is 3, make it 4), run name',

@@ -37,7 +37,7 @@ export const menus = {
   newServer: 'Add a server',
   newWaitingServer: 'Start a server without adding it',
   sendCommand: 'Send command…',
-  readHere: 'Read here…',
+  readFromOtherClient: 'Read from another client…',
   snapshot: 'Take a snapshot',
   edit: 'Edit state…',
   wipe: 'Wipe disk',
@@ -116,7 +116,12 @@ export const menus = {
   removeAction: 'Delete this action',
   moveUp: 'Move it up a row',
   moveDown: 'Move it down a row',
-  readByIndex: (key: string) => `Read ${key} here, without a log entry`,
+  readBy: {
+    log: (key: string) => `Read ${key} through the log`,
+    readIndex: (key: string) => `Read ${key} with ReadIndex`,
+    lease: (key: string) => `Read ${key} with a lease`,
+    local: (key: string) => `Read ${key} locally`,
+  },
   shorten: (keep: number) =>
     keep === 0 ? 'Remove all its entries' : `Shorten it to ${keep} ${keep === 1 ? 'entry' : 'entries'}`,
   leavePresentation: 'Stop presenting',
@@ -187,6 +192,7 @@ export const menus = {
   },
   groups: {
     tell: 'Tell it what to do',
+    read: 'Read here',
     copyLog: 'Copy its log to…',
     freezing: 'Freeze a server',
     timeouts: 'Time out now',

@@ -12,6 +12,7 @@ export const dialogs: Texts['dialogs'] = {
     title: '发送命令',
     from: '由',
     to: '发往',
+    newClient: (client) => `新客户端 ${client}`,
     anyServer: '任意服务器',
     text: '命令',
     help: 'x=3、get x、add x 1、delete x、cas x 3 4（若 x 为 3 则改为 4）、run name',

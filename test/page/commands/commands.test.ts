@@ -8,11 +8,10 @@ import { describeMenuTarget } from '#page/menus/target-name.ts';
 import type { UiCommand } from '#page/store/command.ts';
 import { createCommandContext, isEnabled } from '#page/store/command.ts';
 import { appStore } from '#page/store/store.ts';
-import { closeDialog } from '#page/store/view/open-dialog.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { en } from '#texts/en/index.ts';
 import { ANY, exactly } from '../../text-patterns.ts';
-import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, world } from '../page.tsx';
+import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, timeline, world } from '../page.tsx';
 
 /** The time at which leader S1 has just sent heartbeats that are still in flight. */
 const HEARTBEATS_MS = 286;
@@ -208,14 +207,17 @@ describe('a link', () => {
 describe('reading at a server', () => {
   const target: MenuTarget = { kind: 'server', id: 3 };
 
-  it('is offered if not all reads go through the log', () => {
-    expect(idsOf(target)).not.toContain('readHere');
-    openDefaultRun({ raft: { reads: 'readIndex' } });
-    find(target, 'readHere').run();
-    expect(appStore.getState().dialog).toEqual({ kind: 'command', client: null, server: 3, written: 'get x' });
-    closeDialog();
-    openDefaultRun({ clients: 0, actions: [], raft: { reads: 'local' } });
-    expect(find(target, 'readHere')).toMatchObject({ reasonIfNot: en.menus.why.noClient });
+  it.each(['log', 'readIndex', 'local'])('reads by %s, whatever the cluster’s setting is', (read) => {
+    find(target, `read.${read}`).run();
+    expect(timeline().spec.actions.at(-1)?.action).toMatchObject({
+      order: { operation: { kind: 'get', key: 'x' }, server: 3, read },
+    });
+  });
+
+  it('offers a lease only where leaders keep one, and needs a client', () => {
+    expect(idsOf(target)).not.toContain('read.lease');
+    openDefaultRun({ clients: 0, actions: [], raft: { reads: 'lease' } });
+    expect(find(target, 'read.lease')).toMatchObject({ reasonIfNot: en.menus.why.noClient });
   });
 });
 

@@ -41,8 +41,8 @@ export interface RouteLocation {
 
 /** Maps each kind of dialog to its parameters. Features add their own dialogs by augmenting this in their feature.tsx. */
 export interface DialogParams {
-  /** `written` is the initial text of the input field. */
-  command: { readonly client: Address | null; readonly server: Address | null; readonly written?: string };
+  /** `written` is the initial text of the input field. `further` is the second client, even if it must be added. */
+  command: { readonly client: Address | 'further' | null; readonly server: Address | null; readonly written?: string };
   link: { readonly from: Address; readonly to: Address };
   delay: { readonly message: MessageRef };
   edit: { readonly server: Address };
