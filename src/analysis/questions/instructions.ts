@@ -174,6 +174,8 @@ export interface QuestionArguments {
   showVariable: WithOthers & { readonly variable: string };
   /** Reads the state machines of `servers`, or of all if that is empty. With `mustExist`, as in `read`. */
   showValue: { readonly servers: readonly ServerId[]; readonly key: string; readonly mustExist: boolean };
+  /** What the client was told about the entries, or else about its latest request. `asksIfAny` asks for yes or no. */
+  showAnswer: AboutEntries & { readonly asksIfAny: boolean };
   /** A refusal gives the values of the `operands`. */
   expect: { readonly condition: Query; readonly operands: readonly Query[] };
   areLogsPossible: object;

@@ -4,6 +4,7 @@ import type { Tally } from '#analysis/tallies/tally.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { QueryScalar } from '#scenario/conditions/values.ts';
+import type { RequestOutcome } from '#story/commands/outcome.ts';
 import type { EntryFate, LogTable } from './fate-types.ts';
 import type { WhyNotCondition } from './preconditions/condition.ts';
 
@@ -52,6 +53,8 @@ type RemarkKey =
   | 'notInstalled'
   | 'isRunning'
   | 'noClient'
+  | 'noRequest'
+  | 'notRequested'
   | 'value'
   | 'noValue'
   | 'unanswered'
@@ -229,6 +232,7 @@ export type Answer = 'yes' | 'no' | 'depends' | 'unknown';
 export type Remark =
   | { readonly key: 'condition'; readonly condition: WhyNotCondition }
   | { readonly key: 'jointVotes'; readonly tally: Tally }
+  | { readonly key: 'request'; readonly outcome: RequestOutcome }
   | { readonly key: 'fate'; readonly fate: EntryFate }
   | { readonly key: 'commitment'; readonly entry: EntryCopies; readonly answer: 'yes' | 'no' | 'unknown' }
   | { readonly key: 'safeEntries'; readonly table: LogTable }

@@ -11,6 +11,7 @@ import { explainEvent } from '#texts/describe/events/decisions.ts';
 import { isDecisionOverruled } from '#texts/describe/events/deviations.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
 import { describeQueryError } from '#texts/describe/query-problems.ts';
+import { describeRequest } from '#texts/describe/story/requests.ts';
 import { getTallyValues } from '#texts/describe/tally.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
@@ -99,6 +100,7 @@ export function describeRemark(remark: Remark, context: ScriptTextContext): stri
   const { name, texts } = context;
   if (remark.key === 'condition') return describeCondition(remark.condition, context);
   if (remark.key === 'jointVotes') return describeJointVotes(remark.tally, context);
+  if (remark.key === 'request') return describeRequest(remark.outcome, context).join(texts.betweenSentences);
   if (remark.key === 'fate') return describeEntryFate(remark.fate, context).join(texts.betweenSentences);
   if (remark.key === 'commitment') return describeCommitment(remark.entry, remark.answer, context);
   if (remark.key === 'safeEntries') return describeTableVerdicts(remark.table, context).join(texts.betweenSentences);

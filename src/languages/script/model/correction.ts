@@ -55,6 +55,7 @@ const QUESTION_WORDS = [
   'are',
   'does',
   'do',
+  'did',
   'can',
   'could',
   'will',

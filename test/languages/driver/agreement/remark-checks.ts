@@ -67,6 +67,14 @@ const countFates = (run: Evidence): number =>
     ({ step, fact }) => /^Message(Held|Duplicated)$/.test(fact.type) || run.line.spec.script?.losses.includes(step),
   ).length;
 
+function listSentOperations(run: Evidence): string[] {
+  return run.ids
+    .flatMap((id) => run.sent(CLIENT, id, run.line.trace))
+    .flatMap((message) =>
+      message.type === 'ClientRequest' ? formatCommandLabel({ kind: 'client', operation: message.operation }) : [],
+    );
+}
+
 function isOverruled({ line }: Evidence): boolean {
   const actions = line.spec.actions.slice(line.before.step, line.played.lastStep);
   return actions.some(({ action }) => /decide/i.test(JSON.stringify(action)));
@@ -426,6 +434,15 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
 
   // Clients
   noClient: (run) => run.line.spec.clients === 0,
+  noRequest: (run) => listSentOperations(run).length === 0,
+  notRequested: (run, { value }) => !listSentOperations(run).includes(String(value)),
+  request: (run, { remark }) => {
+    if (remark.key !== 'request') return false;
+    const { request, told } = remark.outcome;
+    const endings = run.facts(CLIENT, 'OperationFinished', run.line.trace).map(({ operation }) => operation);
+    const result = endings.findLast((ending) => ending.request === request)?.result ?? null;
+    return isDeepEqual(told.kind === 'result' ? told.result : null, result);
+  },
   value: (run, { value }) => readsValue(run, String(value).replace(/.*=/, '')),
   noValue: (run) => readsValue(run, 'null'),
   opensSession: hasSessions,

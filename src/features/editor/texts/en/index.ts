@@ -60,6 +60,7 @@ const scriptEditor = {
     whoLeads: 'List the leaders and their terms.',
     hasTerm: 'Check a server’s term.',
     showLog: 'List a server’s entries.',
+    showAnswer: 'Ask what the client was told.',
     showValue: 'Ask for a key’s value on a server.',
     showVariable: 'Ask for the value of a server’s variable.',
     expect: 'Check any condition on the state.',

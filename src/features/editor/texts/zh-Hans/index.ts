@@ -61,6 +61,7 @@ const scriptEditor = {
     whoLeads: '列出领导者及其任期。',
     hasTerm: '检查服务器的任期。',
     showLog: '列出服务器的条目。',
+    showAnswer: '询问客户端得到了什么答复。',
     showValue: '询问某个键在服务器上的值。',
     showVariable: '询问服务器某个变量的值。',
     expect: '检查关于状态的任意条件。',

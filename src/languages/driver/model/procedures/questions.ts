@@ -15,6 +15,7 @@ import { formatEntry, type KnownEntry } from '../entries.ts';
 import { buildLogTable, findEntryFate } from '../entry-fate.ts';
 import { type EntryFate, isEndingReachable } from '../fate-types.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
+import { answerClientQuestion } from './answers.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';
 import { answerIfLogsArePossible } from './possible-logs.ts';
@@ -63,6 +64,7 @@ const QUICK_ANSWERS: {
   showLog: checks.answerLog,
   showVariable: answerVariable,
   showValue: answerValue,
+  showAnswer: answerClientQuestion,
   expect: checkCondition,
   whoCanWin: (driver) => driver.remarks.push(...explainWhoCanWin(driver)),
   canWin: answerCanWin,

@@ -19,6 +19,8 @@ const CURRENT_TERM = '([current] term|~currentterm|~current_term)';
 const WIN_NEXT = '(win [[an] [next] election]|become [next|new] leader|(be|get) elected [leader])';
 /** "Will A still be leader?" is not about an election. */
 const BE_NEXT_LEADER = 'be [next|new] leader';
+const CLIENT = '(client|c1)';
+const ABOUT = '[(~about|for|to) {entries}]';
 const CAN_WIN = `[still] (${WIN_NEXT}|${BE_NEXT_LEADER})`;
 
 /** The part of the table of lines that checks or asks something. */
@@ -178,6 +180,23 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
         toInstructions: ({ subjects, key }) => [
           { kind: 'showValue', servers: subjects, key, mustExist: key.length > 1 },
         ],
+      },
+    ],
+  },
+  showAnswer: {
+    examples: ['what was the client told?', 'what was the client told about x=1?', 'did the client get a reply?'],
+    meaning:
+      "Gives the answer to the client's latest request, or to the one named, and what has happened to that request in fact.",
+    forms: [
+      {
+        spellings: [
+          `what (be ${CLIENT} ~told|has ${CLIENT} ~been ~told|~did ${CLIENT} (get|receive|~hear)) ${ABOUT} <question>`,
+        ],
+        toInstructions: ({ entries }) => [{ kind: 'showAnswer', entries, asksIfAny: false }],
+      },
+      {
+        spellings: [`(~did|does|has) ${CLIENT} (get|receive) [a|an] (reply|response|answer) ${ABOUT} [yet] <question>`],
+        toInstructions: ({ entries }) => [{ kind: 'showAnswer', entries, asksIfAny: true }],
       },
     ],
   },

@@ -77,6 +77,8 @@ const scriptTexts = {
     notInstalled: '{server} cannot install the snapshot: it lacks earlier chunks, or it leads this term itself.',
     isRunning: '{server} has not crashed.',
     noClient: 'This cluster has no client.',
+    noRequest: 'The client has sent no request.',
+    notRequested: 'The client has not sent {value} in this script.',
     value: 'The answer is {value}.',
     opensSession: 'The client first opens a session, which commits entry {value}.',
     needsSession: 'The client must first open a session, and the entry for that cannot be committed.',

@@ -74,6 +74,8 @@ const scriptTexts = {
     notInstalled: '{server} 无法安装这个快照：它缺少之前的分块，或者它自己就是本任期的领导者。',
     isRunning: '{server} 没有崩溃。',
     noClient: '这个集群没有客户端。',
+    noRequest: '客户端还没有发送过请求。',
+    notRequested: '在这个脚本中，客户端没有发送过 {value}。',
     value: '应答是 {value}。',
     opensSession: '客户端先建立会话，为此提交了条目 {value}。',
     needsSession: '客户端必须先建立会话，但相应的条目无法提交。',
