@@ -29,6 +29,7 @@ const RARE_MESSAGES = [
   ...[whys.changesAreOff, whys.transfersAreOff, whys.nothingToHandOver],
   ...[whys.neverHadLease, whys.matchIsKnown, whys.transferOfOldLog, whys.leadsAlready, whys.hasNoVote],
   ...[whys.voteMayBeForgotten, whys.responseForgotten, said.targetRemoved, said.unsent],
+  ...[whys.writeOfEqualEntry, whys.chunkIsTooFar],
   `${titles.commitTakenBack}.`,
 ];
 

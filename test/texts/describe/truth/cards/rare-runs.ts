@@ -39,6 +39,29 @@ const LED_FROM_THE_START = {
   ],
 };
 
+const lead = (id: string, currentTerm: number, entryTerm: number) => ({
+  id,
+  state: {
+    currentTerm,
+    votedFor: id,
+    role: 'leader',
+    votes: [id, 'S4', 'S5', 'S6'],
+    log: [entryTerm],
+    nextIndex: { S7: 1 },
+  },
+});
+
+/** The leaders of terms 1 and 3 have the same entry, and that of term 2 has another. S7 has heard from none of them. */
+const THREE_LEADERS = {
+  servers: [
+    lead('S1', 1, 1),
+    lead('S2', 2, 2),
+    lead('S3', 3, 1),
+    ...['S4', 'S5', 'S6'].map((id) => ({ id, state: { currentTerm: 3, votedFor: 'S3' } })),
+    { id: 'S7' },
+  ],
+};
+
 export const RARE_RUNS: Readonly<Record<string, object>> = {
   'actions that only a user takes': withActions({}, [
     act(300, 'setClock', 'S1', { ratePpm: 1_100_000 }),
@@ -184,5 +207,20 @@ export const RARE_RUNS: Readonly<Record<string, object>> = {
     submit(100, 'set x 1'),
     act(150, 'crash', 'S1'),
   ]),
+  'a chunk that arrives after a restart and a late first chunk': withActions({ snapshotChunk: 1 }, [
+    act(60, 'crash', 'S3'),
+    ...['a', 'b', 'c', 'd'].map((key) => submit(100, `set ${key} 1`)),
+    act(200, 'snapshot', 'S1'),
+    setLatency(285, 'S1', 'S3', 98),
+    setLatency(295, 'S1', 'S3', 10),
+    act(300, 'restart', 'S3'),
+    act(385, 'crash', 'S3'),
+    act(386, 'restart', 'S3'),
+  ]),
+  'an entry that is replaced and comes back during its write': withActions(
+    {},
+    [setLatency(1, 'S2', 'S7', 12), setLatency(1, 'S3', 'S7', 14)],
+    { ...THREE_LEADERS, timers: {}, disks: { servers: { S7: 100 } } },
+  ),
   'code that fails': withActions({}, [], { code: editCode({ 'election.role': 'role = 1' }) }),
 };
