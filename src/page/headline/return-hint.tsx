@@ -1,5 +1,5 @@
 import { createWeakCache } from '#base/memoize.ts';
-import { findNextWhatIfStep } from '../scene/row-stepping.ts';
+import { isAtWhatIfOutcome } from '../scene/row-stepping.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/store.ts';
@@ -10,7 +10,7 @@ const getCachedIsLast = createWeakCache<object, boolean>();
 
 function isAtLastRow(state: AppState): boolean {
   if (state.playing) return false;
-  return getCachedIsLast(currentTimeline(state).spec, [state.cursor.step], () => findNextWhatIfStep(state) === null);
+  return getCachedIsLast(currentTimeline(state).spec, [state.cursor.step], () => isAtWhatIfOutcome(state));
 }
 
 /** At the last row of a presented what-if, says that the next press leaves it. */

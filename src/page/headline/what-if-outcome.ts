@@ -10,14 +10,15 @@ import { listStepFacts } from '#story/facts/step-facts.ts';
 import { BLOCK_STEPS, findStoryStep, listStoryRows } from '#story/rows.ts';
 import { describeInheritedCuts } from '#texts/describe/inherited-cuts.ts';
 import { describeLeaders, describeStallCause } from '#texts/describe/leadership.ts';
+import { describeClientChanges } from '#texts/describe/story/client-changes.ts';
 import { describeCommandOutcome } from '#texts/describe/story/command-history.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findNextWhatIfStep, isAtWhatIfRow } from '../scene/row-stepping.ts';
-import { findForkStep, listOwnActions, listOwnBrokenRules } from '../scene/what-if-changes.ts';
-import { findReceivedOriginal, getCurrentRun } from '../store/current-run.ts';
+import { isAtWhatIfOutcome, isAtWhatIfRow } from '../scene/row-stepping.ts';
+import { findForkStep, getUnchangedRun, listOwnActions, listOwnBrokenRules } from '../scene/what-if-changes.ts';
+import { findReceivedOriginal, getCurrentRun, listLineage } from '../store/current-run.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppState, Branch } from '../store/types.ts';
 import { describeSituation } from './situation.ts';
@@ -41,11 +42,19 @@ export function describeWhatIfOutcome(state: AppState, { texts, name }: TextCont
   const { original } = getCurrentRun(state);
   if (original === null || isSmallProtocol(state.scenario)) return null;
 
-  return cacheOutcome(timeline, [state.cursor.step, texts, name], () =>
-    findNextWhatIfStep(state) === null
-      ? { sentences: listSentences(state, original, { timeline, texts, name }), sharesMoment: isAtWhatIfRow(state) }
-      : null,
-  );
+  return cacheOutcome(timeline, [state.cursor.step, texts, name], () => {
+    if (!isAtWhatIfOutcome(state)) return null;
+
+    const context = { timeline, texts, name };
+    const sentences = listSentences(state, original, context);
+    // A detour, such as a counterexample, has other requests than its original.
+    const isComparable = !listLineage(state).some(({ isDetour }) => isDetour);
+    const forClients = isComparable
+      ? describeClientChanges(timeline, state.cursor.step, getUnchangedRun(state, original), context)
+      : null;
+    if (forClients !== null) sentences.push(forClients);
+    return { sentences, sharesMoment: isAtWhatIfRow(state) };
+  });
 }
 
 function listSentences(state: AppState, original: Branch, context: StoryTextContext): string[] {

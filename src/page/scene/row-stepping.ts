@@ -1,7 +1,7 @@
 import { getLeadershipStatus } from '#analysis/preconditions/stall.ts';
 import { US_PER_SECOND } from '#base/time.ts';
 import { isClient } from '#engine/simulation/types.ts';
-import { messagesInFlight } from '#engine/simulation/world.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getMainStep } from '#story/facts/row-facts.ts';
@@ -14,6 +14,7 @@ import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState, RunCursor } from '../store/types.ts';
 import { playNextEvent, playStep } from './played-step.ts';
+import { findHeldMessage, findLatestArrivalUs, findNextArrival } from './withheld-messages.ts';
 
 interface ForwardMove {
   readonly timeline: Timeline;
@@ -72,24 +73,51 @@ const ELECTION_FACTOR = 3;
 export function advanceWhatIf(): boolean {
   appStore.playhead.settle();
   const next = findNextWhatIfStep(appStore.getState());
-  if (next !== null) moveForward(next);
-  return next !== null;
+  if (next === null) return deliverHeldMessage();
+
+  moveForward(next);
+  return true;
 }
 
-/** Null at the what-if's outcome, when no row follows soon after the user's latest change. Leaves the run as it is. */
-export function findNextWhatIfStep(state: AppState): number | null {
+/** Null if no row follows soon after the user's latest change, and no arrival. Leaves the run as it is. */
+function findNextWhatIfStep(state: AppState): number | null {
   const { step } = state.cursor;
   const timeline = currentTimeline(state);
-  const endUs = getEndUs(state);
+  const arrival = findNextArrival(state);
+  const endUs = Math.max(getEndUs(state), arrival?.atUs ?? 0);
 
   // A small protocol has no story, so each of its events is a row.
   const hasStory = !isSmallProtocol(state.scenario);
-  const next = hasStory ? findAdjacentRowStep(timeline, step, 1) : step + 1;
+  // The search for a row looks only a little ahead, and a withheld message is away for longer.
+  const isWaiting = arrival !== null || findHeldMessage(state) !== undefined;
+  const searched = isWaiting ? simulateAhead(timeline, endUs).run : timeline;
+  const next = hasStory ? findAdjacentRowStep(searched, step, 1) : step + 1;
   const run = next !== null && next > timeline.steps ? simulateAhead(timeline, endUs).run : timeline;
-  if (next !== null && next <= run.steps && run.index.atUs(next) <= endUs) return next;
+  if (next !== null && next <= run.steps && run.index.atUs(next) <= endUs) return Math.min(next, arrival?.step ?? next);
+  if (arrival !== null) return arrival.step;
 
-  const outcomeStep = hasStory ? findOutcomeStep(state) : step;
+  const outcomeStep = hasStory && !isWaiting ? findOutcomeStep(state) : step;
   return outcomeStep > step ? outcomeStep : null;
+}
+
+/** Whether the cursor is at the what-if's last moment. */
+export function isAtWhatIfOutcome(state: AppState): boolean {
+  return findNextWhatIfStep(state) === null && findHeldMessage(state) === undefined;
+}
+
+/** Lets the what-if's time run out, and then delivers a message that the user has held. Returns false without one. */
+function deliverHeldMessage(): boolean {
+  const state = appStore.getState();
+  const timeline = currentTimeline(state);
+  if (findHeldMessage(state) === undefined) return false;
+
+  timeline.extendTo({ atUs: getEndUs(state), maxSteps: 2 * BLOCK_STEPS });
+  state.seekStep(timeline.steps);
+
+  // A crash may have lost it meanwhile.
+  const held = findHeldMessage(appStore.getState());
+  if (held !== undefined) state.applyActions({ do: 'deliver', message: toMessageRef(held) });
+  return true;
 }
 
 /** Whether the cursor is at the user's change or at a row, which then needs telling. */
@@ -131,7 +159,8 @@ function getEndUs(state: AppState): number {
   const { appliedActions } = currentTimeline(state);
   const isReplyDropped = appliedActions.some(({ action }) => action.do === 'drop' && isClient(action.message.to));
   const waitUs = isReplyDropped && spec.raft.clientRetries > 0 ? spec.clientTimeoutUs : 0;
-  return getLatestChange(state).atUs + waitUs + (isElectionOpen ? ELECTION_FACTOR : 1) * durationUs;
+  const changeUs = Math.max(getLatestChange(state).atUs, findLatestArrivalUs(state));
+  return changeUs + waitUs + (isElectionOpen ? ELECTION_FACTOR : 1) * durationUs;
 }
 
 /** Returns the moment of the latest action that does not repeat, or that at which the original was left. */

@@ -64,6 +64,26 @@ export function listOwnActions(state: AppState, original: Branch): AppliedAction
   );
 }
 
+/**
+ * Returns the run without the user's changes. Acting in the past also leaves out the original's later actions, and what
+ * those would have done is no effect of the change. That run is then the what-if without its own actions.
+ */
+export function getUnchangedRun(state: AppState, original: Branch): Timeline {
+  const { timeline } = getSnapshotBranch(state);
+  const own = listOwnActions(state, original);
+  const forkStep = findForkStep(state, original);
+  const releases = listScriptReleases(original.timeline.spec, timeline.worldAt(forkStep));
+  const unchangedSteps = forkStep + releases.length;
+
+  const hasOnlyActed = listForks(state, original).every(([{ setup }]) => setup === undefined);
+  if (!hasOnlyActed || own[0]?.step !== unchangedSteps + 1) return original.timeline;
+
+  const ownActions = new Set(own.map(({ action }) => action));
+  const others = timeline.spec.actions.filter(({ action }) => !ownActions.has(action));
+  const keepsLaterActions = others.length >= original.timeline.spec.actions.length + releases.length;
+  return keepsLaterActions ? original.timeline : timeline.branchWithActionList(unchangedSteps, others);
+}
+
 /** Returns the rules that are broken in the what-if, and not in its original. */
 export function listOwnBrokenRules(state: AppState, original: Branch): ReturnType<typeof getVisibleBrokenRules> {
   const before = getBranchScenario(state, original).broken ?? [];

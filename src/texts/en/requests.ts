@@ -14,6 +14,16 @@ export const requests = {
   belief: { waiting: 'is waiting', noReply: 'got no reply', told: 'was told “{answer}”' },
   sentence: '{client} sent {command} and {belief}.',
   inFact: 'In fact: {fact}.',
+  /** What a what-if has changed. */
+  changes: {
+    none: 'Nothing changed for the clients.',
+    ending: '{client} sent {command} and {belief}; without the change, it {before}',
+    later: '{client} sent {command} and {belief}, later than without the change',
+    added: 'Only in this what-if, {client} sent {command} and {belief}',
+    omitted: 'Without the change, {client} also sent {command}',
+    withFact: '{belief} (in fact: {fact})',
+    withOthers: '{change}; {count} more {count:request|requests} changed.',
+  },
   facts: {
     inFlight: 'on its way',
     unappended: 'in no log',

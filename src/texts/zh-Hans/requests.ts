@@ -12,6 +12,15 @@ export const requests = {
   belief: { waiting: '正在等待', noReply: '没有收到应答', told: '被告知“{answer}”' },
   sentence: '{client} 发送了 {command}，{belief}。',
   inFact: '实际情况：{fact}。',
+  changes: {
+    none: '对客户端来说，什么都没有变。',
+    ending: '{client} 发送了 {command}，{belief}；如果没有这个改动，它{before}',
+    later: '{client} 发送了 {command}，{belief}，但比没有这个改动时晚',
+    added: '因为这个改动，{client} 发送了 {command}，{belief}',
+    omitted: '如果没有这个改动，{client} 还会发送 {command}',
+    withFact: '{belief}（实际情况：{fact}）',
+    withOthers: '{change}；另有 {count} 个请求也有变化。',
+  },
   facts: {
     inFlight: '还在途中',
     unappended: '不在任何日志中',

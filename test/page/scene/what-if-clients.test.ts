@@ -1,0 +1,88 @@
+import { expect, it } from 'vitest';
+import type { ClusterEnvelope } from '#engine/cluster/types.ts';
+import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import { performActions } from '#page/commands/action-command.ts';
+import { applySettings } from '#page/commands/apply-settings.ts';
+import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
+import { en } from '#texts/en/index.ts';
+import { app, seekStep, timeline, world } from '../page.tsx';
+import { presentScene, readWhatIf } from './what-ifs.ts';
+
+/** Steps on until a message of this type is in flight. */
+function seekToMessage(type: ClusterEnvelope['message']['type']) {
+  for (;;) {
+    const envelope = messagesInFlight(world()).find(({ message }) => message.type === type);
+    if (envelope !== undefined) return toMessageRef(envelope);
+    seekStep(app().cursor.step + 1);
+  }
+}
+
+const readEnding = () => readWhatIf().at(-1)?.below ?? '';
+
+it.each([
+  ['held', { do: 'hold' }],
+  ['delayed for long', { do: 'delay', byUs: 3_000_000 }],
+] as const)('a client’s reply that is %s arrives as a step, after the client has given up', async (_, action) => {
+  await presentScene('two-leaders');
+  performActions({ ...action, message: seekToMessage('ClientResponse') });
+  const headlines = readWhatIf();
+
+  expect(headlines.map(({ main }) => main).slice(-3, -1)).toEqual([
+    expect.stringMatching(/^C2 stops waiting/),
+    'A late reply from S3 reaches C2.',
+  ]);
+  expect(headlines.at(-1)?.below).toMatch(
+    /C2 sent x=9 and got no reply \(in fact: committed\); without the change, it was told “done”\.$/,
+  );
+});
+
+it('blames a short delay only for the wait, and not for the scene’s actions that it leaves out', async () => {
+  await presentScene('two-leaders');
+  performActions({ do: 'delay', message: seekToMessage('ClientResponse'), byUs: 200_000 });
+  expect(readEnding()).toMatch(/ C2 sent x=9 and was told “done”, later than without the change\.$/);
+});
+
+it.each([
+  ['held', { do: 'hold' }],
+  ['delayed', { do: 'delay', byUs: 2_000_000 }],
+] as const)('a vote that is %s arrives as a step, and changes nothing for the clients', async (_, action) => {
+  await presentScene('first-election');
+  performActions({ ...action, message: seekToMessage('RequestVoteResponse') });
+  const [arrival, outcome] = readWhatIf().slice(-2);
+
+  expect(arrival?.main).toBe('A late vote from S2 reaches S1.');
+  expect(outcome?.below).toBe(en.requests.changes.none);
+});
+
+it('delivers a held message once, even if the lecturer goes back over its arrival', async () => {
+  await presentScene('first-election');
+  performActions({ do: 'hold', message: seekToMessage('RequestVoteResponse') });
+  readWhatIf();
+  const { branchId } = app();
+  goToAdjacentRow(-1);
+  goToAdjacentRow(-1);
+
+  expect(readWhatIf().map(({ main }) => main)).toContain('A late vote from S2 reaches S1.');
+  expect(timeline().spec.actions.filter(({ action }) => action.do === 'deliver')).toHaveLength(1);
+  expect(app().branchId).toBe(branchId);
+});
+
+it('names the harm to a request that the lecturer has added', async () => {
+  await presentScene('two-leaders');
+  seekToMessage('ClientResponse');
+  seekStep(app().cursor.step + 12);
+  performActions({
+    do: 'tell',
+    address: 102,
+    order: { operation: { kind: 'get', key: 'x' }, server: 1, read: 'local' },
+  });
+  expect(readEnding()).toMatch(
+    /Only in this what-if, C2 sent “get x” and was told “7” \(in fact: stale, missed x=9\)\.$/,
+  );
+});
+
+it('compares a what-if under another rule with the scene itself', async () => {
+  await presentScene('two-leaders');
+  applySettings((scenario) => ({ ...scenario, broken: ['failWhenDeposed'] }), 'bug');
+  expect(readEnding()).toMatch(/C1 sent x=8 and was told “failed”; without the change, it was told “unknown”\.$/);
+});
