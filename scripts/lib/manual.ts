@@ -1,8 +1,9 @@
-// Reads the users' pages of the manual for the site. The README lists them, so there is no second table of contents.
+// Reads the users' pages of the manual for the site. docs/README.md lists them.
 import { existsSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, posix } from 'node:path';
 
-const USER_GROUPS = ['Getting started', 'Guides', 'Reference'];
+const USER_GROUPS = ['Getting started', 'Guides', 'Reference', 'Plugins'];
+const CONTENTS = 'docs/README.md';
 
 interface ManualPage {
   readonly name: string;
@@ -13,22 +14,18 @@ interface ManualPage {
   readonly source: string;
 }
 
-/** Returns the pages in the README's order. Those of a deleted plugin are left out. */
+/** Returns the pages in the order of the contents. Those of a deleted plugin are left out. */
 export function readManualPages(): ManualPage[] {
-  const readme = readFileSync('README.md', 'utf8');
-  const listFiles = (text: string): string[] => text.match(/(?<=\]\()[\w/-]+\.md(?=\))/g) ?? [];
+  const rows = readFileSync(CONTENTS, 'utf8').split('\n');
 
-  const groups = USER_GROUPS.map((group) => {
-    const row = readme.split('\n').find((line) => line.startsWith(`| ${group} |`));
-    if (row === undefined) throw new Error(`README.md: the table of the manual has no row "${group}"`);
-    return { group, files: listFiles(row) };
-  });
-  groups.push({
-    group: 'Plugins',
-    files: listFiles(readme).filter((file) => file.startsWith('plugins/') && existsSync(file)),
-  });
+  return USER_GROUPS.flatMap((group) => {
+    const row = rows.find((line) => line.startsWith(`| ${group} |`));
+    if (row === undefined) throw new Error(`${CONTENTS} has no row "${group}"`);
 
-  return groups.flatMap(({ group, files }) => files.map((file) => readPage(group, file)));
+    const links = row.match(/(?<=\]\()[\w./-]+\.md(?=\))/g) ?? [];
+    const files = links.map((link) => posix.join('docs', link));
+    return files.filter((file) => group !== 'Plugins' || existsSync(file)).map((file) => readPage(group, file));
+  });
 }
 
 function readPage(group: string, file: string): ManualPage {

@@ -14,9 +14,9 @@ interface Comparison {
   readonly ignored?: readonly string[];
   /** Whether the times in a story depend on that too. */
   readonly ignoresTimes?: boolean;
-  /** Members that a release got wrong. Its record omits them, and the changelog names each. */
+  /** Members that a release got wrong. Its record omits them, and the page Upgrading names each. */
   readonly corrected?: Record<string, readonly string[]>;
-  /** The positions in `points` that all recorded releases got wrong, for a reason that the changelog names. */
+  /** The positions in `points` that all recorded releases got wrong, for a reason that the page Upgrading names. */
   readonly correctedPoints?: readonly number[];
 }
 

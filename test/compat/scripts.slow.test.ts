@@ -11,7 +11,7 @@ import { observeMarks, observeStates, recordScripts, type ScriptRecord } from '.
  * corrected, and a line that it refused can succeed.
  */
 
-/** The scripts that a release has misread. The changelog names their kinds. */
+/** The scripts that a release has misread. The page Upgrading names their kinds. */
 const CORRECTED = readCases('test/languages/script/testdata/corrected.txt').map(({ script }) => script);
 
 const isPromised = ({ script }: ScriptRecord): boolean => !CORRECTED.includes(script);

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { toManualAnchor } from '#features/article/anchor.ts';
 import { FEATURE_CLI_COMMANDS } from '#features/commands.ts';
@@ -11,7 +11,7 @@ import { isInDeletedPlugin, listManualPages, listSourceFiles, listTestFiles } fr
 import RELEASED_ANCHORS from './released-anchors.json' with { type: 'json' };
 
 const PAGES = ['README.md', 'CHANGELOG.md', ...listSourceFiles(/README\.md$/), ...listManualPages()];
-const CODE_FILES = listTestFiles(/\.(?:tsx?|mjs|css)$/);
+const CODE_FILES = listTestFiles(/\.(?:tsx?|css)$/);
 
 const isMissing = (path: string): boolean => !existsSync(path) && !isInDeletedPlugin(path);
 
@@ -38,9 +38,10 @@ test.each(PAGES_WITH_TABLES)('the tables of %s match the code (npm run docs rege
   expect(regenerateTables(text)).toBe(text);
 });
 
-test('the README links to every page of the manual', () => {
-  const readme = readFileSync('README.md', 'utf8');
-  expect(PAGES.filter((page) => page.includes('docs/') && !readme.includes(`](${page}`))).toEqual([]);
+test('the contents link to every page of the manual', () => {
+  const contents = readFileSync('docs/README.md', 'utf8');
+  const pages = PAGES.filter((page) => page.includes('docs/') && page !== 'docs/README.md');
+  expect(pages.filter((page) => !contents.includes(`](${posix.relative('docs', page)})`))).toEqual([]);
 });
 
 test.each(Object.entries(RELEASED_ANCHORS))('every released anchor of %s leads somewhere', (page, released) => {
