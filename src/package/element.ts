@@ -88,6 +88,11 @@ const Element = 'HTMLElement' in globalThis ? HTMLElement : (Object as unknown a
 /**
  * `<raft-light scene="figure-8" at="84">` embeds a run in another page (docs/guides/embedding.md). It wraps Raftlight's
  * page in an iframe and talks to it by postMessage, so keys and styles are isolated from the host page.
+ *
+ * @example
+ * const cluster = document.querySelector('raft-light');
+ * cluster?.act({ do: 'crash', server: 'S1' });
+ * cluster?.seek({ ms: 500 });
  */
 export class RaftLight extends Element {
   static readonly observedAttributes = ['scene', 'scenario', 'at', 'controls', 'page'];

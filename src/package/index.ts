@@ -39,6 +39,9 @@ export type { ScenarioSource as Source };
 /**
  * Parses a scenario. `warnings` lists what is valid but can never take effect, and `notes` lists unused members that
  * `--strict` accepts. Throws a ScenarioError if the scenario is invalid.
+ *
+ * @example
+ * const { scenario, warnings } = parseScenario('{ "raftlight": 1, "servers": 3 }');
  */
 export function parseScenario(source: ScenarioSource): {
   readonly scenario: Scenario;
@@ -64,7 +67,12 @@ function parseScriptOrScenario(source: string | Uint8Array): ReturnType<typeof p
   return { ok: true, value: { ...read.value, warnings: [...read.value.warnings, ...refusals] } };
 }
 
-/** Serializes a scenario to the text of a file. The output is deterministic. */
+/**
+ * Serializes a scenario to the text of a file. The output is deterministic.
+ *
+ * @example
+ * const text = writeScenario(parseScenario('A becomes leader').scenario);
+ */
 export function writeScenario(scenario: Scenario): string {
   return formatScenario(scenario);
 }
@@ -72,6 +80,10 @@ export function writeScenario(scenario: Scenario): string {
 /**
  * Opens a run at its start. `scene:first-election` names a scene of the library, and `bug:voteTwice` the demonstration
  * of a broken rule. Throws a ScenarioError if the source is invalid.
+ *
+ * @example
+ * const run = await openRun('scene:first-election');
+ * console.log(run.state().hash);
  */
 export async function openRun(source: ScenarioSource): Promise<PlayedRun> {
   if (typeof source === 'string' && /^bug:\w+$/.test(source)) {

@@ -140,7 +140,16 @@ export interface Problem {
   readonly column?: number;
 }
 
-/** Thrown for an invalid scenario. `problems` lists what is wrong and where. */
+/**
+ * Thrown for an invalid scenario. `problems` lists what is wrong and where.
+ *
+ * @example
+ * try {
+ *   parseScenario({ raftlight: 1, servers: 30 });
+ * } catch (error) {
+ *   if (error instanceof ScenarioError) console.log(error.problems[0]?.path); // servers
+ * }
+ */
 export class ScenarioError extends Error {
   readonly problems: readonly Problem[];
 
