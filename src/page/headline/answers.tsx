@@ -66,7 +66,8 @@ function AnswerForm(question: DisplayedQuestion) {
   const { stopIndex, json, stage } = question;
   const context = useTextContext();
   const { quiz } = context.texts;
-  const { column, shell } = useLayout();
+  const { column, shell, screen } = useLayout();
+  const mayCutChoices = shell === 'embed' || screen === 'phone' || screen === 'sideways';
   const guessed = useAppState((state) => state.guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS);
 
   const answer = stage === 'resolved' ? computeCorrectAnswer(appStore.getState(), stopIndex) : null;
@@ -98,7 +99,7 @@ function AnswerForm(question: DisplayedQuestion) {
         <p className="button answer right">{quiz.rightIs(formatGuess(context, json, right))}</p>
       )}
       {stage === 'asked' && <SkipButton />}
-      {stage === 'asked' && shell === 'embed' && <MoreChoicesHint />}
+      {stage === 'asked' && mayCutChoices && <MoreChoicesHint />}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
       {column !== 'reading' && <GuessFeedback />}
     </fieldset>

@@ -10,7 +10,7 @@ const MIN_VISIBLE_SHARE = 0.9;
 const findLastChoice = (hint: Element | null): Element | undefined =>
   [...(hint?.parentElement?.querySelectorAll('.button') ?? [])].at(-1);
 
-/** Leads to the last choices of a question while a low iframe cuts them off. Touch screens show no scrollbar. */
+/** Leads to the last choices of a question while a low screen cuts them off. Touch screens show no scrollbar. */
 export default function MoreChoicesHint() {
   const { quiz } = useTexts();
   const hint = useRef<HTMLDivElement>(null);

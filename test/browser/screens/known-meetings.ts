@@ -77,6 +77,19 @@ const MEETINGS: Record<string, Partial<Ingredients>> = {
       [390, 664],
     ],
   },
+  'a long question on a sideways phone': {
+    kind: 'scene',
+    address: '#/scene/split-brain?stop=1',
+    advances: 5,
+    sizes: [[667, 331]],
+  },
+  'a drawing beside a question in a frame': {
+    mode: 'embed',
+    kind: 'scene',
+    address: '#/scene/paxos-and-raft?stop=1',
+    advances: 3,
+    sizes: [[360, 480]],
+  },
   'a what-if in the past': {
     hasWhatIf: true,
     sizes: [

@@ -26,6 +26,8 @@ for (const { name, ingredients } of [...RANDOM, ...KNOWN_MEETINGS]) {
       await page.addInitScript(keepPointerAwake);
       await composeScreen(page, ingredients);
       if (!ingredients.isTouch) await page.mouse.move(0, 0);
+      // A tooltip is meant to lie over the page, and comes only after a delay.
+      await page.addStyleTag({ content: '[role="tooltip"] { display: none !important }' });
 
       for (const viewport of viewports) {
         await page.setViewportSize(viewport);

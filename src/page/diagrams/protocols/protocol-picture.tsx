@@ -69,6 +69,8 @@ function FigureCanvas(props: { readonly figure: Figure; readonly role: 'img' | '
   return (
     <SvgCanvas
       viewBox={`0 0 ${width} ${height}`}
+      // Any lower, and its text would be too small, so it scrolls instead.
+      style={{ minHeight: height }}
       data-picture="other"
       onClick={openClickedMark}
       preserveAspectRatio="xMidYMin meet"
