@@ -9,6 +9,7 @@ import {
   type RuleInputs,
 } from '#engine/custom-rules/definitions.ts';
 import type { ServerId } from '#raft/configuration.ts';
+import type { Input } from '#raft/inputs-and-effects.ts';
 import { type Decision, evaluate, type RuleId } from '#raft/rules.ts';
 import type { Server } from '#raft/server.ts';
 import type { Timeline } from './timeline.ts';
@@ -17,6 +18,8 @@ import type { Timeline } from './timeline.ts';
 export interface StepDecision {
   readonly server: ServerId;
   readonly decision: Decision;
+  /** What the server was handling. */
+  readonly input: Input;
   /** The server at the moment of the decision, with the changes that the step has made so far. */
   readonly state: Server;
   /** The custom rule that can replace this one, and the values as that rule sees them. Null if there is none. */
@@ -40,7 +43,8 @@ export function recordDecisionsInto(found: StepDecision[]): NonNullable<ClusterS
     const name = CUSTOM_RULE_NAMES.find((ruleName) => CUSTOM_RULES[ruleName].decides === decision.rule);
     const inputs = name && CUSTOM_RULES[name].read(decision.values as never, turn, index);
     const custom = name === undefined || inputs === undefined ? null : { name, inputs };
-    found.push({ server: turn.server.id, decision, state: turn.server, custom, canBeFlipped: canBeFlipped(decision) });
+    const { server: state, input } = turn;
+    found.push({ server: state.id, decision, input, state, custom, canBeFlipped: canBeFlipped(decision) });
   };
 }
 

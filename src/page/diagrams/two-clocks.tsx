@@ -53,7 +53,7 @@ function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isC
   const { twoClocks: labels } = texts;
 
   const principal = pickPrincipalEvent(row.events);
-  const title = principal === null ? name(row.address) : describeEvent(principal, name, texts, null).title;
+  const title = principal === null ? name(row.address) : describeEvent(principal, name, texts, null, row.events).title;
   const { own, heard, now } = row.lamport;
 
   return (

@@ -11,10 +11,6 @@ const whys = {
   termHasLeader:
     'Term {leaderTerm} already has a leader. There can be only one per term, so {who} can no longer win and becomes a follower.',
 
-  timerRanOut: '{who}’s election timer has run out. It is a voter and is not the leader, so it starts an election.',
-  timerRanOutWithPreVote:
-    '{who}’s election timer has run out. It is a voter and is not the leader, so it asks for pre-votes.',
-  otherTerm: '{candidateId} asks for a vote in term {requestTerm}, but {who} is in term {currentTerm}.',
   votedForItself:
     '{who} started an election for term {currentTerm} and voted for itself. A server votes only once per term.',
   votedForOther: '{who} already voted for {votedFor} in term {currentTerm}. A server votes only once per term.',
@@ -89,7 +85,6 @@ const whys = {
     '{who} knows that {stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
   jointEntryOfOldTerm:
     'As far as {who} knows, {oldStored} of {oldVoters} old voters and {stored} of {voters} new voters store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
-  tooFewCopies: 'As far as {who} knows, {stored} of {voters} voters store index {index}. That is not a majority yet.',
   pipelineGoesBack:
     'The follower has rejected the entries after index {prevLogIndex}. {who} knows that the logs match up to index {matchIndex}, and resends everything after that.',
   pipelineGoesOn:
@@ -169,7 +164,7 @@ const whys = {
   sessionExpired:
     'The session is no longer open, and {who} has forgotten which commands ran in it. This command may already have run, so it must not run again.',
   responseForgotten:
-    'The client no longer waits for any request below {firstKept}, so {who} has forgotten them. Request {sequence} is one of these and may have run, so it must not run again.',
+    'Request {sequence} may have run already, so it must not run again. {who} has forgotten its reply, because the client has moved on to request {firstKept} or a later one.',
   commandIsKnown:
     'A client that gets no reply sends its command again. {who} already has this command at index {copyAt}, so it does not append it again.',
   tooManySessions:
@@ -179,14 +174,10 @@ const whys = {
 
   nothingCommittedByReader:
     '{who} has not committed anything in term {currentTerm} yet, so it may not know everything that was committed before.',
-  leadershipIsUnconfirmed:
-    'Since the read arrived, no majority has confirmed that {who} is still the leader. Another server may be the leader by now and may have changed the value.',
   leadershipIsConfirmed:
     'A majority has acknowledged a round of AppendEntries that began after the read arrived, so {who} was still the leader then. It has applied everything that was committed at that time, up to index {readIndex}.',
   readIsFresh:
     'Everything that was committed when the read arrived is at or before index {readIndex}, and {who} has applied up to index {lastApplied}. So the answer is not stale.',
-  readIndexIsMissing:
-    'The read has to see everything up to index {readIndex}, and {who} has applied only up to index {lastApplied}.',
   clientSawMore:
     'The client has seen everything up to index {minIndex}, and {who} has applied only up to index {lastApplied}.',
   neverHadLease:

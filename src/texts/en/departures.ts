@@ -47,7 +47,7 @@ const uncertain = {
     'As far as {who} knows, the target stores everything up to index {matchIndex}, and {who}’s log ends at index {lastLogIndex}.',
   transferIsUnderWay: '{who} is handing over to {transferTo}. A new entry would put {transferTo} behind again.',
   responseForgotten:
-    '{who} has forgotten the replies to all requests below {firstKept}. Request {sequence} is one of these and may have run, so it must not run again.',
+    'Request {sequence} may have run already, so it must not run again. {who} keeps replies only from request {firstKept} on.',
   tooManySessions:
     'A server keeps at most {sessionLimit} sessions, so the least recently used session is evicted to make room.',
   sessionIsIdle: 'According to {who}, this session was idle for {idleUs}, longer than {sessionTimeoutUs}.',

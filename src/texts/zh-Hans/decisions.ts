@@ -9,9 +9,6 @@ const whys = {
   roleHasChanged: '{who} 已不是提问时的角色，所以这个应答不再决定什么。',
   termHasLeader: '任期 {leaderTerm} 已有领导者。一个任期最多有一个领导者，所以 {who} 不再能胜出，改为跟随。',
 
-  timerRanOut: '{who} 的选举定时器到期了。它有投票权，也不是领导者，所以参选。',
-  timerRanOutWithPreVote: '{who} 的选举定时器到期了。它有投票权，也不是领导者，所以请求预投票。',
-  otherTerm: '{candidateId} 在任期 {requestTerm} 拉票，但 {who} 在任期 {currentTerm}。',
   votedForItself: '{who} 自己参选过任期 {currentTerm}，已投票给自己。服务器在一个任期内只投一次票。',
   votedForOther: '{who} 在任期 {currentTerm} 已投票给 {votedFor}。服务器在一个任期内只投一次票。',
   votedBefore: '{who} 在任期 {currentTerm} 已投票给 {candidateId}，所以再次给出同样的应答。',
@@ -76,7 +73,6 @@ const whys = {
     '{who} 知道 {voters} 台服务器中有 {stored} 台存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。旧条目的副本不算数，因为多数派并不总能保证它们安全。',
   jointEntryOfOldTerm:
     '据 {who} 所知，{oldVoters} 个旧投票者中有 {oldStored} 个、{voters} 个新投票者中有 {stored} 个存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。旧条目的副本不算数，因为多数派并不总能保证它们安全。',
-  tooFewCopies: '据 {who} 所知，{voters} 个投票者中有 {stored} 个存有索引 {index}。这还不是多数派。',
   pipelineGoesBack:
     '跟随者拒绝了索引 {prevLogIndex} 之后的内容。{who} 知道它存有到索引 {matchIndex} 的一切，于是重新发送其后的内容。',
   pipelineGoesOn:
@@ -149,7 +145,7 @@ const whys = {
 
   sessionExpired: '会话已不再有效，{who} 已忘掉其中哪些命令执行过。这条命令可能执行过，所以不能再执行。',
   responseForgotten:
-    '客户端已不再等待编号小于 {firstKept} 的任何请求，所以 {who} 已忘掉它们。请求 {sequence} 就是其中之一，可能执行过，所以不能再执行。',
+    '请求 {sequence} 可能已经执行过，所以不能再执行。{who} 已忘掉它的应答，因为客户端已经进行到请求 {firstKept} 或更后面的请求。',
   commandIsKnown: '客户端得不到应答就会重发命令。{who} 在索引 {copyAt} 处已有这条命令，所以不再追加。',
   tooManySessions:
     '服务器保留 {sessionLimit} 个会话，这个会是多出的一个。最久未用的会话结束。是哪一个只由日志决定，所以每台服务器结束的都是同一个。',
@@ -157,12 +153,10 @@ const whys = {
     '按条目所带的领导者时钟，这个会话空闲了 {idleUs}，长于 {sessionTimeoutUs}。{who} 不用自己的时钟，所以每台服务器都在同一个条目处结束它。',
 
   nothingCommittedByReader: '{who} 在自己的任期 {currentTerm} 还没有提交任何内容，所以可能不知道此前已提交的一切。',
-  leadershipIsUnconfirmed: '提问到来之后，还没有多数派确认 {who} 仍在领导。可能已有别的领导者，并且改变了这个值。',
   leadershipIsConfirmed:
     '多数派应答了在提问之后才开始的一轮 AppendEntries，所以那时 {who} 仍在领导。它已应用当时已提交的一切，到索引 {readIndex} 为止。',
   readIsFresh:
     '提问到来时已提交的一切都不超过索引 {readIndex}，而 {who} 已应用到索引 {lastApplied}。所以应答不比提问旧。',
-  readIndexIsMissing: '这次读须看到索引 {readIndex} 为止的一切，而 {who} 只应用到索引 {lastApplied}。',
   clientSawMore: '客户端见过索引 {minIndex} 为止的一切，而 {who} 只应用到索引 {lastApplied}。',
   neverHadLease: '{who} 没有租约，因为还没有多数派应答过它的任何一轮。所以它先询问多数派。',
   leaseRanOut:

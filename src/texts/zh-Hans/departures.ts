@@ -36,8 +36,7 @@ const uncertain = {
     '{who} 在索引 {configurationIndex} 处有一个配置，但只知道索引 {commitIndex} 已提交。同时进行两个变更，可能产生两个没有共同服务器的多数派。',
   targetIsUpToDate: '据 {who} 所知，目标存有到索引 {matchIndex} 的一切，而 {who} 的日志止于索引 {lastLogIndex}。',
   transferIsUnderWay: '{who} 正在向 {transferTo} 移交。新条目会使 {transferTo} 再次落后。',
-  responseForgotten:
-    '{who} 已忘记 {firstKept} 以下所有请求的应答。请求 {sequence} 是其中之一，可能已经执行，所以不能再执行。',
+  responseForgotten: '请求 {sequence} 可能已经执行过，所以不能再执行。{who} 只保留从请求 {firstKept} 起的应答。',
   tooManySessions: '服务器保留 {sessionLimit} 个会话，而这会多出一个。最久未使用的会话结束。',
   sessionIsIdle: '按 {who} 的计量，这个会话已闲置 {idleUs}，超过了 {sessionTimeoutUs}。',
   leadershipIsConfirmed: '{who} 为第 {round} 轮数到了多数派的应答，并已应用到索引 {readIndex} 的一切。',

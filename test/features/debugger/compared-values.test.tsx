@@ -5,6 +5,7 @@ import { explainComparisons } from '#raft/rules/explain.ts';
 import { listDecisionsAt } from '#timeline/decisions.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 import { en } from '../../english.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const SCENES = ['repairing-logs', 'snapshot', 'joint-consensus', 'one-at-a-time', 'split-vote', 'lease', 'transfer'];
 
@@ -46,4 +47,16 @@ it.each(['repairing-logs', 'snapshot', 'joint-consensus'])('lists the checks of 
     if (!kinds.has(kind)) kinds.set(kind, text);
   }
   expect([...kinds.values()].join('\n')).toMatchSnapshot();
+});
+
+it('shows a pre-vote with the term that it carries', () => {
+  const scenario = { raftlight: 1, servers: 5, raft: { preVote: true }, network: { latencyMs: 10 } };
+  const timeline = runTimeline(scenario, { steps: 20 });
+  const shown = Array.from({ length: 20 }, (_, index) => listDecisionsAt(timeline, index + 1))
+    .flat()
+    .filter(({ input }) => input.type === 'MessageReceived' && input.message.type === 'PreVoteResponse')
+    .filter(({ decision }) => decision.rule === 'staleResponseRule')
+    .map((check) => formatComparedValues(check, en, formatAddress)[0]);
+
+  expect(new Set(shown)).toEqual(new Set(['term 1 > currentTerm 0', 'term 1 ≤ currentTerm 1']));
 });

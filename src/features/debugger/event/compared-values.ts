@@ -181,13 +181,29 @@ export function formatComparison(
   return LIMITS.has(theirsName) ? `${right} ${MIRRORS[sign]} ${left}` : `${left} ${sign} ${right}`;
 }
 
+/**
+ * The rule for stale replies gets the term in which a pre-vote was asked for, which no message has. A grant is shown by
+ * its own term, which must be ahead, and a refusal is never stale by its term. Null for any other comparison.
+ */
+function formatPreVoteTerm({ comparison, own }: ExplainedComparison, { input }: StepDecision): string[] | null {
+  if (comparison !== 'responseIsOfOlderTerm' || input.type !== 'MessageReceived') return null;
+
+  const { message } = input;
+  if (message.type !== 'PreVoteResponse') return null;
+  return message.voteGranted
+    ? [`term ${message.term} ${getTrueOperator(message.term, '≤', own)} currentTerm ${own}`]
+    : [];
+}
+
 /** Lists the comparisons that a check has made. Of a replaced rule, only the values that it was given are known. */
 export function formatComparedValues(check: StepDecision, texts: Texts, name: HostNamer, isReplaced = false): string[] {
   const { decision, custom } = check;
   const listsAll = isReplaced || isAgainstRaft(decision);
   const comparisons = explainComparisons(decision)
     .filter(({ weight }) => listsAll || weight !== 'notCompared')
-    .map((comparison) => formatComparison(comparison, texts, name, isReplaced));
+    .flatMap(
+      (comparison) => formatPreVoteTerm(comparison, check) ?? formatComparison(comparison, texts, name, isReplaced),
+    );
 
   // The conflict rule is asked for each index, which is not among the values that it compares.
   const index = decision.rule === 'conflictRule' ? custom?.inputs['index'] : undefined;

@@ -15,7 +15,7 @@ export function describeStepPreview(events: readonly TraceEvent[], name: HostNam
   const context = { self: server, who: server === null ? '' : name(server), name, texts };
   return (
     describeByConsequence(principal, context, describeSentMessages(events, context)) ??
-    describeEvent(principal, name, texts, null).title
+    describeEvent(principal, name, texts, null, events).title
   );
 }
 

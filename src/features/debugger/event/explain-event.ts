@@ -76,10 +76,8 @@ export function describeReason(
   const { effect, decision } = accepted ?? { effect: event, decision: event };
   const { title, sentence } = explain(effect);
   const decided = explain(decision);
-  // The sentence of a timeout says why the timer has run out, which the rule does not.
-  const ruling = decided.ruling?.rule === 'electionTimeoutRule' ? null : decided.ruling;
   // Under a changed rule, `why` begins with the event's sentence. Remove it, because `outcome` says the same.
-  const why = ruling?.why.replace(decided.sentence, '').trim();
+  const why = decided.ruling?.why.replace(decided.sentence, '').trim();
   const explanation = why ?? describeAsInStory(timeline, event.step, name, texts) ?? sentence;
 
   const [reason = ''] = explanation.split(SENTENCE_END, 1);

@@ -18,13 +18,13 @@ import type { QueryScope } from '#scenario/conditions/scope.ts';
 import type { QueryServers } from '#scenario/conditions/server-names.ts';
 import type { QueryProblem } from '#scenario/conditions/syntax.ts';
 import { requestPageFrame } from '#scheduler/page-lifetime.ts';
-import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeQueryError } from '#texts/describe/query-problems.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { getHitScan, QueryScan } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { type RowHit, RowSearch, toSearchText, toSearchWords } from '../model/row-search.ts';
+import { type RowHit, RowSearch, toSearchWords } from '../model/row-search.ts';
 import { SamplingSearch } from '../model/sampling-search.ts';
+import { getSearchText } from '../model/search-text.ts';
 import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { FoundCommands } from './found-commands.tsx';
 import type { ListedEvent } from './story-sheet.ts';
@@ -217,7 +217,9 @@ export function parseEventSearch(
     };
 
   const rows = new RowSearch(timeline, words, { texts, name });
-  const scan = new WordScan(timeline, words, rows, (event, earlier) => getSearchText(event, earlier, texts, name));
+  const scan = new WordScan(timeline, words, rows, (event, earlier) =>
+    getSearchText(event, earlier, { timeline, texts, name }),
+  );
   const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
     let hits: ListedEvent[] = [];
     timeline.visitEvents(step, step, (_, events) => (hits = scan.findHits(events.slice(0, EVENT_BATCH_SIZE))));
@@ -229,16 +231,6 @@ export function parseEventSearch(
 /** A condition on the state matches a whole step rather than one of its events. */
 function createSearch(scan: EventSearch['scan'], glance: SamplingSearch): EventSearch {
   return { scan, glance, toListed: ({ step, i }) => ({ step, i: scan.query.usesEvents ? i : -1 }) };
-}
-
-function getSearchText(
-  event: TraceEvent,
-  earlier: readonly TraceEvent[],
-  texts: DebuggerTexts,
-  name: HostNamer,
-): string {
-  const { title, sentence } = describeEvent(event, name, texts, null, earlier);
-  return toSearchText(`#${event.step} ${event.fact.type} ${title} ${sentence}`);
 }
 
 const EVERY_EVENT: Query = {

@@ -26,6 +26,7 @@ import { startJob } from '#scheduler/background-job.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeUnusedInput } from '#texts/describe/problems.ts';
 import { describeQueryError } from '#texts/describe/query-problems.ts';
+import { withRole } from '#texts/describe/story/event-in-run.ts';
 import { describeBrokenRuleCost } from '#texts/describe/violations.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -512,7 +513,7 @@ function listFoundEvents(timeline: Timeline, found: FoundScenario, name: HostNam
   const lines: string[] = [];
   for (let step = found.step - found.length + 1; step <= found.step; step++) {
     const event = pickPrincipalEvent(timeline.eventsOf(step));
-    if (event !== null) lines.push(`${step}  ${describeEvent(event, name, en, null).title}`);
+    if (event !== null) lines.push(`${step}  ${describeEvent(withRole(timeline, event), name, en, null).title}`);
   }
   return lines;
 }

@@ -11,11 +11,10 @@ type ExplanationKey = keyof Texts['decisions']['whys'];
 
 /** The explanations that only describe the compared values, and not how the server acts on them. */
 const VALUE_ONLY_EXPLANATIONS: ReadonlySet<ExplanationKey> = new Set<ExplanationKey>([
-  ...(['otherTerm', 'votedForItself', 'votedForOther', 'lastTermDecides', 'lengthDecides', 'logsEndAlike'] as const),
+  ...(['votedForItself', 'votedForOther', 'lastTermDecides', 'lengthDecides', 'logsEndAlike'] as const),
   ...(['candidateLogIsEmpty', 'voterLogIsEmpty', 'preVoteOfOldTerm', 'leaderWorks', 'wouldVote'] as const),
   ...(['electionWon', 'electionOpen', 'bothHalvesAgree', 'oneHalfIsMissing', 'preVotesOpen', 'startOfLog'] as const),
-  ...(['entryOfOldTerm', 'tooFewCopies', 'nothingCommittedByReader', 'leadershipIsUnconfirmed'] as const),
-  ...(['jointEntryOfOldTerm', 'readIndexIsMissing', 'clientSawMore'] as const),
+  ...(['entryOfOldTerm', 'jointEntryOfOldTerm', 'nothingCommittedByReader', 'clientSawMore'] as const),
 ]);
 
 /**

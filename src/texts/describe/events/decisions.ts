@@ -35,9 +35,12 @@ interface EvaluatedRule<R extends RuleId> {
   readonly receivesPreVote: boolean;
 }
 
-/** The explanation key for each rule, or a function that selects one from the decision. */
+/**
+ * The explanation key for each rule, or a function that selects one from the decision. It selects none for values that a
+ * trace has only in a step against Raft, whose card says how it goes against Raft.
+ */
 const EXPLANATION_BY_RULE: {
-  readonly [R in RuleId]: ExplanationKey<R> | ((evaluated: EvaluatedRule<R>) => ExplanationKey<R>);
+  readonly [R in RuleId]: ExplanationKey<R> | ((evaluated: EvaluatedRule<R>) => ExplanationKey<R> | null);
 } = {
   newerTermRule: 'newerTerm',
   staleRequestRule: 'oldRequest',
@@ -47,7 +50,8 @@ const EXPLANATION_BY_RULE: {
   },
   currentLeaderRule: 'termHasLeader',
 
-  electionTimeoutRule: ({ startsPreVote }) => (startsPreVote ? 'timerRanOutWithPreVote' : 'timerRanOut'),
+  // The event's own sentence says why the timer has run out, which the rule does not.
+  electionTimeoutRule: () => null,
   voteRule: explainVote,
   electionRule: ({ outcome, values }) => {
     if (values.oldVoters !== undefined) return outcome ? 'bothHalvesAgree' : 'oneHalfIsMissing';
@@ -93,7 +97,7 @@ const EXPLANATION_BY_RULE: {
     if (values.entryTerm !== values.currentTerm)
       return values.oldVoters === undefined ? 'entryOfOldTerm' : 'jointEntryOfOldTerm';
     if (values.oldVoters !== undefined) return outcome ? 'bothHalvesAgree' : 'oneHalfIsMissing';
-    return outcome ? 'entryOfOwnTerm' : 'tooFewCopies';
+    return outcome ? 'entryOfOwnTerm' : null;
   },
   pipelineRollbackRule: ({ outcome }) => (outcome ? 'pipelineGoesBack' : 'pipelineGoesOn'),
   pipelineWindowRule: 'windowIsFull',
@@ -148,11 +152,11 @@ const EXPLANATION_BY_RULE: {
 
   readIndexRule: ({ decisive }) => {
     if (decisive === 'hasCommittedInTerm') return 'nothingCommittedByReader';
-    return decisive === 'majorityAnsweredRound' ? 'leadershipIsUnconfirmed' : 'leadershipIsConfirmed';
+    return decisive === 'majorityAnsweredRound' ? null : 'leadershipIsConfirmed';
   },
   followerReadRule: ({ outcome, decisive }) => {
     if (outcome) return 'readIsFresh';
-    return decisive === 'readIndexIsApplied' ? 'readIndexIsMissing' : 'clientSawMore';
+    return decisive === 'readIndexIsApplied' ? null : 'clientSawMore';
   },
   leaseRule: ({ outcome, decisive, values }) => {
     if (outcome) return 'leaseRuns';
@@ -164,8 +168,13 @@ const EXPLANATION_BY_RULE: {
 };
 
 /** A vote is decided by the terms, by an earlier vote in the term, or by the logs. */
-function explainVote({ outcome, decisive, values, self }: EvaluatedRule<'voteRule'>): ExplanationKey<'voteRule'> {
-  if (decisive === 'requestIsOfCurrentTerm') return 'otherTerm';
+function explainVote({
+  outcome,
+  decisive,
+  values,
+  self,
+}: EvaluatedRule<'voteRule'>): ExplanationKey<'voteRule'> | null {
+  if (decisive === 'requestIsOfCurrentTerm') return null;
   if (decisive === 'voteIsFree' || decisive === 'voteWouldBeFree') {
     return values.votedFor === self ? 'votedForItself' : 'votedForOther';
   }
@@ -204,6 +213,8 @@ export function explainEvent(
     received,
   };
   const why = formatExplanation(fact, decision, context, doubts?.hasEditedCode === true ? null : doubts);
+  if (why === null) return { ...text, ruling: null };
+
   const isBorrowed = doubts?.hasEditedCode ?? (doubts?.isRuleReplaced === true && !isDecisionOverruled(decision));
   if (!isBorrowed) return { ...text, ruling: { rule: decision.rule, why } };
 
@@ -217,12 +228,12 @@ function formatExplanation(
   decision: Decision,
   context: EventTextContext,
   doubts: RaftGuaranteeCaveats | null,
-): string {
+): string | null {
   const { rule, values } = decision;
   const { texts, name, who, self } = context;
   const choice = EXPLANATION_BY_RULE[rule] as
     | keyof Explanations
-    | ((evaluated: EvaluatedRule<RuleId>) => keyof Explanations);
+    | ((evaluated: EvaluatedRule<RuleId>) => keyof Explanations | null);
   const decisive = explainComparisons(decision).find(({ weight }) => weight === 'decides')?.comparison;
   const startsPreVote = fact.type === 'RoleChanged' && fact.to === 'pre-candidate';
   // Evaluate the rule as correct Raft would, regardless of what the server actually decided.
@@ -243,8 +254,11 @@ function formatExplanation(
       who,
     });
 
-  if (isDecisionOverruled(decision))
-    return compose(getOverruledValuesTemplate(why, decision, texts), getDeviationTemplate(fact, decision, texts));
+  if (isDecisionOverruled(decision)) {
+    const compared = why === null ? '' : getOverruledValuesTemplate(why, decision, texts);
+    return compose(compared, getDeviationTemplate(fact, decision, texts));
+  }
+  if (why === null) return null;
   return doubts === null
     ? compose(texts.decisions.whys[why])
     : compose(getCautiousExplanation(why, texts), describeEndangeredInvariant(why, doubts, texts));
