@@ -59,9 +59,9 @@ describe('every event of a run', () => {
     expect(Object.keys(FACT_FIELDS).filter((type) => !seen.has(type as FactType))).toEqual([]);
   });
 
-  it('has an explanation for every rule', () => {
+  it('has an explanation for every rule but the timeout’s, whose event says why itself', () => {
     const ruled = new Set(texts.map(({ ruling }) => ruling?.rule));
-    expect(Object.keys(rules).filter((rule) => !ruled.has(rule as RuleId))).toEqual([]);
+    expect(Object.keys(rules).filter((rule) => !ruled.has(rule as RuleId))).toEqual(['electionTimeoutRule']);
   });
 });
 
