@@ -16,6 +16,7 @@ const HEADINGS: Readonly<Record<Section, string>> = {
   servers: 'Servers, clients and connections',
   messages: 'Messages',
   logs: 'Logs',
+  requests: 'Requests',
   values: 'Values',
   tallies: 'Tallies',
   subject: 'The subject and the trail',

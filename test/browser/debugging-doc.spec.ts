@@ -19,6 +19,25 @@ function quotedInDoc(words: string): string {
   return words;
 }
 
+test('the lost write and the stale read of docs/guides/debugging.md', { tag: '@release' }, async ({ page }) => {
+  const click = (name: string) => page.getByRole('button', { name: quotedInDoc(name), exact: true }).click();
+  const hash = /`(#\/run\?reads=local.*?)`/.exec(text)?.[1] ?? '';
+
+  await openScenePage(page, hash);
+  await expect(page.getByRole('button', { name: quotedInDoc('All 4') })).toBeVisible();
+  await page.getByRole('button', { name: /sent x=8/ }).click();
+  await expect(page.getByRole('dialog')).toContainText(quotedInDoc('2 of 5 servers'));
+  await expect(page.getByRole('button', { name: quotedInDoc('Share these 5 steps') })).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: /sent “get x”.*stale/ }).click();
+  await click(en.requestCard.code);
+  await expect(page.locator('.code-path')).toContainText('local');
+
+  await openScenePage(page, hash.replace('reads=local', quotedInDoc('reads=readIndex')));
+  await expect(page.getByRole('button', { name: /sent “get x”/ })).not.toHaveAccessibleName(/“7”/);
+});
+
 test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@release' }, async ({ page }) => {
   const click = (name: string) => page.getByRole('button', { name: quotedInDoc(name), exact: true }).click();
 

@@ -1,4 +1,4 @@
-import { en } from '#texts/en/index.ts';
+import { en } from '../english.ts';
 import { ANY, anyOf, startingWith } from '../text-patterns.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';

@@ -8,6 +8,7 @@ import { createSpaceTimeFrame, getLaneY } from '#picture/space-time/layout.ts';
 import { drawTimeBars } from '#picture/space-time/time-bars.ts';
 import { en } from '#texts/en/index.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
+import { patternOf } from '../text-patterns.ts';
 import { afterScript, atStop, flatten, readTexts } from './figure-inputs.ts';
 import { HIDDEN_BY_QUESTION } from './moments.ts';
 
@@ -33,10 +34,12 @@ describe('bars', () => {
     ]);
   });
 
-  it('marks an overlap and a stale read that the settings allow, without red', async () => {
+  it('marks an overlap that the settings allow without red, and the stale read', async () => {
     const input = await atStop('fast-clocks/off', 5);
     expect(speak('diagram', input, 'bar-overlap')).toEqual([`S1: ${bars.overlap('S2')}`]);
-    expect(speak('diagram', input, 'bar-operation')).toContain(`C2: ${bars.stale(bars.reads('x=7'))}`);
+    expect(speak('diagram', input, 'request-row')).toContainEqual(
+      expect.stringMatching(patternOf(en.requests.facts.missed)),
+    );
     expect(select('diagram', input, 'bar-')).not.toContainEqual(expect.objectContaining({ stroke: 'violation' }));
     expect(select('diagram', await atStop('fast-clocks', 6), 'bar-overlap')).toEqual([]);
   });
@@ -157,7 +160,7 @@ describe('a low diagram of a partition', () => {
     expect(y).toBeLessThan(getLaneY(frame, 3));
   });
 
-  it('still says what the clients were told', async () => {
-    expect(readTexts((await draw()).labels)).toContain(bars.stale(bars.reads('x=7')));
+  it('still has rows for the clients’ requests', async () => {
+    expect((await draw()).requests).not.toEqual([]);
   });
 });

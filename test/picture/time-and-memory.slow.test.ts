@@ -6,9 +6,9 @@ import { drawLogs } from '#picture/logs/logs.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
+import { listCalls } from '#story/commands/outcome.ts';
 import { findTrail } from '#story/trail.ts';
 import { en } from '#texts/en/index.ts';
-import { listOperationPeriods } from '#timeline/history/operation-periods.ts';
 import { listServerPeriods, type Period } from '#timeline/history/periods.ts';
 import { findSessionHistory } from '#timeline/history/session-history.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -156,8 +156,8 @@ it('has a bar for each write and each operation, from its start to its end', () 
 
     const bars = listServerPeriods(timeline, 0, timeline.steps).periods.filter(({ kind }) => kind === 'write');
     expect(bars.map(({ address, fromUs, untilUs }) => `${address} ${fromUs} ${untilUs}`)).toEqual(writes);
-    const calls = listOperationPeriods(timeline, 0, timeline.steps).flatMap(({ address, fromUs, finished }) =>
-      finished === null ? [] : `${address} ${fromUs} ${finished.finishedAtUs}`,
+    const calls = listCalls(timeline.worldAt(timeline.steps)).flatMap(({ client, sentStep, finished }) =>
+      finished === null ? [] : `${client} ${timeline.index.atUs(sentStep)} ${finished.finishedAtUs}`,
     );
     expect(calls.sort()).toEqual(operations.sort());
   }

@@ -87,6 +87,7 @@ const FEATURE_MODULES = import.meta.glob<Table>(
     '../../src/features/*/texts/*/{index,labels}.ts',
     '../../plugins/*/src/texts/*/{index,labels}.ts',
     '../../src/languages/*/texts/*/*.ts',
+    '../../src/page/*/texts/*/index.ts',
     '../../src/picture/legend/texts/*/index.ts',
     '../../src/texts/*/keywords.ts',
   ],

@@ -31,6 +31,9 @@ import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '#
 import { SCENARIO_DEFAULTS } from '#scenario/schema/published.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
+import type { ClientCall } from '#story/commands/calls.ts';
+import { type AllowedHarms, listAllowedHarms } from '#story/commands/harms.ts';
+import { listCalls, listRequestOutcomes } from '#story/commands/outcome.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeRepeatedCommand, describeViolationDetails } from '#texts/describe/violations.ts';
 import { en as texts } from '#texts/en/index.ts';
@@ -159,8 +162,7 @@ async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Pr
   const { broken } = spec;
   const found: RunFindings = {
     violations,
-    staleReads: monitor.staleReads,
-    repeatedCommands: monitor.repeatedCommands,
+    harms: listAllowedHarms(monitor, world),
     uncheckedAnswers: monitor.uncheckedAnswers,
     broken,
     codeFailures,
@@ -186,7 +188,7 @@ async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Pr
         [
           played === undefined ? (scenario.title ?? []) : formatScript(played.script, played.lines),
           formatUnfinished(undone),
-          formatReport(scenario, world, found, args.state),
+          formatReport(scenario, world, found, args.state ? formatState(scenario, world, io) : []),
         ].flat(),
       );
   printResult(output, [args.trace, args.shiviz], io);
@@ -195,6 +197,17 @@ async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Pr
   if (isRefused(lines)) return ExitCode.refused;
   const isIncomplete = undone.undone.length + undone.unreachedStops.length > 0 || undone.unreachedFrames !== undefined;
   return args.strict && isIncomplete ? ExitCode.undone : ExitCode.ok;
+}
+
+/** The outcomes of requests are read from a timeline, which a plain run does without. */
+function formatState(scenario: Scenario, world: World, io: CliIo): string[] {
+  if (listCalls(world).length === 0) return formatClusterState(scenario, world, []);
+
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  extendWithProgress(timeline, { atUs: world.nowUs, steps: world.step }, io);
+  // A timeline has a size limit. Beyond it, only the clients' side is known.
+  const requests = timeline.steps === world.step ? listRequestOutcomes(timeline, world.step) : listCalls(world);
+  return formatClusterState(scenario, world, requests);
 }
 
 function isRefused(lines: readonly DescribedLine[] = []): boolean {
@@ -232,8 +245,7 @@ function formatUnfinished({
 
 interface RunFindings {
   readonly violations: readonly Violation[];
-  readonly staleReads: readonly Violation[];
-  readonly repeatedCommands: readonly RepeatedCommand[];
+  readonly harms: AllowedHarms;
   readonly uncheckedAnswers: readonly number[];
   readonly broken: readonly string[];
   readonly codeFailures: readonly CodeFailure[];
@@ -251,7 +263,7 @@ interface Intervention {
 function buildJsonReport(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, repeatedCommands, uncheckedAnswers, broken, codeFailures, interventions }: RunFindings,
+  { violations, harms, uncheckedAnswers, broken, codeFailures, interventions }: RunFindings,
 ): { readonly [member: string]: Json | undefined } {
   const withNames = ({ otherStep: _, clause: __, cause: ___, ...violation }: Violation): Json => {
     return { ...violation, servers: violation.servers.map((id) => `S${id}`) };
@@ -269,8 +281,8 @@ function buildJsonReport(
     codeFailures: canFailAtRunTime(scenario) ? codeFailures.map((failure) => ({ ...failure })) : undefined,
     interventions: interventions.map(({ message }) => message),
     violations: violations.map(withNames),
-    staleReads: staleReads.map(withNames),
-    repeatedCommands: repeatedCommands.map((repeat) => ({
+    staleReads: harms.staleReads.map(withNames),
+    repeatedCommands: harms.repeats.map((repeat) => ({
       ...repeat,
       client: formatAddress(repeat.client),
       operation: formatOperation(repeat.operation),
@@ -289,17 +301,8 @@ function buildJsonReport(
 function formatReport(
   scenario: Scenario,
   world: World,
-  {
-    violations,
-    staleReads,
-    repeatedCommands,
-    uncheckedAnswers,
-    broken,
-    codeFailures,
-    interventions,
-    name,
-  }: RunFindings,
-  state: boolean,
+  { violations, harms, uncheckedAnswers, broken, codeFailures, interventions, name }: RunFindings,
+  stateLines: readonly string[],
 ): string[] {
   const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
   const lines: string[] = [];
@@ -315,9 +318,7 @@ function formatReport(
   // A request that is accepted in spite of its old term leaves no event that names the decision.
   if (shown.length === 0 && interventions.length > 0) lines.push('NOT RAFT: a line with "anyway" overrules Raft');
 
-  if (state) {
-    for (const line of formatClusterState(scenario, world)) lines.push(line);
-  }
+  for (const line of stateLines) lines.push(line);
   for (const violation of violations) lines.push(formatViolation(violation, name));
   for (const failure of codeFailures) lines.push(formatCodeFailure(failure, scenario));
   if (uncheckedAnswers.length > 0) lines.push(formatUncheckedAnswers(uncheckedAnswers));
@@ -330,8 +331,9 @@ function formatReport(
 
   return [
     ...lines,
-    ...formatStaleReads(staleReads, name),
-    ...formatRepeatedCommands(repeatedCommands, name),
+    ...formatStaleReads(harms.staleReads, name),
+    ...formatRepeatedCommands(harms.repeats, name),
+    ...formatFalseFailures(harms.falseFailures, name),
     summary.join(', '),
   ];
 }
@@ -356,6 +358,16 @@ function formatRepeatedCommands(repeats: readonly RepeatedCommand[], name: HostN
   if (first === undefined) return [];
   return [
     `${texts.narration.repeatedCommands(countRepeatedCommands(repeats))}. ${describeRepeatedCommand(first, name, texts)}`,
+  ];
+}
+
+/** Counts the commands that ran although their clients were told that they had failed, and names the first. */
+function formatFalseFailures(calls: readonly ClientCall[], name: HostNamer): string[] {
+  const [first] = calls;
+  if (first === undefined) return [];
+  const command = formatOperation(first.operation);
+  return [
+    `${texts.narration.falseFailures(calls.length)}. ${name(first.client)} was told that “${command}” had failed.`,
   ];
 }
 

@@ -3,11 +3,14 @@ import { formatCommand, formatConfiguration, formatOperation } from '#engine/clu
 import { encodeMessage } from '#engine/cluster/encode.ts';
 import { machineFromSnapshotData } from '#engine/cluster/machine.ts';
 import { formatAddress, formatMessageRef } from '#engine/cluster/names.ts';
-import type { ClusterEnvelope, ClusterHost, World } from '#engine/cluster/types.ts';
+import type { ClusterEnvelope, ClusterHost, FinishedOperation, World } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { Durable, Server } from '#raft/server.ts';
 import { formatAddressOrNull, machineContentsToJson, roleStateToJson } from '#scenario/json/state-json.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import type { ClientCall } from '#story/commands/calls.ts';
+import type { RequestOutcome } from '#story/commands/outcome.ts';
+import { listFactPhrases } from '#texts/describe/story/requests.ts';
 import { en as texts } from '#texts/en/index.ts';
 import { protocolTexts } from '#texts/en/protocols/index.ts';
 import { formatProcessFields } from '#texts/protocols/describe.ts';
@@ -26,11 +29,15 @@ function messageFields(envelope: ClusterEnvelope): string {
 /**
  * Formats the output of `--state`: every server (with the Raft paper's names), every client and the in-flight messages.
  */
-export function formatClusterState(scenario: Scenario, world: World): string[] {
+export function formatClusterState(
+  scenario: Scenario,
+  world: World,
+  requests: readonly (ClientCall | RequestOutcome)[],
+): string[] {
   const hosts = world.hosts.flatMap((host) => [
     ...serverLines(scenario, host),
     ...processLines(scenario, host),
-    ...clientLines(host),
+    ...clientLines(host, requests),
   ]);
   const messages = messagesInFlight(world).map((envelope) => {
     const fate = envelope.doomed ? 'lost at' : 'arrives at';
@@ -91,18 +98,21 @@ function snapshotLines({ snapshot }: Server): string[] {
   ];
 }
 
-/** Formats a client's finished and pending operations. */
-function clientLines({ address, state }: ClusterHost): string[] {
-  if (state.kind !== 'client') return [];
-  const answered = state.finished.toArray().map(({ request, operation, outcome, result, finishedAtUs }) => {
-    const value = result === null ? '' : ` ${JSON.stringify(result.ok ? result.value : result.error)}`;
-    return `  ${request}: ${formatOperation(operation)}, ${outcome}${value} at ${formatFixedMs(finishedAtUs)} ms`;
+/** Formats what each request of a client was told, and what has become of it in fact. */
+function clientLines({ address }: ClusterHost, requests: readonly (ClientCall | RequestOutcome)[]): string[] {
+  const own = requests.filter(({ client }) => client === address);
+  const lines = own.map((call) => {
+    const fact = 'fact' in call ? `; in fact ${listFactPhrases(call, { name: formatAddress, texts })[0]}` : '';
+    return `  ${call.request}: ${formatOperation(call.operation)}, ${formatEnding(call.finished)}${fact}`;
   });
-  const waiting = [...state.pending, ...state.queued.map(({ request, order }) => ({ request, ...order }))];
-  const unanswered = waiting.map(
-    ({ request, operation }) => `  ${request}: ${formatOperation(operation)}, no reply yet`,
-  );
-  return answered.length + unanswered.length === 0 ? [] : [formatAddress(address), ...answered, ...unanswered];
+  return lines.length === 0 ? [] : [formatAddress(address), ...lines];
+}
+
+function formatEnding(finished: FinishedOperation | null): string {
+  if (finished === null) return 'no reply yet';
+  const { outcome, result, finishedAtUs } = finished;
+  const value = result === null ? '' : ` ${JSON.stringify(result.ok ? result.value : result.error)}`;
+  return `${outcome}${value} at ${formatFixedMs(finishedAtUs)} ms`;
 }
 
 function durableText({ currentTerm, votedFor }: Durable): string {

@@ -21,6 +21,7 @@ import { Button } from '../controls/button.tsx';
 import { useWork } from '../hooks/use-work.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { useTextContext } from '../store/texts.ts';
+import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeMenu } from '../store/view/open-menu.ts';
 import { jumpToStep } from '../store/view/view-actions.ts';
 import type { JumpSubject } from '../store/view/view-types.ts';
@@ -121,12 +122,18 @@ interface LinkProps {
   readonly children: ReactNode;
 }
 
+/** Closes the card or the dialog that a history stands in. */
+export function leaveHistory(): void {
+  closeMenu();
+  closeDialog();
+}
+
 /** A row of a history, which leads to its event. */
 export function HistoryLink({ step, role, subject = null, children }: LinkProps) {
   const { texts, name } = useTextContext();
   const timeline = useCurrentTimeline();
   const follow = (): void => {
-    closeMenu();
+    leaveHistory();
     jumpToStep(step, subject);
   };
 

@@ -99,7 +99,7 @@ function targetCommands(
 
 function entryCommands(entry: Extract<MenuTarget, { kind: 'entry' }>, context: CommandContext): readonly UiCommand[] {
   const { store, world, texts, item } = context;
-  // A card's history begins with a link to that event.
+  // A card's history, or the one that it leads to, has a link to that event.
   const commands = store.menu?.mark ? [] : [item('firstEvent', () => goToFirstEvent(entry))];
 
   const { spec } = currentTimeline(store);

@@ -1,3 +1,4 @@
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { DrawnMark } from '#picture/marks/drawn-marks.ts';
 import type { MarkKind } from '#picture/marks/meaning.ts';
@@ -50,6 +51,19 @@ export function findHistorySubject(mark: DrawnMark, state: AppState): ServerFiel
     return null;
 
   if (field !== undefined && server !== undefined) return { server, field, peer: to };
-  if (index !== undefined && term !== undefined) return { index, term, server };
-  return null;
+  if (index === undefined || term === undefined) return null;
+
+  // The card of a client's entry leads to the command's own history.
+  return isSentByClient({ index, term }, state) ? null : { index, term, server };
+}
+
+/** An entry that the run began with has no request, and a recording does not say whose an entry is. */
+function isSentByClient({ index, term }: EntryCopy, state: AppState): boolean {
+  const timeline = currentTimeline(state);
+  const isHeldAt = (step: number): boolean =>
+    listRaftStates(timeline.worldAt(step)).some(({ log }) => {
+      const entry = log.entryAt(index);
+      return entry?.term === term && entry.command.kind === 'client';
+    });
+  return timeline.spec.recorded === undefined && isHeldAt(state.cursor.step) && !isHeldAt(0);
 }

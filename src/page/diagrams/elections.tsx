@@ -18,7 +18,8 @@ import { useElementSize } from '../hooks/use-size.ts';
 import { useWork } from '../hooks/use-work.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { getWorldAtCursor, useAppState, useCurrentTimeline } from '../store/hooks.ts';
-import { useTexts } from '../store/texts.ts';
+import { useFeatureTexts } from '../store/texts.ts';
+import { getDiagramTexts } from './texts/index.ts';
 
 /** The slider's values for the timeout T, in ms. The scenario's own value is added. */
 const TIMEOUTS_MS: readonly number[] = [15, 20, 30, 45, 60, 90, 120, 150, 225, 300, 450, 600];
@@ -69,7 +70,7 @@ interface ExperimentProps extends SceneDiagramProps {
 }
 
 function ElectionExperiment({ spec, ownLatencyUs, isAsking }: ExperimentProps) {
-  const { elections: labels } = useTexts().pictures;
+  const { elections: labels } = useFeatureTexts(getDiagramTexts).pictures;
   const ownTimeoutUs = spec.electionTimeout.lowUs;
   const [timeoutMs, setTimeoutMs] = useState(ownTimeoutUs / 1000);
   const [latencyMs, setLatencyMs] = useState(ownLatencyUs / 1000);
@@ -140,7 +141,7 @@ function stopSliderKeys(event: KeyboardEvent): void {
 
 /** Summarizes all runs in one or two sentences. */
 function Summary({ outcomes, limitUs }: Pick<PlotProps, 'outcomes' | 'limitUs'>) {
-  const { elections: labels } = useTexts().pictures;
+  const { elections: labels } = useFeatureTexts(getDiagramTexts).pictures;
   const { runs, found, split, medianUs } = computeElectionStats(outcomes);
   const limit = wholeMs(limitUs);
   const first =
@@ -165,7 +166,7 @@ interface PlotProps {
 /** The histogram. The table beside it has the same data as numbers. */
 function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
   const fontSize = 12;
-  const { elections: labels } = useTexts().pictures;
+  const { elections: labels } = useFeatureTexts(getDiagramTexts).pictures;
   const [box, size] = useElementSize<HTMLDivElement>({ width: 600, height: 180 });
   useSvgPatterns();
 
@@ -226,7 +227,7 @@ const LAST_TERM_COLUMN = 6;
 
 /** Counts the runs by the term in which they elected a leader. Doubles as the histogram's legend. */
 function ElectionTable({ outcomes }: { readonly outcomes: readonly ElectionTrialResult[] }) {
-  const { elections: labels } = useTexts().pictures;
+  const { elections: labels } = useFeatureTexts(getDiagramTexts).pictures;
   const { byTerm, none } = computeElectionStats(outcomes);
 
   const countRuns = (term: number): number =>

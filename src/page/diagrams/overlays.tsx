@@ -11,6 +11,7 @@ import {
   type SpaceTimeFrame,
   timeToX,
 } from '#picture/space-time/layout.ts';
+import { drawRequestLanes } from '#picture/space-time/request-lanes.ts';
 import { drawTimeout } from '#picture/space-time/timeout-mark.ts';
 import { meaningProps, SvgMarks } from '#picture/svg/drawing.tsx';
 import type { CausalCones } from '#timeline/causality/cones.ts';
@@ -20,6 +21,8 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { highlightsWhereClaimHolds } from '../controls/claim-state.tsx';
 import { useScans } from '../controls/scan-progress.tsx';
 import type { TimelineStep } from '../hooks/displayed-step.ts';
+import { RequestButton } from '../requests/request-button.tsx';
+import { getHiddenValues } from '../scene/focus.ts';
 import { getReason } from '../scene/moment-view.ts';
 import { getTopic } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -87,6 +90,23 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
           : accented !== null && (endStep === accented || envelope.sentStep === accented),
       )}
       {accented !== null && accented > 0 && ring('st-here', accented)}
+    </g>
+  );
+}
+
+/** Draws the clients' requests as they are at the cursor, although the diagram around them may show the future. */
+export function RequestLanes({
+  frame,
+  timeline,
+  step,
+  placed,
+}: FrameProps & TimelineStep & { readonly placed: SpaceTimeDrawing['requests'] }) {
+  const input = { timeline, step, name: useHostNamer(), texts: useTexts(), hidden: useAppState(getHiddenValues) };
+  return (
+    <g>
+      {drawRequestLanes(input, frame, placed).map((request) => (
+        <RequestButton key={request.row.sentStep} request={request} />
+      ))}
     </g>
   );
 }

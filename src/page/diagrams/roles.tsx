@@ -5,8 +5,9 @@ import type { RoleTransition } from '#raft/notes.ts';
 import type { Role } from '#raft/server.ts';
 import { ariaRoleProps } from '../input/pointing.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
-import { useHostNamer, useTexts } from '../store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '../store/texts.ts';
 import { useAccentedStep } from './accented-step.ts';
+import { getDiagramTexts } from './texts/index.ts';
 
 /** The five transitions between the three roles (Figure 3.3 of the dissertation). */
 const ARROWS = {
@@ -62,7 +63,7 @@ function arrowMarks(path: string, isHighlighted: boolean): FigureMark[] {
 
 /** The state diagram of Raft's roles, highlighting any transition made in the current step. */
 export default function RoleTransitionDiagram() {
-  const { roles: text, common, pictures } = useTexts();
+  const { roles: text, common, pictures } = useFeatureTexts(getDiagramTexts);
   const timeline = useCurrentTimeline();
   const { raft, serverFlags = [] } = timeline.spec;
   const hasPreVote = raft.preVote || serverFlags.some((flags) => flags?.preVote === true);

@@ -38,15 +38,16 @@ import {
   timeToX,
   xToTime,
 } from '#picture/space-time/layout.ts';
+import { countWantedTracks } from '#picture/space-time/request-lanes.ts';
 import { drawInitialStamp } from '#picture/space-time/stamps.ts';
 import { findBarsEndUs } from '#picture/space-time/time-bars.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import type { LogicalClockKind } from '#scenario/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
+import { compareBySending, listWaitingCalls } from '#story/commands/calls.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Texts } from '#texts/texts.ts';
-import { listOperationPeriods } from '#timeline/history/operation-periods.ts';
 import { dependsOnDurations } from '#timeline/history/periods.ts';
 import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { Button } from '../controls/button.tsx';
@@ -74,7 +75,7 @@ import { getCurrentNamer, useHostNamer, useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { openMarkCard, openMenu } from '../store/view/open-menu.ts';
 import { chooseTimestamps } from '../store/view/view-actions.ts';
-import { CausalConeArea, ClaimRows, DiagramHighlights, TimeCursor, TimeoutMark } from './overlays.tsx';
+import { CausalConeArea, ClaimRows, DiagramHighlights, RequestLanes, TimeCursor, TimeoutMark } from './overlays.tsx';
 
 /*
  * The diagram draws a window of the run, which can reach beyond the cursor. Three things decide what it shows:
@@ -146,9 +147,13 @@ function useWindowAroundBars(show: (window: TimeWindow) => void): void {
     let fromUs = cursor.atUs - (1 - ahead) * spanUs;
 
     // A bar whose end cannot be shown anyway does not push out of view what a client is still waiting for.
-    const waiting = listOperationPeriods(timeline, cursor.atUs, cursor.step).find(({ finished }) => finished === null);
+    const [waiting] = listWaitingCalls(timeline.worldAt(cursor.step)).sort(compareBySending);
     if (needed > max && waiting !== undefined)
-      fromUs = clamp(waiting.fromUs - margin * spanUs, cursor.atUs - (1 - margin) * spanUs, fromUs);
+      fromUs = clamp(
+        timeline.index.atUs(waiting.sentStep) - margin * spanUs,
+        cursor.atUs - (1 - margin) * spanUs,
+        fromUs,
+      );
     show({ fromUs: Math.max(0, Math.round(fromUs)), spanUs });
   }, [timeline, cursor, spanMs, show]);
 }
@@ -209,10 +214,12 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
   const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
   const { timeline, step, window } = shown;
-  const frame = useMemo(
-    () => ({ ...createSpaceTimeFrame(size, lanes.split(',').map(Number), window, claims, 12), left, right, scale }),
-    [size, lanes, window, claims, left, right, scale],
-  );
+  const { spec } = timeline;
+  const frame = useMemo(() => {
+    const hosts = lanes.split(',').map(Number);
+    const tracks = hosts.map((address) => countWantedTracks(spec, address));
+    return { ...createSpaceTimeFrame(size, hosts, window, claims, 12, tracks), left, right, scale };
+  }, [size, lanes, spec, window, claims, left, right, scale]);
 
   const { isDebugging } = useLayout();
   const hidesIdle = !showsIdle && isDebugging;
@@ -326,6 +333,11 @@ function Diagram() {
         {labels !== null && labels.above.length > 0 && (
           <SvgCanvas className="st-above" {...size}>
             <SvgMarks marks={labels.above} />
+          </SvgCanvas>
+        )}
+        {picture.requests.length > 0 && (
+          <SvgCanvas className="st-above" data-picture="current" {...size}>
+            <RequestLanes {...{ frame, timeline, step }} placed={picture.requests} />
           </SvgCanvas>
         )}
         {hasLayerAbove && <SvgCanvas ref={setAbove} className="st-above" {...size} />}

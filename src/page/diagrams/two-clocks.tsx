@@ -7,14 +7,15 @@ import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useTexts } from '../store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '../store/texts.ts';
+import { getDiagramTexts } from './texts/index.ts';
 
 /** Number of steps listed up to the cursor. Limited because describing each one requires replaying the run up to it. */
 const MAX_ROWS = 80;
 
 /** Compares how a Lamport clock and Raft's term change over the same events, up to the cursor. */
 export default function LamportVersusTermTable({ isAsking }: SceneDiagramProps) {
-  const { twoClocks: labels } = useTexts();
+  const { twoClocks: labels } = useFeatureTexts(getDiagramTexts);
   const { timeline, step } = useDisplayedStep();
   const from = Math.max(1, step - MAX_ROWS + 1);
   const rows = useMemo(() => listLamportAndTermRows(timeline, from, step), [timeline, from, step]);
@@ -48,7 +49,7 @@ export default function LamportVersusTermTable({ isAsking }: SceneDiagramProps) 
 }
 
 function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isCurrent: boolean }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDiagramTexts);
   const name = useHostNamer();
   const { twoClocks: labels } = texts;
 
@@ -75,7 +76,7 @@ function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isC
 }
 
 function TermCells({ row: { term } }: { readonly row: LamportAndTermRow }) {
-  const { twoClocks: labels } = useTexts();
+  const { twoClocks: labels } = useFeatureTexts(getDiagramTexts);
   if (term === null) return <td colSpan={2}>{labels.noTerm}</td>;
   return (
     <>
@@ -93,7 +94,7 @@ function TermCells({ row: { term } }: { readonly row: LamportAndTermRow }) {
 
 /** Shows how the term's new value was computed. */
 function TermFormula({ own, heard, by }: NonNullable<LamportAndTermRow['term']>) {
-  const { twoClocks: labels } = useTexts();
+  const { twoClocks: labels } = useFeatureTexts(getDiagramTexts);
   if (by === 'byHand') return <>{labels.byHand}</>;
   if (by === 'stands') return <code>{labels.plusOne(own)}</code>;
   return <>{heard === null ? labels.stays : <code>{labels.larger(own, heard)}</code>}</>;

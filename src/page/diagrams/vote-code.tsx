@@ -10,12 +10,12 @@ import {
 } from '#engine/cluster/vote-code.ts';
 import type { VoteValues } from '#raft/rules/basic.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
-import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { findLastVoteDecision, type VoteDecisionStep } from '#timeline/history/vote-step.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
-import { useHostNamer, useTexts } from '../store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '../store/texts.ts';
+import { getDiagramTexts } from './texts/index.ts';
 
 /** The rule that each line of the Raft listing implements. */
 const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
@@ -32,7 +32,7 @@ const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
  * disagree.
  */
 export default function RequestVoteComparison({ isAsking }: SceneDiagramProps) {
-  const { voteCode: labels } = useTexts();
+  const { voteCode: labels } = useFeatureTexts(getDiagramTexts);
   const { timeline, step } = useDisplayedStep();
   const name = useHostNamer();
   const last = useMemo(() => (isAsking ? null : findLastVoteDecision(timeline, step)), [timeline, step, isAsking]);
@@ -78,7 +78,7 @@ export default function RequestVoteComparison({ isAsking }: SceneDiagramProps) {
   );
 }
 
-type Labels = Texts['voteCode'];
+type Labels = ReturnType<typeof getDiagramTexts>['voteCode'];
 
 function describeVerdict({ asked, voter }: VoteDecisionStep, labels: Labels, name: HostNamer): string {
   const slide = traceSlideVoteCode(asked).granted;
@@ -107,7 +107,7 @@ const ANSWER_LINES: readonly string[] = ['grant', 'refuse', 'answer'];
 
 function Listing<L extends SlideVoteCodeLine | RaftVoteCodeLine>(props: ListingProps<L>) {
   const { title, isActive, lines, code, rules, last, trace, answersDiffer, children } = props;
-  const { ruleTitle, voteCode: labels } = useTexts();
+  const { ruleTitle, voteCode: labels } = useFeatureTexts(getDiagramTexts);
   const name = useHostNamer();
 
   return (

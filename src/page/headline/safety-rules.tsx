@@ -1,13 +1,15 @@
 import { type ToggleEvent, useId, useRef, useState } from 'react';
-import type { RepeatedCommand } from '#engine/safety/facts/settings.ts';
-import { INVARIANTS, type InvariantName, listCheckedInvariants, type Violation } from '#engine/safety/invariants.ts';
+import { createWeakCache } from '#base/memoize.ts';
+import type { World } from '#engine/cluster/types.ts';
+import { INVARIANTS, type InvariantName, listCheckedInvariants } from '#engine/safety/invariants.ts';
 import { countRepeatedCommands } from '#engine/safety/outcomes/repeated-commands.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
+import { type AllowedHarms, listAllowedHarms } from '#story/commands/harms.ts';
 import { type Departures, deviationNotesPort } from '#story/deviations.ts';
 import { Button } from '../controls/button.tsx';
 import { isWorkingOnCode } from '../layout/use-layout.ts';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
-import { useAppState, useAppStateShallow } from '../store/hooks.ts';
+import { getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
@@ -18,12 +20,11 @@ function findFirstViolationSteps(state: AppState): { readonly [R in InvariantNam
   return Object.fromEntries(past.reverse().map(({ invariant, step }) => [invariant, step]));
 }
 
-function listStaleReads(state: AppState): readonly Violation[] {
-  return currentTimeline(state).staleReads.filter(({ step }) => step <= state.cursor.step);
-}
+const cacheHarms = createWeakCache<World, AllowedHarms>();
 
-function listRepeatedCommands(state: AppState): readonly RepeatedCommand[] {
-  return currentTimeline(state).repeatedCommands.filter(({ step }) => step <= state.cursor.step);
+function getAllowedHarms(state: AppState): AllowedHarms {
+  const world = getWorldAtCursor(state);
+  return cacheHarms(world, [], () => listAllowedHarms(currentTimeline(state), world));
 }
 
 function listUncheckedAnswers(state: AppState): readonly number[] {
@@ -48,8 +49,9 @@ function hasVerdict(state: AppState, violationCount: number): boolean {
 export function InvariantStatus() {
   const { narration, invariants, allowances, betweenNames } = useTexts();
   const broken = useAppStateShallow(findFirstViolationSteps);
-  const staleReads = useAppStateShallow(listStaleReads);
-  const repeats = useAppStateShallow(listRepeatedCommands);
+  const staleReads = useAppStateShallow((state) => getAllowedHarms(state).staleReads);
+  const repeats = useAppStateShallow((state) => getAllowedHarms(state).repeats);
+  const falseFailureCount = useAppState((state) => getAllowedHarms(state).falseFailures.length);
   const uncheckedAnswers = useAppStateShallow(listUncheckedAnswers);
   const departures = useAppStateShallow(getDepartures);
   const rules = useAppStateShallow((state) => listCheckedInvariants(currentTimeline(state).spec));
@@ -73,6 +75,7 @@ export function InvariantStatus() {
     const harms: string[] = [];
     if (stale !== undefined) harms.push(narration.staleReads(staleReads.length));
     if (repeat !== undefined) harms.push(narration.repeatedCommands(countRepeatedCommands(repeats)));
+    if (falseFailureCount > 0) harms.push(narration.falseFailures(falseFailureCount));
     if (harms[0] !== undefined) return { label: harms.join(betweenNames), short: harms[0], className: 'safety broken' };
     const unchecked = narration.unchecked(uncheckedAnswers.length);
     if (uncheckedAnswers.length > 0) return { label: unchecked, short: unchecked, className: 'safety broken' };

@@ -16,3 +16,9 @@ export function showsVotersAsSeats(state: AppState): boolean {
   const hasTable = beside.some((slot) => slot.active === 'logs');
   return hasTable && !isAwaitingAnswer(state) && (getShownTableLayers(state)?.tallies?.shown ?? 0) > 0;
 }
+
+/** Whether the requests have rows beside the ring: below the logs, or in the space-time diagram. */
+export function showsRequestRows(state: AppState): boolean {
+  const { beside, tabs } = getLayout(state);
+  return state.hasRequestRows || [...beside, tabs].some((slot) => slot?.active === 'spaceTime');
+}

@@ -26,7 +26,7 @@ import { cancelMenu, closeMenu } from '../store/view/open-menu.ts';
 import type { MenuRequest, MenuTarget } from '../store/view/view-types.ts';
 import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './menu-entries.ts';
 
-const CommandHistoryList = lazyComponent(() => import('../cards/command-history.tsx'));
+const CommandHistoryList = lazyComponent(() => import('../requests/command-history.tsx'));
 
 /** Which controls fold depends on the width and on what else the top bar holds, so its style sheet decides. */
 function listTopBarCommands(): string[] {

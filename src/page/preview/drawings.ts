@@ -9,6 +9,7 @@ import type { FigureMark } from '#picture/marks/mark.ts';
 import { PAGE_PAINT } from '#picture/svg/page-paint.ts';
 import { markToSvg } from '#picture/svg/svg.ts';
 import type { Layout } from '../layout/layout.ts';
+import { reserveRequestRows } from '../layout/picture-split.ts';
 import { getClusterZoom, getTableZoom } from '../layout/picture-zoom.ts';
 
 /** Draws the ring and the table as SVG text, at the scale at which the page shows them in a region of the given size. */
@@ -27,10 +28,13 @@ interface TableOptions extends Pick<Layout, 'screen' | 'stage'> {
   readonly fullestWorld?: World;
 }
 
-export function drawPreviewTable(input: FigureInput, region: Size, options: TableOptions): string {
+export function drawPreviewTable(input: FigureInput, whole: Size, options: TableOptions): string {
   const { screen, stage, ringRegion, omits, fullestWorld } = options;
   const world = input.timeline.worldAt(input.step);
-  const zoom = getTableZoom(region, listLogRows(world).length, { stage, screen, isBesideRing: ringRegion !== null });
+  const rows = listLogRows(world).length;
+  const reserve = reserveRequestRows(whole, rows, { stage, isDebugging: false });
+  const region = { ...whole, height: whole.height - reserve.height };
+  const zoom = getTableZoom(region, rows, { stage, screen, isBesideRing: ringRegion !== null });
   const size = shrink(region, zoom);
 
   // The table leaves out what the discs say.
@@ -40,7 +44,7 @@ export function drawPreviewTable(input: FigureInput, region: Size, options: Tabl
   const besideRing = ring === null ? {} : { role: false, term: ring.detail.discLines < 3, votedFor: false };
   const columns = { ...besideRing, ...omitColumns(omits) };
   const drawing = drawLogs({ ...input, world, fullestWorld, columns }, size);
-  return toSvg(flattenLogsDrawing(drawing), { width: size.width, height: drawing.grid.height });
+  return toSvg(flattenLogsDrawing(drawing), { width: size.width, height: drawing.grid.height + reserve.height / zoom });
 }
 
 function shrink({ width, height }: Size, zoom: number): Size {

@@ -4,6 +4,7 @@ import { at } from '#base/assert.ts';
 import { listIdleClients, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { countRequestRows } from '#picture/requests/row-count.ts';
 import type { SimulationLimit, Timeline } from '#timeline/timeline.ts';
 
 /** Looks through a whole scene ahead of the reader, so that its layout can be chosen once. */
@@ -26,6 +27,8 @@ export interface SceneSurvey {
   /** The moments of all stops and answers. */
   readonly worlds: readonly World[];
   readonly idleClients: readonly Address[];
+  /** The number of rows that the clients' requests can use. */
+  readonly requestRows: number;
 }
 
 /** Columns for more entries would cost the first ones their commands. */
@@ -70,5 +73,6 @@ export function surveyScene(timeline: Timeline, stops: readonly RunStop[], until
 
   const subject = chooseSubject(stops, listRaftStates(lastWorld).length, lengths);
   const idleClients = listIdleClients(lastWorld);
-  return { run, stops, positions, subject, entries, fullestWorld, longestWorld, worlds, idleClients };
+  const requestRows = countRequestRows(lastWorld);
+  return { run, stops, positions, subject, entries, fullestWorld, longestWorld, worlds, idleClients, requestRows };
 }

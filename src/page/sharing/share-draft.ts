@@ -1,6 +1,6 @@
 import { omit } from '#base/omit.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import { type LinkNote, MAX_NOTES, type NoteMark, parseNotes } from '#scenario/links/link-screen.ts';
+import { type LinkNote, MAX_NOTE_LENGTH, MAX_NOTES, type NoteMark, parseNotes } from '#scenario/links/link-screen.ts';
 import { getTexts } from '#texts/index.ts';
 import { isNarrated, narrator } from '../scene/narration.ts';
 import { findEditedNote, getMomentAtCursor, isAtNote, listNotesWithDrafts } from '../scene/note-moments.ts';
@@ -99,6 +99,18 @@ export function writeNote(text: string): void {
 
   const mark = earlier === undefined ? toNoteMark(state.selection, state) : earlier.mark;
   replaceOwnNote(earlier, { text, ...getMomentAtCursor(state), ...(mark && { mark }) });
+}
+
+/** Adds a draft for each of these past steps of the current run. A moment that has a note of the user's keeps it. */
+export function writeNotesAtSteps(notes: readonly { readonly step: number; readonly text: string }[]): void {
+  const state = appStore.getState();
+  const { index } = currentTimeline(state);
+  const drafts = notes.flatMap(({ step, text }) => {
+    const atStep = { ...state, playing: false, cursor: { step, atUs: index.atUs(step) } };
+    if (findOwnNoteAtCursor(atStep) !== undefined) return [];
+    return { text: text.slice(0, MAX_NOTE_LENGTH), ...getMomentAtCursor(atStep) };
+  });
+  changeDraft({ noteDrafts: [...state.noteDrafts, ...drafts] });
 }
 
 /** Lets the note about the current moment point at a mark, or at nothing. */

@@ -17,6 +17,7 @@ const dialogs: Feature['dialogs'] = {
   share: lazyDialog(() => import('../sharing/share-dialog.tsx')),
   present: lazyDialog(() => import('../scene/present-dialog.tsx')),
   code: lazyDialog(() => import('../sharing/qr-code.tsx')),
+  requests: lazyDialog(() => import('../requests/requests-dialog.tsx')),
   work: lazyDialog(() => import('../dialogs/work-dialog.tsx')),
   help: lazyDialog(() => import('../dialogs/help-dialog.tsx')),
   palette: preload(lazyDialog(() => import('../dialogs/palette-dialog.tsx'))),

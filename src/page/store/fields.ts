@@ -130,6 +130,7 @@ export const FIELDS = {
     fitsThreePanes: true,
   }),
   discLines: row('transient', 'owner', null),
+  hasRequestRows: row('transient', 'owner', false),
   isOpeningLink: row('transient', 'owner', false),
   dialog: row('transient', 'owner', null),
   menu: row('transient', 'owner', null),

@@ -1,6 +1,7 @@
 import { type CSSProperties, Fragment, useId, useMemo, useState } from 'react';
 import { usToMs } from '#base/time.ts';
-import { layOutPins, type PinExtent } from '#picture/layout/pins.ts';
+import { isClientOrder } from '#engine/cluster/types.ts';
+import { layOutPins, type PinExtent, type PinGroup } from '#picture/layout/pins.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '#picture/layout/text-metrics.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import {
@@ -31,7 +32,19 @@ const MAX_FANNED_PINS = 8;
 /** More pins would form a wall above a scene's stops, so they fold into one count. */
 const MAX_SCENE_PINS = 9;
 
-type LabelledPin = Pin & PinExtent & { readonly label: string };
+const TICK_WIDTH = 7;
+
+type LabelledPin = Pin & PinExtent & { readonly label: string; readonly isTick?: true };
+
+/** A client's command is a tick, since the rows of requests name it. Those too close together for that keep their labels. */
+function layOutTicks(pins: readonly LabelledPin[], width: number): PinGroup<LabelledPin>[] {
+  const commands = pins.filter(
+    ({ actions: [{ action, place, partOf }] }) =>
+      action.do === 'tell' && isClientOrder(action.order) && partOf === undefined && !('repeat' in place),
+  );
+  const ticks = commands.map((pin): LabelledPin => ({ ...pin, width: TICK_WIDTH, isTick: true }));
+  return layOutPins(ticks, width, () => TICK_WIDTH).filter((group) => group.pins.length === 1);
+}
 
 function measureLabel(label: string): number {
   return estimateTextWidth(label, FONT_SIZE) + PADDING;
@@ -50,7 +63,7 @@ interface Props {
   readonly width: number;
 }
 
-/** The run's actions as labelled pins. Moving or removing one replays the run as a what-if. */
+/** The run's actions as pins. Moving or removing one replays the run as a what-if. */
 export default function Pins({ pins, span, width }: Props) {
   const texts = useTexts();
   const name = useHostNamer();
@@ -68,9 +81,13 @@ export default function Pins({ pins, span, width }: Props) {
     });
     const measureCount = (merged: readonly LabelledPin[]): number => measureLabel(texts.pins.several(merged.length));
     const sorted = labelled.toSorted((a, b) => a.x - b.x);
-    const laidOut = layOutPins(sorted, width, measureCount);
-    if (!isScene || sorted.length <= MAX_SCENE_PINS) return laidOut;
-    return [{ pins: sorted, left: laidOut[0]?.left ?? 0, width: measureCount(sorted) }];
+    const ticks = layOutTicks(sorted, width);
+    const tickIds = new Set(ticks.map((tick) => tick.pins[0]?.id));
+    const flags = sorted.filter(({ id }) => !tickIds.has(id));
+
+    const laidOut = layOutPins(flags, width, measureCount);
+    if (!isScene || flags.length <= MAX_SCENE_PINS) return [...ticks, ...laidOut];
+    return [...ticks, { pins: flags, left: laidOut[0]?.left ?? 0, width: measureCount(flags) }];
   }, [pins, dragged, span, width, texts, name, isScene]);
 
   const renderPin = (pin: LabelledPin, left: number, row = 0) => {
@@ -81,11 +98,15 @@ export default function Pins({ pins, span, width }: Props) {
     const time = `${usToMs(pin.atUs)} ms`;
     const isSteering = placed.partOf !== undefined;
     const style = { left, width: pin.width, '--stem': `${pin.x - left}px`, '--row': row } as CSSProperties;
+    const labelWidth = measureLabel(pin.label);
+    // A tick shows its label while it is pointed at.
+    const labelLeft = Math.min(left, width - labelWidth);
     const element = (
       <Fragment key={pin.id}>
         <div
           className={lapse === undefined ? 'pin' : 'pin lapsed'}
           style={style}
+          data-tick={pin.isTick}
           role="slider"
           tabIndex={0}
           title={`${description}, ${time}\n${isSteering ? texts.pins.steering.help : texts.pins.help}`}
@@ -101,13 +122,19 @@ export default function Pins({ pins, span, width }: Props) {
             ? getHandlers(pin)
             : { onPointerUp: ({ currentTarget }) => goToPin(pin, currentTarget) })}
         >
-          {pin.label}
+          {pin.isTick === true ? (
+            <span className="pin-label" style={{ left: labelLeft - left, width: labelWidth }}>
+              {pin.label}
+            </span>
+          ) : (
+            pin.label
+          )}
           {pin.id === dragged?.id && <span className="pin-time">{dragged.isLive ? time : texts.pins.onRelease}</span>}
         </div>
         {isEditable(placed) && dragged === null && (
           <Button
             className="pin-delete"
-            style={{ ...style, left: left + pin.width, width: undefined }}
+            style={{ ...style, left: labelLeft + labelWidth, width: undefined }}
             tabIndex={-1}
             aria-label={texts.pins.remove(description)}
             onClick={() => remove(pin)}

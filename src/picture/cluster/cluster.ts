@@ -78,6 +78,8 @@ export interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly majorities?: readonly LabelledMajority[];
   /** Leaves out each server's list of members, because tallies beside the cluster show the voters. */
   readonly omitsConfigurations?: boolean;
+  /** Leaves out what each client is waiting for, because the rows of requests stand beside the cluster. */
+  readonly omitsClientStatus?: boolean;
 }
 
 interface ClusterAnnotations {
@@ -135,7 +137,8 @@ function layOutAnnotations(
   const earlySubjectLines = crowding === 'subjectFirst' ? addOverlay(layer?.addMarks) : null;
 
   // Votes and a client's status must stay next to their host, so they are placed first.
-  addAnchoredLabels(annotations, hosts, world, context);
+  const labelled = highlights.omitsClientStatus === true ? hosts.filter(isServerHost) : hosts;
+  addAnchoredLabels(annotations, labelled, world, context);
 
   // Add permanent annotations next, so that they keep their position while others come and go.
   addLongNames(annotations, context);

@@ -23,6 +23,7 @@ import type { MarkKind } from '../marks/meaning.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
 import { DEFAULT_MESSAGE_APPEARANCE, type MessageAppearance } from '../messages/message-appearance.ts';
 import { drawMessageGlyph, drawMessagePointer, type MessagePointerKind } from '../messages/message-glyph.ts';
+import { drawChip, drawErasureCross, drawMissedJoin, drawRunDot } from '../requests/row-marks.ts';
 import { type BarKind, getBarStyle } from '../space-time/bar-style.ts';
 import { LINE_STYLES } from '../space-time/diagram.ts';
 import {
@@ -65,6 +66,10 @@ function box(style: ShapeStyle, label = ''): FigureMark[] {
 
 function line(style: ShapeStyle, hasArrow = false): FigureMark[] {
   return [{ kind: 'line', points: [LEFT, RIGHT], stroke: 'text', hasArrow, ...style }];
+}
+
+function requestInterval(style: ShapeStyle): FigureMark[] {
+  return [...line(style), ...[LEFT, RIGHT].map(({ x }) => verticalLine(x, -5, 5, {}))];
 }
 
 function slant(style: ShapeStyle): FigureMark[] {
@@ -171,6 +176,16 @@ export const SAMPLES_BY_SECTION = {
     lock: [drawLock(0, 0)],
     hidden: word('?'),
   },
+  requests: {
+    request: drawChip({ label: 'x=7', entry: { term: TERM, look: 'committed' } }, { x: -18, y: 0 }),
+    told: word('done', { isStrong: false }),
+    inFact: word('stale', { ink: 'violation' }),
+    answered: requestInterval({}),
+    uncertain: requestInterval({ dash: [3, 3] }),
+    requestRun: [...requestInterval({}), drawRunDot(ORIGIN, `edge-${TERM}`)],
+    requestErased: [drawErasureCross(ORIGIN, 'text')],
+    missedWrite: [drawMissedJoin({ x: -14, y: -16 }, { x: 14, y: 14 })],
+  },
   values: {
     currentTerm: word('2'),
     votedFor: word('S1'),
@@ -257,8 +272,6 @@ export const SAMPLES_BY_SECTION = {
     overlapBar: bar('overlap'),
     writeBar: bar('write'),
     timeoutBar: bar('timeout'),
-    operationBar: bar('operation'),
-    waitingBar: bar('waiting'),
     clockBar: [{ kind: 'path', d: 'M-20 -4h40m-35 0v8m10 0v-8m10 0v8m10 0v-8', ...getBarStyle('clock', TERM) }],
   },
   verdicts: {
@@ -304,7 +317,7 @@ export const SAMPLES_BY_SECTION = {
   },
 } satisfies Record<string, Partial<Record<MarkKind, readonly FigureMark[]>>>;
 
-const { servers, messages, logs, values, tallies, subject, story, time, verdicts, protocols, timeline } =
+const { servers, messages, logs, requests, values, tallies, subject, story, time, verdicts, protocols, timeline } =
   SAMPLES_BY_SECTION;
 
 /** This does not compile while a kind lacks a sample. */
@@ -312,6 +325,7 @@ export const SAMPLES: Readonly<Record<MarkKind, readonly FigureMark[]>> = {
   ...servers,
   ...messages,
   ...logs,
+  ...requests,
   ...values,
   ...tallies,
   ...subject,

@@ -1,6 +1,6 @@
 import type { Figure, FigureMark } from '../marks/mark.ts';
 
-const HISTORY_CLASSES = /^(bar-|trail-|tally-|column-sessions|skipped-entry)/;
+const HISTORY_CLASSES = /^(bar-|request-row|trail-|tally-|column-sessions|skipped-entry)/;
 
 function listLabels(marks: readonly FigureMark[]): string[] {
   return marks.flatMap((mark) => {
@@ -10,7 +10,7 @@ function listLabels(marks: readonly FigureMark[]): string[] {
   });
 }
 
-/** An exported figure is one image to a screen reader, so its description lists the tallies, the bars, the sessions and the trail. */
+/** An exported figure is one image to a screen reader, so its description lists the tallies, the bars, the requests, the sessions and the trail. */
 export function describeHistory(figure: Figure): Figure {
   const labels = listLabels(figure.marks);
   if (labels.length === 0) return figure;

@@ -3,7 +3,7 @@ import type { ShapeStyle } from '../marks/mark.ts';
 import { inGeneral } from '../marks/meaning.ts';
 
 /** A `round` is the first part of a lease, in which its heartbeat has not been answered yet. */
-export type BarKind = Period['kind'] | 'round' | 'operation' | 'waiting' | 'overlap' | 'clock';
+export type BarKind = Period['kind'] | 'round' | 'overlap' | 'clock';
 
 /** Returns the look of a mark about time, for the diagram and its legend. Its class is `bar-<kind>`. */
 export function getBarStyle(kind: BarKind, term: number): ShapeStyle {
@@ -13,8 +13,6 @@ export function getBarStyle(kind: BarKind, term: number): ShapeStyle {
     promise: { fill: 'line', stroke: 'line-strong' },
     write: { fill: `tint-${term}`, stroke: 'text', thickness: 1.4 },
     timeout: { fill: 'region', stroke: 'text-2', dash: [2, 2] },
-    operation: { stroke: 'text', thickness: 1.4 },
-    waiting: { stroke: 'text-2', thickness: 1.2, dash: [4, 3] },
     overlap: { fill: 'lit', stroke: 'accent', thickness: 2.5 },
     clock: { stroke: 'text-2', thickness: 1.5 },
   };

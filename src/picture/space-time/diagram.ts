@@ -1,6 +1,5 @@
 import { weakMemoize } from '#base/memoize.ts';
 import { formatFixedMs, formatMs } from '#base/time.ts';
-import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import type { WireMessage } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import type { HostNamer } from '#texts/types.ts';
@@ -30,6 +29,7 @@ import {
   withMeaning,
 } from '../marks/mark.ts';
 import { getMessageAppearance, getMessageName, getPayloadAppearance } from '../messages/message-appearance.ts';
+import { flattenRequest } from '../requests/row-marks.ts';
 import { drawLanes, truncateLineAtCut } from './lanes.ts';
 import {
   buildDensityBarsPath,
@@ -42,10 +42,18 @@ import {
   getTimeAxisTicks,
   type MessageLine,
   type SpaceTimeFrame,
+  TRACK_HEIGHT,
   timeToX,
   toMessageLine,
   type VisibleStepRange,
 } from './layout.ts';
+import {
+  countWantedTracks,
+  drawRequestLanes,
+  findRequestY,
+  type PlacedRequest,
+  placeRequests,
+} from './request-lanes.ts';
 import { type DiagramEventDot, layOutEventDots } from './stamps.ts';
 import { drawTimeBars, findBarsEndUs, type TimeBarsInput } from './time-bars.ts';
 import { getScriptScale, LINEAR_SCALE, type TimeScale } from './time-scale.ts';
@@ -74,6 +82,8 @@ export interface SpaceTimeDrawing {
   readonly labels: readonly FigureMark[];
   readonly slants: readonly MessageLine[];
   readonly stations: readonly DiagramEventDot[];
+  /** `drawRequestLanes` draws these, because they follow the cursor. */
+  readonly requests: readonly PlacedRequest[];
 }
 
 /** What a small protocol stresses: lines below the diagram's labels, and tags above everything. */
@@ -103,10 +113,16 @@ export function drawSpaceTimeDiagram(
   const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
   const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
   const bars = drawTimeBars(source, frame, stretch);
-  const history = { laneChanges, cutChanges, endUs: atUs, barHeight: bars?.height };
+  const requests = stretch.passages === null ? [] : placeRequests(timeline, step, frame);
+  const busyClients = requests.map(({ client }) => client);
+  const history = { laneChanges, cutChanges, endUs: atUs, barHeight: bars?.height, busyClients };
   const [lanes, signs] = drawLanes(frame, history, texts.spacetime);
+  const toLine = (passage: MessageTransit): MessageLine => {
+    const requestY = findRequestY(requests, passage.envelope);
+    return requestY === undefined ? getMessageLineCache(frame)(passage) : toMessageLine(frame, passage, requestY);
+  };
   const slants = (stretch.passages ?? [])
-    .map(getMessageLineCache(frame))
+    .map(toLine)
     .flatMap((slant) => clipMessageLine(truncateLineAtCut(slant, frame, history), frame.left, until) ?? []);
 
   const layer = (className: string, inside: readonly FigureMark[]): FigureMark =>
@@ -124,14 +140,14 @@ export function drawSpaceTimeDiagram(
   const followed = slants.filter((slant) => isFollowed(slant, source));
   const words = [
     ...signs,
-    ...(bars?.labels ?? commandMarks(frame, followed)),
+    ...(bars?.labels ?? []),
     ...drawMessageLabels(frame, followed, stations, bars?.labelBoxes ?? [], getLabel),
   ];
   const labels = [
     layer('st-words', withMeaning({ kind: 'messageLine' }, words)),
     layer('st-stamps', stations.map(drawEventDot)),
   ];
-  return { marks, labels, slants, stations };
+  return { marks, labels, slants, stations, requests };
 }
 
 /** Separates the labels that a cursor at `x` crosses from the rest, so that they can be drawn on top of it. */
@@ -198,11 +214,10 @@ export function buildSpaceTimeFigure(
   const startUs = scale.toAxis(fromUs);
   const lengthUs = Math.max(MIN_SPAN_US, scale.toAxis(findFigureEndUs(subject)) - startUs);
   const window = { fromUs: startUs, spanUs: Math.ceil((lengthUs * room) / (room - RIGHT_PADDING)) };
-  const frame = {
-    ...createSpaceTimeFrame({ width: left + room, height: addresses.length * LANE_HEIGHT + 60 }, addresses, window),
-    left,
-    scale,
-  };
+  const tracks = addresses.map((address) => countWantedTracks(timeline.spec, address));
+  const height = tracks.reduce((sum, count) => sum + LANE_HEIGHT + Math.max(0, count - 1) * TRACK_HEIGHT, 60);
+  const size = { width: left + room, height };
+  const frame = { ...createSpaceTimeFrame(size, addresses, window, 0, undefined, tracks), left, scale };
 
   const fromStep = timeline.index.stepAt(fromUs);
   const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
@@ -219,6 +234,7 @@ export function buildSpaceTimeFigure(
     ...picture.marks,
     ...(accents?.lines ?? []),
     ...picture.labels,
+    ...drawRequestLanes(subject, frame, picture.requests).map(flattenRequest),
     ...(accents?.tags ?? []),
     ...addresses.map((address) => drawLaneLabel(frame, address, name(address))),
     ...captions.map((caption, position) =>
@@ -398,21 +414,6 @@ function drawEventDot({ step, x, y, endX, labelY, label }: DiagramEventDot): Fig
     key: String(step),
     attributes: { 'data-step': step },
     meaning: { kind: 'eventDot' },
-  });
-}
-
-/** Labels client requests with their commands, where there is space. */
-function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): FigureMark[] {
-  let free = frame.left;
-  return slants.flatMap(({ passage, start }): FigureMark[] => {
-    const { message } = passage.envelope;
-    if (message.type !== 'ClientRequest') return [];
-    const text = formatCommandLabel({ kind: 'client', operation: message.operation });
-    const half = estimateMaxTextWidth(text, FontSize.caption) / 2;
-    const x = Math.min(start.x, frame.right - half);
-    if (x - half < free) return [];
-    free = x + half + 8;
-    return [{ kind: 'text', x, y: start.y - 7, text, size: FontSize.caption, anchor: 'middle', isCode: true }];
   });
 }
 

@@ -47,6 +47,8 @@ interface LaneHistory {
   readonly endUs: number;
   /** The height of the bars above each lane, which the line of a cut keeps clear of. */
   readonly barHeight?: number | undefined;
+  /** The clients whose requests are drawn in place of their lanes. */
+  readonly busyClients?: readonly number[];
 }
 
 type LaneTexts = Pick<Texts['spacetime'], 'cut' | 'down' | 'paused'>;
@@ -76,7 +78,7 @@ export function drawLanes(
       symbols.push(
         ...drawLaneSymbols(address, bands, y, clamp(frame.laneGap / 2 - 1, MIN_SYMBOL_RADIUS, MAX_SYMBOL_RADIUS)),
       );
-    } else if (to > from)
+    } else if (to > from && history.busyClients?.includes(address) !== true)
       lanes.push(
         horizontalLine(from, to, y, {
           stroke: 'line-strong',

@@ -1,5 +1,6 @@
 import { scaleLinear } from 'd3';
 import { clamp } from '#base/clamp.ts';
+import { isClient } from '#engine/simulation/types.ts';
 import type { CutChange, LaneChange } from '#timeline/changes.ts';
 import type { MessageTransit } from '#timeline/history/message-transits.ts';
 import {
@@ -34,6 +35,8 @@ export interface SpaceTimeFrame {
   /** Lanes from the top down: clients first, then servers. */
   readonly addresses: readonly number[];
   readonly laneGap: number;
+  /** For each lane, how many further tracks of requests stand above it. Only clients have any. */
+  readonly extraTracks: readonly number[];
 }
 
 /** The steps of a run that a diagram shows. */
@@ -52,21 +55,35 @@ const FEW_LANES_HEIGHT = 400;
 /** The height in px of the row below the lanes that each claim gets. */
 export const CLAIM_ROW_HEIGHT = 14;
 
+/** The height in px of a track of requests. */
+export const TRACK_HEIGHT = 22;
+/** The lanes keep this distance, and only the height beyond it goes to further tracks. */
+const MIN_GAP_BESIDE_TRACKS = 30;
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0);
+}
+
+/** `wantedTracks` says for each lane how many tracks of requests it can use. They get what the height allows. */
 export function createSpaceTimeFrame(
   size: Size,
   addresses: readonly number[],
   window: TimeWindow,
   claims = 0,
   top = 26,
+  wantedTracks: readonly number[] = [],
 ): SpaceTimeFrame {
   const bottom = Math.max(top + 40, size.height - AXIS_HEIGHT);
   const maxGap = Math.max(MAX_LANE_GAP, addresses.length > 3 ? 0 : FEW_LANES_HEIGHT / addresses.length);
-  const laneGap = Math.min(
-    maxGap,
-    Math.max(MIN_LANES_HEIGHT, bottom - claims * CLAIM_ROW_HEIGHT - top - 6) / addresses.length,
-  );
+  const height = Math.max(MIN_LANES_HEIGHT, bottom - claims * CLAIM_ROW_HEIGHT - top - 6);
+
+  const spareTracks = (height - addresses.length * MIN_GAP_BESIDE_TRACKS) / TRACK_HEIGHT;
+  const share = Math.floor(spareTracks / Math.max(1, wantedTracks.filter((count) => count > 1).length));
+  const extraTracks = wantedTracks.map((count) => Math.max(0, Math.min(count - 1, share)));
+
+  const laneGap = Math.min(maxGap, (height - sum(extraTracks) * TRACK_HEIGHT) / addresses.length);
   const right = Math.max(GUTTER + 40, size.width);
-  return { window, scale: LINEAR_SCALE, left: GUTTER, right, top, bottom, addresses, laneGap };
+  return { window, scale: LINEAR_SCALE, left: GUTTER, right, top, bottom, addresses, laneGap, extraTracks };
 }
 
 function roundToTenth(value: number): number {
@@ -87,8 +104,9 @@ export function getTimeAtFraction({ window, scale }: SpaceTimeFrame, fraction: n
 }
 
 /** Returns the y of the centre of a host's lane. */
-export function getLaneY({ top, addresses, laneGap }: SpaceTimeFrame, address: number): number {
-  return roundToTenth(top + (addresses.indexOf(address) + 0.5) * laneGap);
+export function getLaneY({ top, addresses, laneGap, extraTracks }: SpaceTimeFrame, address: number): number {
+  const lane = addresses.indexOf(address);
+  return roundToTenth(top + (lane + 0.5) * laneGap + sum(extraTracks.slice(0, lane + 1)) * TRACK_HEIGHT);
 }
 
 /** Returns round tick times for the window, about one per 90 px. */
@@ -179,11 +197,16 @@ export interface MessageLine {
 
 /** A lost message's line stops at this fraction of the way, to show that it never reached its receiver. */
 const LOST_LINE_FRACTION = 0.72;
+/** A message meets a request at the lower end of its interval's stroke. */
+const REQUEST_CLEARANCE = 5;
 
-export function toMessageLine(frame: SpaceTimeFrame, passage: MessageTransit): MessageLine {
+/** `requestY` is the y of the request that a client's message belongs to, if that has a row. */
+export function toMessageLine(frame: SpaceTimeFrame, passage: MessageTransit, requestY?: number): MessageLine {
   const { envelope, endAtUs, fate } = passage;
-  const start = { x: timeToX(frame, envelope.sentAtUs), y: getLaneY(frame, envelope.from) };
-  const end = { x: timeToX(frame, endAtUs), y: getLaneY(frame, envelope.to) };
+  const getY = (address: number): number =>
+    requestY !== undefined && isClient(address) ? requestY + REQUEST_CLEARANCE : getLaneY(frame, address);
+  const start = { x: timeToX(frame, envelope.sentAtUs), y: getY(envelope.from) };
+  const end = { x: timeToX(frame, endAtUs), y: getY(envelope.to) };
   if (fate !== 'lost' && fate !== 'held') return { passage, start, end };
   const fraction = fate === 'lost' ? LOST_LINE_FRACTION : 0.3;
   return { passage, start, end: { x: end.x, y: roundToTenth(start.y + (end.y - start.y) * fraction) } };

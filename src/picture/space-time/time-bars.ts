@@ -1,9 +1,6 @@
 import { clamp } from '#base/clamp.ts';
 import { formatMs } from '#base/time.ts';
-import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getClockRate, localToVirtualTime, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '#engine/simulation/clock.ts';
-import { formatCommandResult } from '#texts/describe/events/message.ts';
-import { listOperationPeriods, type OperationPeriod } from '#timeline/history/operation-periods.ts';
 import {
   type ClockSetting,
   dependsOnDurations,
@@ -62,7 +59,6 @@ export function drawTimeBars(source: TimeBarsInput, frame: SpaceTimeFrame, range
   const { periods, clocks } = listServerPeriods(timeline, range.fromStep, range.toStep);
   const painter = new BarPainter(source, frame, periods);
   painter.drawPeriods();
-  painter.drawOperations(listOperationPeriods(timeline, getTimeAtFraction(frame, 0), range.toStep));
   painter.drawOverlaps();
   if (clocks.some(({ clock }) => clock !== null)) painter.drawClocks(clocks);
   return painter;
@@ -230,53 +226,6 @@ class BarPainter implements TimeBars {
     this.addLabel(box.x + box.width + LABEL_PADDING, box.y + box.height / 2, label, style);
   }
 
-  drawOperations(operations: readonly OperationPeriod[]): void {
-    const { atUs, hidden } = this.source;
-    const placed = new Map<string, { period: OperationPeriod; box: Box }>();
-    for (const period of operations) {
-      const box = this.getBox(period.address, period.fromUs, period.finished?.finishedAtUs ?? atUs);
-      if (box === null) continue;
-      // Thousands of operations can wait at once. Those that would look alike share a bar.
-      const key = [box.x, box.y, box.width, period.anomaly?.step ?? 0].map(Math.round).join();
-      placed.set(key, { period: hidden.commitment ? { ...period, anomaly: undefined } : period, box });
-    }
-
-    // Anomalies and the latest operations get their labels first.
-    const ordered = [...placed.values()].reverse();
-    ordered.sort((a, b) => Number(b.period.anomaly !== undefined) - Number(a.period.anomaly !== undefined));
-    const boxes = ordered.map(({ box }) => box);
-    for (const { period, box } of ordered) this.drawOperation(period, box, boxes);
-  }
-
-  private drawOperation(period: OperationPeriod, box: Box, allBoxes: readonly Box[]): void {
-    const { address, finished, anomaly } = period;
-    const label = describeOperation(period, this.source);
-    const kind = finished === null ? 'waiting' : 'operation';
-    const meaning: BarMeaning = { kind: `${kind}Bar`, server: address, value: label };
-    let bar = getBarStyle(kind, 0);
-    let style: Partial<TextMark> = { hasHalo: true, meaning };
-    if (anomaly !== undefined) {
-      const isViolation = anomaly.allowedBy === undefined;
-      bar = { ...bar, fill: 'lit', stroke: isViolation ? 'violation' : 'accent', thickness: 2.5 };
-      style = { ...style, ink: isViolation ? 'violation' : 'accent-text', isStrong: true };
-    }
-    this.addBar(box, bar, meaning);
-    if (this.addLabelInside(box, [label], style)) return;
-
-    const width = measureLabel(label);
-    for (const x of [box.x + box.width, box.x - width]) {
-      const isFree = allBoxes.every((other) => other === box || !boxesOverlap({ ...box, x, width }, other));
-      if (isFree && this.addLabel(x, box.y + box.height / 2, label, style)) return;
-    }
-    // On the lane, the label would be struck through, and below it are the messages. So it goes above its bar if it can.
-    const x = clamp(box.x + (box.width - width) / 2, this.frame.left, this.frame.right - width);
-    const middle = box.y - LABEL_HEIGHT / 2 - 1;
-    const spaceAbove =
-      address === this.frame.addresses[0] ? box.y : this.frame.laneGap - box.height - 2 * LANE_CLEARANCE;
-    const hasSpaceAbove = spaceAbove >= LABEL_HEIGHT;
-    this.addLabel(x, hasSpaceAbove ? middle : getLaneY(this.frame, address) + 1, label, style);
-  }
-
   drawOverlaps(): void {
     const { frame, height } = this;
     const { timeline, step, atUs, name, texts } = this.source;
@@ -360,25 +309,4 @@ function measureLabel(label: string): number {
 
 function formatRoundedMs(us: number): string {
   return formatMs(us < 10_000 ? us : Math.round(us / 1000) * 1000);
-}
-
-function describeOperation(
-  { operation, finished, anomaly }: OperationPeriod,
-  { texts, hidden }: TimeBarsInput,
-): string {
-  const { bars, common, notes } = texts;
-  const command = formatCommandLabel({ kind: 'client', operation });
-  if (finished === null) return bars.waits(command);
-  if (hidden.commitment) return command;
-
-  const { outcome, result, read } = finished;
-  if (outcome !== 'ok' || result === null) return command + common.signs.colon + notes.outcomes[outcome];
-
-  let answer = command + common.signs.colon + formatCommandResult(result, texts);
-  if (result.ok && operation.kind === 'set') answer = `${command} ✓`;
-  if (result.ok && operation.kind === 'get')
-    answer = result.value === null ? bars.readsNothing(operation.key) : bars.reads(`${operation.key}=${result.value}`);
-
-  if (anomaly === undefined) return answer;
-  return read === undefined ? bars.wrong(answer) : bars.stale(answer);
 }

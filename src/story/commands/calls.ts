@@ -28,12 +28,16 @@ const listLastEndings = weakMemoize((finished: ClientMember['finished']): readon
 });
 
 /** Lists the requests that have ended and match, client by client. */
-export function listEndedCalls(world: World, matches: (ending: FinishedOperation) => boolean): ClientCall[] {
+export function listEndedCalls(
+  world: World,
+  matches: (ending: FinishedOperation, client: ClientMember) => boolean,
+): ClientCall[] {
   const calls: ClientCall[] = [];
-  for (const { address: client, finished: endings, pending } of listClients(world.hosts)) {
+  for (const member of listClients(world.hosts)) {
+    const { address: client, finished: endings, pending } = member;
     for (const finished of listLastEndings(endings)) {
       const { request, operation, startedStep: sentStep } = finished;
-      if (matches(finished) && pending.get(request) === undefined)
+      if (matches(finished, member) && pending.get(request) === undefined)
         calls.push({ client, request, operation, sentStep, finished });
     }
   }

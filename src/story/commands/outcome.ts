@@ -93,11 +93,17 @@ export function listRequestOutcomes(timeline: Timeline, step: number): RequestOu
   return listCalls(timeline.worldAt(step)).map((call) => judgeRequest(timeline, call, step));
 }
 
-/** Returns the outcome at `step` of the request that was sent in `sentStep`, or null if none was. */
+/** Returns the outcomes at `step` of the requests that were sent in these steps, as far as they have been by then. */
+export function findRequestOutcomes(timeline: Timeline, sentSteps: readonly number[], step: number): RequestOutcome[] {
+  const world = timeline.worldAt(step);
+  const wanted = new Set(sentSteps);
+  const ended = listEndedCalls(world, ({ startedStep }) => wanted.has(startedStep));
+  const waiting = listWaitingCalls(world).filter(({ sentStep }) => wanted.has(sentStep));
+  return [...ended, ...waiting].map((call) => judgeRequest(timeline, call, step));
+}
+
 export function findRequestOutcome(timeline: Timeline, sentStep: number, step: number): RequestOutcome | null {
-  const calls = listCalls(timeline.worldAt(step));
-  const call = calls[lowerBound(0, calls.length, (position) => at(calls, position).sentStep < sentStep)];
-  return call?.sentStep === sentStep ? judgeRequest(timeline, call, step) : null;
+  return findRequestOutcomes(timeline, [sentStep], step)[0] ?? null;
 }
 
 /** Lists all requests of a world in the order of sending. Judge only those that are needed. */

@@ -4,8 +4,6 @@ export const commandHistory = {
   ofCommand: 'History of the command',
   short: 'History',
   sentAt: 'History of {command} ({when})',
-  notSent: 'No client has sent this command in the run so far.',
-  hidden: 'The history is hidden until you answer the question.',
   inCluster: 'In the cluster:',
   fates: {
     committed: '{command} is committed as {count:entry|entries} {indexes}.',

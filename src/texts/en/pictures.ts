@@ -21,31 +21,6 @@ export const pictures = {
     elections: 'The runs appear once you answer the question.',
     vote: 'Raft’s version appears once you answer the question.',
   },
-
-  elections: {
-    timeout: 'Election timeout',
-    range: (low: string, high: string) => `${low} to ${high} ms`,
-    latency: 'Message latency',
-    ms: (ms: string) => `${ms} ms`,
-    counting: (runs: number, all: number) => `${runs} of ${all} runs`,
-    stop: 'Stop',
-    goOn: 'Continue',
-    plot: 'Number of runs by time to elect a leader, grouped by term',
-    axis: 'ms to elect a leader',
-    firstTimeouts: 'first timeouts',
-    nobody: 'no leader',
-    inTerm: 'Leader in term',
-    andLater: (term: number) => `${term} and later`,
-    runs: 'Runs',
-    noneLed: (runs: number, ms: string) => `None of the ${runs} runs elected a leader within ${ms} ms.`,
-    half: (runs: number, ms: string) => `Half of the ${runs} runs had a leader within ${ms} ms.`,
-    fewerThanHalf: (found: number, runs: number, ms: string) =>
-      `${found} of ${runs} runs had a leader within ${ms} ms.`,
-    split: (runs: number) =>
-      runs === 0
-        ? 'In all of them, the first election produced a leader.'
-        : `In ${runs} ${runs === 1 ? 'run' : 'runs'}, the first election produced no leader.`,
-  },
 };
 
 /** Texts for the log view. */

@@ -12,6 +12,8 @@ export const requests = {
   },
   /** The same as part of a sentence. */
   belief: { waiting: 'is waiting', noReply: 'got no reply', told: 'was told “{answer}”' },
+  /** Where a row is a single line or a label. */
+  line: { and: 'and {belief}', inFact: 'in fact: {fact}', waiting: 'waiting', told: 'told “{answer}”' },
   sentence: '{client} sent {command} and {belief}.',
   inFact: 'In fact: {fact}.',
   /** What a what-if has changed. */

@@ -26,6 +26,7 @@ export const narration = {
   broken: (count: number, all: number) => `${count} of ${all} safety rules violated`,
   staleReads: (count: number) => fillTemplate('{count} {count:read was|reads were} stale', { count }),
   repeatedCommands: (count: number) => fillTemplate('{count} {count:command|commands} ran twice', { count }),
+  falseFailures: (count: number) => fillTemplate('{count} “failed” {count:command|commands} ran', { count }),
   staleAllowed: 'The settings of this run allow stale reads.',
   unchecked: (count: number) => fillTemplate('{count} {count:answer|answers} not fully checked', { count }),
   uncheckedWhy: 'The requests could have run in too many orders to try them all, so a violation may have been missed.',

@@ -3,8 +3,6 @@ export const commandHistory = {
   ofCommand: '命令的经过',
   short: '经过',
   sentAt: '{command} 的经过（{when}）',
-  notSent: '到目前为止，没有客户端发送过这条命令。',
-  hidden: '回答问题之后才会显示经过。',
   inCluster: '集群中的情况：',
   fates: {
     committed: '{command} 已提交，是条目 {indexes}。',

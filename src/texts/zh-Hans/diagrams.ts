@@ -1,45 +1,4 @@
 import type { Texts } from '../texts.ts';
-import { raftVoteCode, slideVoteCode } from '../vote-code.ts';
-
-/** Lamport's clock and Raft's term, event by event. */
-export const twoClocks: Texts['twoClocks'] = {
-  event: '事件',
-  lamport: 'Lamport 时钟',
-  lamportRule: '取较大者，每个事件加 1',
-  term: 'Raft 的任期',
-  termRule: '取较大者，只在参选时加 1',
-  plusOne: (own) => `${own} + 1`,
-  larger: (own, heard) => `max(${own}, ${heard})`,
-  largerPlusOne: (own, heard) => `max(${own}, ${heard}) + 1`,
-  stays: '不变',
-  byHand: '手动设置',
-  noTerm: '无',
-  earlier: (events) => `此前还有 ${events} 个事件`,
-  nothing: '还没有发生任何事。',
-};
-
-/** RequestVote line by line. */
-export const voteCode: Texts['voteCode'] = {
-  slide: '简短规则',
-  raft: 'Raft',
-  slideCode: slideVoteCode,
-  raftCode: raftVoteCode,
-  follows: '本次运行',
-  request: (step, voter, candidate, term) => `#${step}：${candidate} 向 ${voter} 请求任期 ${term} 的票。`,
-  noRequest: '请求到达之后，它所经过的行会标出来。',
-  grants: '投票',
-  refuses: '拒绝',
-  taken: '已经过',
-  yes: '是',
-  no: '否',
-  none: '无',
-  last: (term, index) => `(${term}, ${index})`,
-  bothGrant: '两者都投票。',
-  bothRefuse: '两者都拒绝。',
-  part: (voter) => `在此分岔：按简短规则 ${voter} 拒绝，按 Raft ${voter} 投票。`,
-  slideAlone: (voter) => `在此分岔：按简短规则 ${voter} 投票，按 Raft ${voter} 拒绝。`,
-  missing: '简短规则缺少三样：服务器是否已经投过票、日志的比较、磁盘。',
-};
 
 /** The space-time diagram. */
 export const spacetime: Texts['spacetime'] = {
@@ -75,27 +34,6 @@ export const bars: Texts['bars'] = {
   lasts: (bar, ms) => `${bar}，${ms} ms`,
   overlap: (leader) => `${leader} 已是领导者，租约仍在`,
   clock: (rate) => `时钟 ×${rate}`,
-  waits: (command) => `${command} 等待中`,
-  reads: (value) => `读到 ${value}`,
-  readsNothing: (key) => `没有读到 ${key}`,
-  stale: (answer) => `${answer}，已过时`,
-  wrong: (answer) => `${answer}，有误`,
-};
-
-/** The roles and the ways between them, as a drawing. */
-export const roles: Texts['roles'] = {
-  rest: '此事件中没有角色变化',
-  edges: {
-    timesOut: (name) => `${name} 超时`,
-    timesOutAgain: (name) => `${name} 再次超时`,
-    winsPreVotes: (name) => `${name} 赢得预投票`,
-    asks: (name) => `${name} 发起预投票`,
-    toldToStand: (name) => `${name} 奉命参选`,
-    wins: (name) => `${name} 当选`,
-    discoversLeader: (name) => `${name} 发现领导者`,
-    discoversNewTerm: (name) => `${name} 发现更新的任期`,
-    stepsDown: (name) => `${name} 退位`,
-  },
 };
 
 export const figureLabels: Texts['figureLabels'] = {

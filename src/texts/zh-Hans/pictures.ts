@@ -17,27 +17,6 @@ export const pictures: Texts['pictures'] = {
   show: (name) => `显示：${name}`,
   toLogs: '显示日志',
   withheld: { elections: '回答问题之后显示这些运行。', vote: '回答问题之后显示 Raft 的写法。' },
-
-  elections: {
-    timeout: '选举超时',
-    range: (low, high) => `${low} 到 ${high} ms`,
-    latency: '一条消息需要',
-    ms: (ms) => `${ms} ms`,
-    counting: (runs, all) => `已运行 ${runs} / ${all} 次`,
-    stop: '停止',
-    goOn: '继续',
-    plot: '多少次运行在多久之后有了领导者，按领导者的任期区分',
-    axis: '到有领导者为止的毫秒数',
-    firstTimeouts: '首次超时',
-    nobody: '无人',
-    inTerm: '领导者的任期',
-    andLater: (term) => `${term} 及以后`,
-    runs: '运行次数',
-    noneLed: (runs, ms) => `${runs} 次运行中，${ms} ms 之内都没有领导者。`,
-    half: (runs, ms) => `${runs} 次运行中，有一半在 ${ms} ms 之后已有领导者。`,
-    fewerThanHalf: (found, runs, ms) => `${runs} 次运行中，${found} 次在 ${ms} ms 之内有了领导者。`,
-    split: (runs) => (runs === 0 ? '每一次，首次选举就产生了领导者。' : `有 ${runs} 次运行的首次选举没有产生领导者。`),
-  },
 };
 
 /** The logs, side by side by index. */

@@ -10,6 +10,7 @@ export const requests = {
     empty: '没有值',
   },
   belief: { waiting: '正在等待', noReply: '没有收到应答', told: '被告知“{answer}”' },
+  line: { and: '后{belief}', inFact: '实际情况：{fact}', waiting: '等待中', told: '应答“{answer}”' },
   sentence: '{client} 发送了 {command}，{belief}。',
   inFact: '实际情况：{fact}。',
   changes: {

@@ -16,6 +16,7 @@ export const narration: Texts['narration'] = {
   brokenShort: (count) => `违反 ${count} 条`,
   staleReads: (count) => `${count} 次读取得到了旧值`,
   repeatedCommands: (count) => `${count} 条命令执行了两次`,
+  falseFailures: (count) => `${count} 条“失败”的命令执行了`,
   staleAllowed: '这次运行的设置允许读到旧值。',
   unchecked: (count) => `${count} 个应答未能完全检查`,
   uncheckedWhy: '这些请求可能的执行顺序太多，没有全部尝试，因此可能漏掉了违规。',

@@ -110,6 +110,11 @@ async function sendAndReceive(page: Page, { title, notes }: NonNullable<Ingredie
   await open(page, hash);
 }
 
+async function openRequest(page: Page, where: NonNullable<Ingredients['openRequest']>): Promise<void> {
+  if (where === 'list') await clickIfPresent(page, '.request-rows > .drawn-button:not([aria-expanded])');
+  await clickIfPresent(page, `${where === 'list' ? '.request-list ' : ''}.drawn-button[aria-expanded]`);
+}
+
 export async function composeScreen(page: Page, ingredients: Ingredients): Promise<void> {
   const { address, mode, kind, received } = ingredients;
   // A window in full screen cannot be resized.
@@ -124,4 +129,5 @@ export async function composeScreen(page: Page, ingredients: Ingredients): Promi
   if (ingredients.isChinese) await runCommand(page, en.menus.language(LANGUAGE_NAMES['zh-Hans']));
   // A command that cannot run says why.
   if (ingredients.hasNotice) await press(page, 'Control+y');
+  if (ingredients.openRequest !== null) await openRequest(page, ingredients.openRequest);
 }

@@ -70,6 +70,8 @@ export interface Ingredients {
   readonly isSharing: boolean;
   /** Whether the pointer rests on a presentation's timeline, which brings up its tools. */
   readonly isOnTimeline: boolean;
+  /** Whether the user opens the history of a request's row, or of one in the list of all requests. */
+  readonly openRequest: 'row' | 'list' | null;
 }
 
 function drawFreePlay(dice: RandomStream): string {
@@ -90,6 +92,32 @@ function drawFreePlay(dice: RandomStream): string {
   if (actions.length > 0) parameters.push(`do=${actions.join(',')}`);
   parameters.push(`at=${dice.pick([dice.between(100, 1400), dice.between(705, 735)])}ms`);
   return `#/run?${parameters.join('&')}`;
+}
+
+/** Writes and reads of several clients on both sides of a partition, so that some wait, are lost or are stale. */
+function drawClientsInTrouble(dice: RandomStream): string {
+  const servers = dice.pick([3, 5, 5, 9]);
+  const clients = dice.pick([1, 2, 4]);
+  const key = dice.pick(['x', 'x', 'balance']);
+  const pickClient = (): string => `by-C${dice.between(1, clients)}`;
+  const actions = [
+    `set-${key}-1-${pickClient()}@400ms`,
+    'cut-off-S1@500ms',
+    `${dice.pick([`set-${key}-2`, `cas-${key}-1-200`, `add-${key}-1`])}-at-S1-${pickClient()}@520ms`,
+    `set-${key}-3000-${pickClient()}@1100ms`,
+    `get-${key}-at-S1-${pickClient()}@1200ms`,
+    'heal@1300ms',
+  ];
+
+  const settings = dice.pick([
+    'reads=local',
+    'reads=local',
+    'reads=readIndex',
+    'clientRetries=2',
+    'break=answerOnAppend',
+  ]);
+  const atMs = dice.pick([dice.between(530, 1300), dice.between(1230, 1700)]);
+  return `#/run?servers=${servers}&clients=${clients}&${settings}&do=${actions.join(',')}&at=${atMs}ms`;
 }
 
 function drawScript(dice: RandomStream): string {
@@ -150,6 +178,10 @@ export function drawIngredients(seed: number): Ingredients {
   const tab = dice.pick(['story', 'story', 'code', 'spaceTime', 'whatIfs'] as const);
   const list = dice.pick([null, null, 'breakpoints', 'watches'] as const);
 
+  // Requests have a stream of their own, so that a seed draws the same of everything else with or without them.
+  const requestDice = new RandomStream(seed, 223);
+  if (requestDice.chance(40)) addresses.free = drawClientsInTrouble(requestDice);
+
   return {
     isTouch,
     sizes: drawSizes(dice, mode, isTouch),
@@ -165,5 +197,6 @@ export function drawIngredients(seed: number): Ingredients {
     hasNotice: dice.chance(25),
     isSharing: mode === 'app' && !isTouch && dice.chance(20),
     isOnTimeline: mode === 'presentation' && dice.chance(30),
+    openRequest: requestDice.pick([null, null, null, 'row', 'list'] as const),
   };
 }

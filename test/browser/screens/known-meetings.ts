@@ -17,6 +17,7 @@ const PLAIN: Ingredients = {
   hasNotice: false,
   isSharing: false,
   isOnTimeline: false,
+  openRequest: null,
 };
 
 const NINE_SERVERS = '#/run?servers=9&do=partition-S1-S2/S3-S4-S5-S6-S7-S8-S9@400ms,set-y-3@410ms&at=424ms';

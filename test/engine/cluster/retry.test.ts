@@ -5,7 +5,7 @@ import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 import { traceCommand } from '#story/commands/history.ts';
-import { listOperationPeriods } from '#timeline/history/operation-periods.ts';
+import { listRequestOutcomes } from '#story/commands/outcome.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
@@ -57,7 +57,7 @@ test.each([
     { request: 2, calledAtUs: 500_000, result: { value } },
     { request: 3, result: { value } },
   ]);
-  expect(listOperationPeriods(timeline, 0, timeline.steps).map(({ finished }) => finished?.outcome)).toEqual([
+  expect(listRequestOutcomes(timeline, timeline.steps).map(({ finished }) => finished?.outcome)).toEqual([
     'ok',
     'ok',
     'ok',

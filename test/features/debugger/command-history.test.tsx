@@ -120,7 +120,7 @@ it('hides a history while a question is open', async () => {
   goToNextStop(5);
 
   act(() => openCommandHistory({ sentStep: findCommand()?.step ?? 0 }, { x: 0, y: 0 }));
-  expect(await screen.findByText(commandHistory.hidden)).toBeInTheDocument();
+  expect(await screen.findByText(en.requestCard.hidden)).toBeInTheDocument();
   expect(screen.queryByRole('link')).toBeNull();
 });
 

@@ -6,8 +6,8 @@ import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import Roles from '#page/diagrams/roles.tsx';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import { ANY, anyOf, startingWith } from '../../text-patterns.ts';
 import {
   app,

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import PicturePanel from '#page/diagrams/picture-panel.tsx';
 import { showSceneDiagram } from '#page/layout/panes.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../english.ts';
 import { ANY, anyOf, patternOf, startingWith } from '../../text-patterns.ts';
 import { goToNextStop, openSceneAt } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

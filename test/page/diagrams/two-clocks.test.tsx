@@ -2,8 +2,8 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import PicturePanel from '#page/diagrams/picture-panel.tsx';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import { patternOf } from '../../text-patterns.ts';
 import { app, openSceneAt, seekToMs } from '../page.tsx';
 

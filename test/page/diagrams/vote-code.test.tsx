@@ -1,7 +1,7 @@
 import { render, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import PicturePanel from '#page/diagrams/picture-panel.tsx';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../english.ts';
 import { ANY, anyOf, patternOf } from '../../text-patterns.ts';
 import { goToNextStop, openSceneAt, seekToMs } from '../page.tsx';
 

@@ -248,7 +248,14 @@ it('a link to Code opens it on a phone', () => {
 });
 
 describe('an ordinary stop of a scene with questions', () => {
-  const needs = { subject: 'both', entries: 2, extraColumns: 0, tallyColumns: 1, hasQuestions: true } as const;
+  const needs = {
+    subject: 'both',
+    entries: 2,
+    extraColumns: 0,
+    tallyColumns: 1,
+    requestRows: 0,
+    hasQuestions: true,
+  } as const;
   const withoutQuestions = { scene: { needs: { ...needs, hasQuestions: false } } };
 
   it.each<[string, Given, Layout['column']]>([

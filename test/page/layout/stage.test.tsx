@@ -61,7 +61,7 @@ it('shows a script that also has stored stops', async () => {
 });
 
 it('widens the table for each of four extra columns', () => {
-  const needs = { subject: 'both', entries: 2, tallyColumns: 0, hasQuestions: false } as const;
+  const needs = { subject: 'both', entries: 2, tallyColumns: 0, hasQuestions: false, requestRows: 0 } as const;
   const stages = [0, 1, 2, 3, 4].map((extraColumns) =>
     arrangeStage({ ...needs, extraColumns }, ['logs'], 'laptop', null),
   );

@@ -18,7 +18,7 @@ import { app, applyActions, openDefaultRun, openSceneAt, serverUpStates, world }
 
 const crashAt = (at: number): ScheduledActionJson => ({ at, do: 'crash', server: 'S1' });
 const command: ScheduledActionJson = { at: 700, do: 'submit', client: 'C1', command: 'set x 7' };
-const pinLabels = () => [...document.querySelectorAll('.pin')].map(({ textContent }) => textContent);
+const pinLabels = (selector = '.pin') => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
 
 beforeAll(() => Pins.code.load());
 
@@ -39,6 +39,14 @@ it('labels each action, and shows a connection that is cut both ways as one pin'
   ] as const;
   show([...cuts, crashAt(300), command], 0);
   expect(pinLabels()).toEqual(['cut S2–S3', fillTemplate(en.actions.crash.sentence, { server: 'S1' }), 'x=7']);
+});
+
+it('shows a client’s command as a tick, which moves like any pin', async () => {
+  show([crashAt(300), command], 900);
+  expect([...document.querySelectorAll('.pin[data-tick]')].map(({ textContent }) => textContent)).toEqual(['x=7']);
+
+  await pressOn(/x=7/, '{ArrowRight}');
+  expect(screen.getByRole('slider', { name: /x=7/ })).toHaveAttribute('aria-valuenow', '705');
 });
 
 it('moves a pin with the arrow keys, as one what-if and one undo step, and keeps the other times', async () => {
@@ -114,7 +122,7 @@ it('folds the many actions of a scene into one count', async () => {
   await openSceneAt('old-term-trap', 'off');
   act(() => toggleDebugger());
   render(<PlaybackBar />);
-  expect(pinLabels()).toEqual([expect.stringMatching(/^\d\d actions$/)]);
+  expect(pinLabels('.pin:not([data-tick])')).toEqual([expect.stringMatching(/^\d\d actions$/)]);
 });
 
 it('goes to a pin on a click, and removes it with its button', async () => {
@@ -127,7 +135,7 @@ it('goes to a pin on a click, and removes it with its button', async () => {
   await userEvent.click(
     screen.getByRole('button', { name: en.pins.remove(fillTemplate(en.actions.crash.sentence, { server: 'S1' })) }),
   );
-  expect([pinLabels(), serverUpStates()[0]]).toEqual([['x=7'], true]);
+  expect([pinLabels('.pin:not([data-tick])'), serverUpStates()[0]]).toEqual([['x=7'], true]);
 });
 
 it('offers the original run and a comparison after an action in the past', async () => {
@@ -135,9 +143,12 @@ it('offers the original run and a comparison after an action in the past', async
   render(<WhatIfActions />);
   expect(screen.queryByRole('button', { name: en.branches.compare })).toBeNull();
   applyActions({ do: 'crash', server: 2 });
-  expect(pinLabels()).toEqual([fillTemplate(en.actions.crash.sentence, { server: 'S2' })]);
+  expect(pinLabels('.pin:not([data-tick])')).toEqual([fillTemplate(en.actions.crash.sentence, { server: 'S2' })]);
   await userEvent.click(screen.getByRole('button', { name: en.branches.compare }));
   expect(app().besideId).toBe(1);
   await userEvent.click(screen.getByRole('button', { name: en.scenePlayback.toOriginal }));
-  expect(pinLabels()).toEqual([fillTemplate(en.actions.crash.sentence, { server: 'S1' }), 'x=7']);
+  expect(pinLabels('.pin:not([data-tick])')).toEqual([
+    fillTemplate(en.actions.crash.sentence, { server: 'S1' }),
+    'x=7',
+  ]);
 });

@@ -10,8 +10,10 @@ import { drawLogs, flattenLogsDrawing } from '#picture/logs/logs.ts';
 import type { LogViewOptions } from '#picture/logs/table-types.ts';
 import { type Figure, groupAt, labelAt, omitMarks } from '#picture/marks/mark.ts';
 import { createTableLayers } from '#picture/moment-layers.ts';
+import { flattenRequest } from '#picture/requests/row-marks.ts';
 import { drawLaneLabel, drawSpaceTimeDiagram } from '#picture/space-time/diagram.ts';
 import { createSpaceTimeFrame } from '#picture/space-time/layout.ts';
+import { drawRequestLanes } from '#picture/space-time/request-lanes.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
 import { en } from '#texts/en/index.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
@@ -117,9 +119,10 @@ function drawBars(input: FigureInput): Figure {
   });
   const range = { fromStep: 0, toStep: step, passages: listMessageTransits(timeline, 0, step) };
 
-  const { marks, labels } = drawSpaceTimeDiagram({ ...input, keptMessages: [] }, frame, range);
+  const { marks, labels, requests } = drawSpaceTimeDiagram({ ...input, keptMessages: [] }, frame, range);
+  const rows = drawRequestLanes(input, frame, requests).map(flattenRequest);
   const names = addresses.map((address) => drawLaneLabel(frame, address, name(address)));
-  return describeHistory({ title: texts.shell.spaceTime, ...size, marks: [...marks, ...labels, ...names] });
+  return describeHistory({ title: texts.shell.spaceTime, ...size, marks: [...marks, ...labels, ...rows, ...names] });
 }
 
 function omitClasses(figure: Figure, classes: RegExp): Figure {

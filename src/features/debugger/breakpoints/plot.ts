@@ -1,5 +1,4 @@
 import { curveStepAfter, line, scaleLinear } from 'd3';
-import type { HistoryCall } from '#engine/safety/history.ts';
 import type { Size } from '#picture/layout/point.ts';
 
 /** A value that holds from `atUs` until the next point. */
@@ -46,44 +45,4 @@ function createLevelScale(points: readonly PlotPoint[]): (value: PlotPoint['valu
 
 function isNumeric(value: PlotPoint['value']): boolean {
   return typeof value === 'number' || typeof value === 'boolean';
-}
-
-/** The bar for one operation, from call to return. `start` and `end` are fractions of the width. */
-interface Span {
-  readonly call: HistoryCall;
-  readonly lane: number;
-  readonly start: number;
-  readonly end: number;
-  /** True if the operation has not returned or its outcome is unknown, so that it may take effect at any later time. */
-  readonly isOpen: boolean;
-}
-
-export interface OperationHistoryLayout {
-  /** The clients, one per lane. */
-  readonly clients: readonly number[];
-  readonly spans: readonly Span[];
-}
-
-/** Lays out the latest operations as bars from the first of their calls until now, with one lane per client. */
-export function layOutOperationHistory(
-  history: readonly HistoryCall[],
-  nowUs: number,
-  maxSpans: number,
-): OperationHistoryLayout {
-  const sorted = [...history].sort(
-    (a, b) => a.calledAtUs - b.calledAtUs || a.client - b.client || a.request - b.request,
-  );
-  const shown = sorted.slice(-maxSpans);
-
-  const fromUs = shown[0]?.calledAtUs ?? 0;
-  const lengthUs = Math.max(1, nowUs - fromUs);
-  const clients = [...new Set(shown.map(({ client }) => client))].sort((a, b) => a - b);
-  const spans = shown.map((call) => ({
-    call,
-    lane: clients.indexOf(call.client),
-    start: (call.calledAtUs - fromUs) / lengthUs,
-    end: Math.min(1, (call.returnedAtUs - fromUs) / lengthUs),
-    isOpen: call.returnedAtUs === Infinity,
-  }));
-  return { clients, spans };
 }

@@ -1,12 +1,12 @@
-import { memo, useMemo } from 'react';
-import { List } from '#base/list.ts';
+import { useMemo } from 'react';
 import { formatMs } from '#base/time.ts';
 import type { ClientMember, FinishedOperation, PendingOperation, QueuedOperation } from '#engine/cluster/types.ts';
-import { buildClientHistory, listClients } from '#engine/safety/history.ts';
+import { listClients } from '#engine/safety/history.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import { useCommandHistory, useStoryTextContext } from '#page/cards/command-history.tsx';
 import { Button } from '#page/controls/button.tsx';
 import { InspectorHeader, InspectorSection, useShowMoreList } from '#page/controls/inspector/inspector-components.tsx';
+import { useCommandHistory, useStoryTextContext } from '#page/requests/command-history.tsx';
+import { openAllRequests } from '#page/requests/request-rows.tsx';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
@@ -17,7 +17,6 @@ import { formatScriptLine, nameOperation } from '#texts/describe/phrases.ts';
 import { describeCommandOutcome } from '#texts/describe/story/command-history.ts';
 import { describeViolationDetails } from '#texts/describe/violations.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { layOutOperationHistory, type OperationHistoryLayout } from '../breakpoints/plot.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 
 const MAX_LISTED_OPERATIONS = 20;
@@ -161,16 +160,11 @@ function TracedFate({ sentStep }: { readonly sentStep: number }) {
   );
 }
 
-const MAX_SPANS = 24;
-const LANE_HEIGHT = 14;
-const WIDTH = 260;
-const LABEL_WIDTH = 26;
-
-/** Shows the time span of each client operation so far, and whether the history is linearizable. */
+/** Says whether the answers so far are linearizable, and leads to all requests. */
 function HistorySection() {
   const { world } = useWorldAtCursor();
   const { violations, staleReads } = useAppState(currentTimeline);
-  const { inspector } = useFeatureTexts(getDebuggerTexts);
+  const { inspector, requests } = useFeatureTexts(getDebuggerTexts);
   const clients = listClients(world.hosts);
   if (clients.every(({ finished, pending }) => finished.length + pending.size === 0)) return null;
   const broken = violations.findLast(
@@ -179,10 +173,12 @@ function HistorySection() {
   const stale = staleReads.findLast((read) => read.step <= world.step);
   return (
     <InspectorSection title={inspector.history}>
-      <History clients={clients} nowUs={world.nowUs} />
       {broken !== undefined && <ConsistencyViolationNote found={broken} />}
       {stale !== undefined && <ConsistencyViolationNote found={stale} />}
       {broken === undefined && stale === undefined && <p className="insp-note">{inspector.linearizable}</p>}
+      <Button variant="quiet" aria-haspopup="dialog" onClick={openAllRequests}>
+        {requests.title}
+      </Button>
     </InspectorSection>
   );
 }
@@ -200,69 +196,5 @@ export function ConsistencyViolationNote({ found }: { readonly found: Violation 
       </p>
       {allowedBy !== undefined && <p className="insp-note">{allowances[allowedBy]}</p>}
     </>
-  );
-}
-
-interface HistoryProps {
-  readonly clients: readonly ClientMember[];
-  readonly nowUs: number;
-}
-
-/** Keeps only the last finished operations. They include those that started last, and a long run can have 100,000. */
-function withRecentOperations(client: ClientMember): ClientMember {
-  const { finished } = client;
-  return { ...client, finished: List.of(finished.toArray(Math.max(0, finished.length - 1000))) };
-}
-
-/** Memoized so that it re-renders only when a client's state changes. */
-const History = memo(
-  function History({ clients, nowUs }: HistoryProps) {
-    return (
-      <Strip strip={layOutOperationHistory(buildClientHistory(clients.map(withRecentOperations)), nowUs, MAX_SPANS)} />
-    );
-  },
-  (previous, next) =>
-    previous.clients.length === next.clients.length &&
-    next.clients.every((client, index) => client === previous.clients[index]),
-);
-
-function Strip({ strip }: { readonly strip: OperationHistoryLayout }) {
-  const texts = useFeatureTexts(getDebuggerTexts);
-  const { inspector } = texts;
-  const name = useHostNamer();
-  const { clients, spans } = strip;
-
-  return (
-    <svg
-      className="history-strip"
-      viewBox={`0 0 ${LABEL_WIDTH + WIDTH} ${clients.length * LANE_HEIGHT}`}
-      role="img"
-      aria-label={inspector.history}
-    >
-      {clients.map((client, lane) => (
-        <text key={client} x={0} y={lane * LANE_HEIGHT + 10}>
-          {name(client)}
-        </text>
-      ))}
-      {spans.map(({ call, lane, start, end, isOpen }) => (
-        <rect
-          key={`${call.client} ${call.request}`}
-          className={isOpen ? 'history-span open' : 'history-span'}
-          x={LABEL_WIDTH + start * WIDTH}
-          y={lane * LANE_HEIGHT + 3}
-          width={Math.max(2, (end - start) * WIDTH)}
-          height={LANE_HEIGHT - 6}
-          rx={2}
-        >
-          <title>
-            {inspector.span(
-              name(call.client),
-              nameOperation(call.operation),
-              call.result === null ? inspector.outcomes.unknown : formatCommandResult(call.result, texts),
-            )}
-          </title>
-        </rect>
-      ))}
-    </svg>
   );
 }

@@ -15,6 +15,7 @@ import { drawDiagramAccents } from '#picture/protocols/diagram-marks.ts';
 import { isPaxos } from '#picture/protocols/paxos-attempts.ts';
 import { buildPaxosTallies } from '#picture/protocols/paxos-tallies.ts';
 import { buildProcessTableFigure } from '#picture/protocols/processes.ts';
+import { withRequestRows } from '#picture/requests/requests-figure.ts';
 import { buildSpaceTimeFigure } from '#picture/space-time/diagram.ts';
 import { buildStoryFigure } from '#picture/story/export.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
@@ -38,7 +39,8 @@ export const FIGURE_BUILDERS = {
   logs: withNotRaftWarning((subject) =>
     subject.name.isSmallProtocol === true
       ? buildProcessesFigure(subject)
-      : (buildLogAnswerFigure(subject) ?? buildLogsFigure({ ...subject, ...buildTableLayers(subject) })),
+      : (buildLogAnswerFigure(subject) ??
+        withRequestRows(buildLogsFigure({ ...subject, ...buildTableLayers(subject) }), subject)),
   ),
   diagram: withNotRaftWarning((subject) =>
     subject.name.isSmallProtocol === true

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import type { World } from '#engine/cluster/types.ts';
-import { CommandHistoryView, useCommandHistory } from '#page/cards/command-history.tsx';
+import { CommandHistoryView, useCommandHistory } from '#page/requests/command-history.tsx';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import type { CommandSubject } from '#story/commands/history.ts';
 

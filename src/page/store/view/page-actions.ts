@@ -69,6 +69,10 @@ export function setDiscLines(discLines: ViewState['discLines']): void {
   appStore.setState({ discLines });
 }
 
+export function setHasRequestRows(hasRequestRows: boolean): void {
+  appStore.setState({ hasRequestRows });
+}
+
 export function rememberClickedCard(position: ViewState['clickedCard']): void {
   appStore.setState({ clickedCard: position });
 }

@@ -53,6 +53,7 @@ export interface DialogParams {
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };
   branches: object;
+  requests: object;
   work: object;
   help: object;
   palette: object;

@@ -84,6 +84,8 @@ export interface ViewState extends PlaceView {
   readonly viewport: Viewport;
   /** The lines of text in the ring's discs, which follow from its measured size. Null while no ring is drawn. */
   readonly discLines: number | null;
+  /** Whether the table has room for the requests, which follows from its measured size. The ring then leaves them out. */
+  readonly hasRequestRows: boolean;
   /** True until the run of the page's link is open. The store holds the default run meanwhile, which must not show. */
   readonly isOpeningLink: boolean;
   readonly dialog: DialogRequest | null;

@@ -32,6 +32,14 @@ export function describeBelief(operation: Operation, told: RequestAnswer, contex
   return fillTemplate(belief.told, { answer: describeAnswer(operation, told, context) });
 }
 
+/** Returns the same as a label, such as `waiting` or `told “done”`. */
+export function describeBeliefBriefly(operation: Operation, told: RequestAnswer, context: TextContext): string {
+  const { line } = context.texts.requests;
+  const answer = describeAnswer(operation, told, context);
+  if (told.kind === 'waiting') return line.waiting;
+  return told.kind === 'noReply' ? answer : fillTemplate(line.told, { answer });
+}
+
 /** Returns the cell "in fact", such as `overwritten by x=9`, and then its shorter forms. */
 export function listFactPhrases({ fact, harm, runSteps }: RequestOutcome, context: TextContext): [string, ...string[]] {
   const { facts } = context.texts.requests;

@@ -110,7 +110,6 @@ const inspector = {
   history: 'What clients saw',
   stale: 'Stale, but allowed',
   linearizable: 'Linearizable: so far, a single ordering of the operations explains every result.',
-  span: (client: string, operation: string, outcome: string) => `${client}: ${operation}, ${outcome}`,
   outcomes: { ok: 'ok', failed: 'failed', unknown: 'unknown' },
   at: (index: number, term: number) => `index ${index}, term ${term}`,
   readAt: (index: number, mode: DirectRead) => `index ${index}, ${eventWords.readModes[mode]}`,

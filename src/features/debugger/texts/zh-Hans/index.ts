@@ -109,7 +109,6 @@ const inspector: (typeof english)['inspector'] = {
   history: '客户端所见',
   stale: '已过时，但允许',
   linearizable: '线性一致 (linearizable)：到目前为止，所有操作有一个次序能解释每个答复。',
-  span: (client, operation, outcome) => `${client}：${operation}，${outcome}`,
   outcomes: { ok: '成功', failed: '失败', unknown: '未知' },
   at: (index, term) => `索引 ${index}，任期 ${term}`,
   readAt: (index, mode) => `索引 ${index}，${eventWords.readModes[mode]}`,

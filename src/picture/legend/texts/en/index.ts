@@ -87,6 +87,27 @@ export const markKinds = {
     title: 'Client {server}',
     sentence: 'A client sends commands to the cluster and waits for the replies.',
   },
+  request: {
+    name: 'Request',
+    title: 'The request {value}',
+    sentence: 'What a client has sent. It looks like its entry in the logs. Click its row to see what decided it.',
+  },
+  told: { name: 'Was told', sentence: 'The answer that the client has. The client knows nothing else.' },
+  inFact: {
+    name: 'In fact',
+    sentence: 'What has really become of the request so far. Red means that a guarantee to the client is broken.',
+  },
+  answered: { name: 'Answered request', sentence: 'The time from sending a request to its answer.' },
+  uncertain: {
+    name: 'Client does not know',
+    sentence: 'The client has no definite answer. The line ends with a stroke once the client has stopped waiting.',
+  },
+  requestRun: { name: 'Request runs', sentence: 'The first server runs the command here, or answers the read.' },
+  requestErased: { name: 'Request erased', sentence: 'The last copy of the command is removed from the logs here.' },
+  missedWrite: {
+    name: 'Missed write',
+    sentence: 'This request had its answer before the read was sent, so the read should have seen its value.',
+  },
   clientStatus: {
     name: 'Client’s status',
     title: '{server}: {value}',
@@ -534,16 +555,6 @@ export const markKinds = {
     name: 'Election timeout',
     title: '{server}: {value}',
     sentence: 'This election timer ran out while the leader was writing to its disk.',
-  },
-  operationBar: {
-    name: 'Operation',
-    title: '{server}: {value}',
-    sentence: 'A client’s operation, from its request to its end.',
-  },
-  waitingBar: {
-    name: 'Unfinished operation',
-    title: '{server}: {value}',
-    sentence: 'The client is still waiting for a reply.',
   },
   clockBar: {
     name: 'Clock',

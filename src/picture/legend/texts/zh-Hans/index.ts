@@ -63,6 +63,18 @@ const markKinds = {
     sentence: '磁盘旁的消息在等待写入完成。每条短横线是一次排队的写入。',
   },
   client: { name: '客户端', title: '客户端 {server}', sentence: '客户端向集群发送命令，并等待应答。' },
+  request: {
+    name: '请求',
+    title: '请求 {value}',
+    sentence: '客户端发送的内容，样子和日志中的条目相同。点击这一行，可以看到决定其结果的步骤。',
+  },
+  told: { name: '得到的应答', sentence: '客户端得到的应答。除此之外，客户端一无所知。' },
+  inFact: { name: '实际情况', sentence: '到目前为止这个请求的实际结果。红色表示对客户端的保证被违反了。' },
+  answered: { name: '已应答的请求', sentence: '从发送请求到收到应答的时间。' },
+  uncertain: { name: '客户端不知道结果', sentence: '客户端没有得到明确的应答。客户端不再等待时，这条线以竖线结束。' },
+  requestRun: { name: '执行请求', sentence: '第一台服务器在这里执行命令，或者应答读请求。' },
+  requestErased: { name: '请求被移除', sentence: '这条命令的最后一份副本在这里从日志中移除。' },
+  missedWrite: { name: '漏掉的写入', sentence: '这个请求在读请求发出之前就得到了应答，所以读请求本应看到它的值。' },
   clientStatus: {
     name: '客户端的状态',
     title: '{server}：{value}',
@@ -405,8 +417,6 @@ const markKinds = {
   },
   writeBar: { name: '磁盘写入', title: '{server}：{value}', sentence: '{server} 的磁盘正忙于一次写入。' },
   timeoutBar: { name: '选举超时', title: '{server}：{value}', sentence: '这个选举定时器在领导者写磁盘期间到期。' },
-  operationBar: { name: '操作', title: '{server}：{value}', sentence: '客户端的一次操作，从请求到结束。' },
-  waitingBar: { name: '未完成的操作', title: '{server}：{value}', sentence: '客户端仍在等待应答。' },
   clockBar: { name: '时钟', title: '{server}：{value}', sentence: '{server} 自己的时钟。刻度越密，时钟越快。' },
 
   safeEntry: { name: '安全', sentence: '今后的任何领导者都无法覆盖安全的条目。' },

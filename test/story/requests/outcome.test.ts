@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { runToCompletion } from '#base/work.ts';
+import { formatAddress } from '#engine/cluster/names.ts';
+import { listDecidingRows } from '#story/commands/deciding-rows.ts';
+import { listAllowedHarms } from '#story/commands/harms.ts';
+import { traceCommand } from '#story/commands/history.ts';
+import { listRequestOutcomes } from '#story/commands/outcome.ts';
+import { chooseRequests } from '#story/commands/shown-requests.ts';
+import { describeCommandRow } from '#texts/describe/story/command-history.ts';
+import { describeRequest, formatRequestLabel } from '#texts/describe/story/requests.ts';
+import { en } from '#texts/en/index.ts';
+import type { Timeline } from '#timeline/timeline.ts';
+import { playLink } from '../link-runs.ts';
+import { STALE_READ } from './stale-read.ts';
+
+const RUNS = {
+  'a lost write and a stale read': STALE_READ,
+  'a retry without sessions': 'servers=3&clientRetries=3&do=add-x-1@400ms,crash-leader@430ms',
+  'a retry with sessions':
+    'servers=3&clientRetries=3&sessions=sessions&do=set-y-1@300ms,add-x-1@500ms,crash-leader@530ms',
+  'a leader that crashes before it answers': 'servers=3&do=set-x-1@400ms,crash-leader@430ms',
+  'an answer before the commit':
+    'servers=3&break=answerOnAppend&do=cut-off-S1@400ms,set-x-1-at-S1@410ms,set-x-2@1000ms,heal@1100ms',
+  'a failure that is none':
+    'servers=3&break=failWhenDeposed&do=set-x-1@400ms,cut-off-S1@430ms,set-y-2@1000ms,heal@1100ms',
+};
+
+/** Lists each request's sentences, and below them the lines that decided it. */
+function tell(timeline: Timeline): string {
+  const context = { timeline, texts: en, name: formatAddress };
+  const lines = listRequestOutcomes(timeline, timeline.steps).flatMap((outcome) => {
+    const history = runToCompletion(traceCommand(timeline, outcome, timeline.steps));
+    const rows = history === null ? [] : runToCompletion(listDecidingRows(timeline, history, outcome));
+    return [describeRequest(outcome, context).join(' '), ...rows.map((row) => `  ${describeCommandRow(row, context)}`)];
+  });
+  return lines.join('\n');
+}
+
+it.each(Object.entries(RUNS))('tells the outcomes of %s', (_, query) => {
+  expect(tell(playLink(query))).toMatchSnapshot();
+});
+
+it('counts a false failure, which violates no invariant', () => {
+  const timeline = playLink(RUNS['a failure that is none']);
+  expect(timeline.violations).toEqual([]);
+  expect(listAllowedHarms(timeline, timeline.worldAt(timeline.steps)).falseFailures).toMatchObject([{ request: 1 }]);
+});
+
+it('judges a branch by its own future', () => {
+  const timeline = playLink(STALE_READ);
+  const branch = timeline.branchWithOnly(timeline.index.stepAt(1_220_000), []);
+  branch.extendTo({ atUs: 1_400_000 });
+  const getFact = (run: Timeline) => listRequestOutcomes(run, run.steps)[3]?.fact.kind;
+  expect([getFact(timeline), getFact(branch)]).toEqual(['overwritten', 'stored']);
+});
+
+describe('the choice of rows', () => {
+  const timeline = playLink(`${STALE_READ},set-z-1@1500ms,set-z-2@1700ms`);
+  const choose = (atMs: number, limit: number, hidesFacts = false): string[] =>
+    chooseRequests(timeline, timeline.index.stepAt(atMs * 1000), limit, hidesFacts).outcomes.map(({ operation }) =>
+      formatRequestLabel(operation),
+    );
+
+  it('is the newest request alone while all is ordinary', () => {
+    expect([choose(100, 3), choose(450, 3), choose(600, 3)]).toEqual([[], ['x=7'], ['x=7']]);
+  });
+
+  it('has a request that still waits after two later ones have ended', () => {
+    expect(choose(1223, 3)).toEqual(['x=8', 'x=9', 'get x']);
+  });
+
+  it('prefers a broken guarantee to an unknown outcome, and keeps the newest request', () => {
+    expect(choose(2000, 3)).toEqual(['x=8', 'get x', 'z=2']);
+    expect(choose(2000, 2)).toEqual(['get x', 'z=2']);
+  });
+
+  it('gives a single line to trouble until the next request is sent', () => {
+    expect([choose(1400, 1), choose(1510, 1)]).toEqual([['get x'], ['z=1']]);
+  });
+
+  it('does not show by its choice what a question hides', () => {
+    expect(choose(2000, 3, true)).toEqual(['z=2']);
+  });
+});
