@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { FactType } from '#engine/cluster/types.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../english.ts';
 import type { InputMethod, InputMethodName } from './input-methods.ts';
 import { defaultScenarioWith, LEADER_ELECTED_MS } from './moments.ts';
 import { linkTarget, locateTarget, type MenuSubject, messageTarget, serverTarget } from './targets.ts';

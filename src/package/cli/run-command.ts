@@ -72,7 +72,7 @@ export const runSubcommand: Subcommand = {
   help: `raftlight run FILE                     plays a scenario and reports how it ended; for a script, prints each line's verdict
     --until 5s       plays until this virtual time, such as 5s, 1.5s or 500ms
     --steps N        plays until event N
-    --state          prints every server and every message in flight
+    --state          prints every server, the outcome of every request, and every message in flight
     --trace OUT      writes every event as a line of JSON; use - for standard output
     --shiviz OUT     writes the run as a log for ShiViz, with a vector clock for each event
     ${CODE_OPTION_HELP}

@@ -15,9 +15,10 @@ import { DialogFooter, ModalDialog } from '../controls/modal-dialog.tsx';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useTexts } from '../store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import type { DialogRequest } from '../store/view/view-types.ts';
+import { getDialogTexts } from './texts/index.ts';
 
 const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local'];
 
@@ -29,7 +30,7 @@ type CommandRequest = Extract<DialogRequest, { readonly kind: 'command' }>;
 
 /** Dialog for sending a client command to a specific server or to any server. */
 export default function ClientCommandDialog({ request }: { readonly request: CommandRequest }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDialogTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const clients = listClientAddresses(world);
@@ -141,7 +142,7 @@ function ReadField(props: {
   readonly value: ReadMode | undefined;
   readonly onChange: (mode: ReadMode | undefined) => void;
 }) {
-  const { command } = useTexts().dialogs;
+  const { command } = useFeatureTexts(getDialogTexts).dialogs;
   const defaultMode = useAppState((state) => state.scenario.raft?.reads) ?? 'log';
   const others = READ_MODES.filter((mode) => mode !== defaultMode && mode !== 'lease');
 

@@ -21,9 +21,10 @@ import { DialogFooter, ModalDialog } from '../controls/modal-dialog.tsx';
 import { describeMenuTarget } from '../menus/target-name.ts';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
-import { useHostNamer, useTexts } from '../store/texts.ts';
+import { useFeatureTexts, useHostNamer } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import type { DialogRequest } from '../store/view/view-types.ts';
+import { getDialogTexts } from './texts/index.ts';
 
 const FIELDS = { ...NETWORK_LINK_FIELDS, cut: { kind: 'flag' } } as const satisfies FormSchema;
 
@@ -48,7 +49,7 @@ export default function LinkSettingsDialog({
   readonly request: Extract<DialogRequest, { kind: 'link' }>;
 }) {
   const { from, to } = request;
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDialogTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const [directions, setDirections] = useState(() => [createDraft(world, from, to), createDraft(world, to, from)]);
@@ -125,7 +126,7 @@ const DELAY_FIELDS = { by: { kind: 'number', unit: 'ms', least: 0.001, most: 100
 /** Dialog for adding a delay to an in-flight message. */
 export function DelayMessageDialog({ request }: { readonly request: Extract<DialogRequest, { kind: 'delay' }> }) {
   const { message } = request;
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDialogTexts);
   const { world } = useWorldAtCursor();
   const store = useAppState((state) => state);
   const [form, setForm] = useState(() => toRawFormInput(DELAY_FIELDS, { by: 100 }));
@@ -182,7 +183,7 @@ function toGroups(assignment: Assignment): Address[][] {
 }
 
 function GroupPreview({ view, group }: { readonly view: ClusterView; readonly group: readonly Address[] }) {
-  const texts = useTexts();
+  const texts = useFeatureTexts(getDialogTexts);
   const name = useHostNamer();
   const names = group.map(name).join(texts.common.signs.name);
   const tallies = tallyGroup(view, group);
@@ -204,7 +205,7 @@ export function PartitionDialog() {
   const {
     dialogs,
     common: { signs },
-  } = useTexts();
+  } = useFeatureTexts(getDialogTexts);
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
   const view = new ClusterView(useCurrentTimeline().spec, world);

@@ -88,7 +88,7 @@ function getClientName({ client }: Pick<RequestRow, 'client'>, { name }: Request
   return truncateWithEllipsis(name(client), MAX_NAME_LETTERS);
 }
 
-/** Draws "C1 [x=7] is waiting", and what has happened in fact unless the client knows that. */
+/** Draws "C1 [x=7] is waiting", and what has happened in fact. */
 function drawLine(row: RequestRow, width: number, right: number, input: RequestInput): Omit<RequestsDrawing, 'link'> {
   const { requests } = input.texts;
   const { line: height } = REQUEST_HEIGHTS;
@@ -116,11 +116,12 @@ function drawLine(row: RequestRow, width: number, right: number, input: RequestI
 /** Returns the whole sentence if it fits, and otherwise its labels. */
 function wordLine(row: RequestRow, width: number, { texts }: RequestInput): Record<'belief' | 'fact', string> {
   const { line } = texts.requests;
-  const facts = row.isAsTold ? [] : row.facts;
+  const { facts } = row;
   const [longestFact] = facts;
   const belief = row.belief === '' ? '' : fillTemplate(line.and, row);
   const fact = longestFact === undefined ? '' : fillTemplate(line.inFact, { fact: longestFact });
   if (measureWords(belief + fact) + GAP / 2 <= width) return { belief, fact };
+  if (row.isAsTold && measureWords(belief) <= width) return { belief, fact: '' };
 
   const shortestFactWidth = Math.min(width / 2, measureWords(facts.at(-1) ?? ''));
   const label = fitPhrase([row.shortBelief], width - shortestFactWidth - GAP / 2);

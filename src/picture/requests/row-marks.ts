@@ -31,7 +31,7 @@ export function flattenRequest({ row, marks }: DrawnRequest): GroupMark {
 
 const CHIP = { height: 18, tab: 4, padding: 5, maxLetters: 13 };
 const END_HALF_HEIGHT = 5;
-const DOT_RADIUS = 3.5;
+const DOT_RADIUS = 3;
 
 export function measureChip({ label }: Pick<RequestRow, 'label'>): number {
   const columns = countDisplayColumns(truncateWithEllipsis(label, CHIP.maxLetters));
@@ -105,7 +105,13 @@ export function drawInterval({ interval, entry, factTone }: RequestRow, axis: In
     if (isInside(x)) marks.push(verticalLine(x, y - END_HALF_HEIGHT, y + END_HALF_HEIGHT, style));
 
   const fill: ColourToken = entry === null ? stroke : `edge-${entry.term}`;
-  for (const x of interval.runsUs.map(toX).filter(isInside)) marks.push(drawRunDot({ x, y }, fill));
+  // One step can run a command twice, and each run needs a dot of its own.
+  let maxX = Infinity;
+  for (const runX of interval.runsUs.map(toX).filter(isInside).reverse()) {
+    const x = Math.min(runX, maxX);
+    marks.push(drawRunDot({ x, y }, fill));
+    maxX = x - 2 * DOT_RADIUS - 2;
+  }
 
   const erasedX = interval.erasedUs === null ? -Infinity : toX(interval.erasedUs);
   // A cross on the line's end would hide it.
@@ -115,7 +121,7 @@ export function drawInterval({ interval, entry, factTone }: RequestRow, axis: In
 }
 
 export function drawRunDot(point: Point, fill: ColourToken): FigureMark {
-  return { kind: 'circle', ...point, radius: DOT_RADIUS, fill, stroke: 'paper', meaning: { kind: 'requestRun' } };
+  return { kind: 'circle', ...point, radius: DOT_RADIUS, fill, meaning: { kind: 'requestRun' } };
 }
 
 export function drawErasureCross(point: Point, stroke: ColourToken): FigureMark {

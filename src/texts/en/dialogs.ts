@@ -1,4 +1,3 @@
-import type { ReadMode } from '#raft/command.ts';
 import type { SwitchName } from '#raft/switches.ts';
 import { fillTemplate } from '../template.ts';
 import { eventWords } from './event-words.ts';
@@ -10,36 +9,6 @@ export const dialogs = {
   showMore: (count: number, left: number) =>
     count < left ? `Show ${count} more (${left} left)` : `Show ${count} more`,
 
-  command: {
-    title: 'Send a command',
-    from: 'From',
-    to: 'To',
-    newClient: (client: string) => `new client ${client}`,
-    anyServer: 'any server',
-    text: 'Command',
-    help: 'x=3, get x, add x 1, delete x, cas x 3 4 (if x is 3, make it 4), run name',
-    read: 'Read mode',
-    asSet: (mode: ReadMode) => `${eventWords.readModes[mode]} (cluster default)`,
-    modes: eventWords.readModes as Readonly<Record<ReadMode, string>>,
-    aboutModes: {
-      log: 'The read becomes a log entry and is answered when that entry is applied.',
-      readIndex: 'The leader confirms its leadership with a majority. Nothing is appended.',
-      lease:
-        'While its lease is valid, the leader answers without contacting other servers. Otherwise it uses ReadIndex.',
-      local: 'The server answers from its own state, which may be stale.',
-    } satisfies Record<ReadMode, string>,
-    often: 'How often',
-    perSecond: (count: number) => (count === 0 ? 'once' : `${count} times a second, for 10 s`),
-    send: 'Send',
-    noClient: 'This cluster has no clients. Add one in the cluster settings.',
-  },
-
-  delay: {
-    title: (message: string) => `Delay ${message}`,
-    by: 'Delay by',
-    apply: 'Delay',
-  },
-
   link: {
     title: (a: string, b: string) => `The connection ${a}–${b}`,
     direction: (a: string, b: string) => `${a} → ${b}`,
@@ -48,24 +17,6 @@ export const dialogs = {
     cut: 'Cut',
     apply: 'Apply',
     nothing: 'You have not changed anything.',
-  },
-
-  partition: {
-    title: 'Split the network',
-    about: 'Servers can reach only the servers in their own group.',
-    group: (name: string) => `Group ${name}`,
-    preview: 'Result',
-    canLead: (names: string, count: string) => `${names}: ${count} voters, enough to elect a leader and to commit.`,
-    canOnlyElect: (names: string, count: string) =>
-      `${names}: ${count} voters, enough to elect a leader, but not to commit.`,
-    canOnlyCommit: (names: string, count: string) =>
-      `${names}: ${count} voters, enough to commit, but not to elect a leader.`,
-    cannotLead: (names: string, count: string) =>
-      `${names}: ${count} voters, not enough to elect a leader or to commit anything new.`,
-    withoutCrashed: (names: string) => `Crashed servers (${names}) do not count.`,
-    whole: 'All servers are in one group: this heals the network.',
-    apply: 'Split',
-    heal: 'Heal',
   },
 
   newClusters: { messyLogs: 'Divergent logs', cluster: (servers: number) => `${servers} servers` },
@@ -296,18 +247,6 @@ export const dialogs = {
     },
     inLanguage: 'Always open in English',
   },
-
-  help: {
-    title: 'Shortcuts and help',
-    groups: { time: 'Time', page: 'Page', panels: 'Panels', presentation: 'Presenting' },
-    singleKeys: 'Single-key shortcuts',
-    rows: {
-      answerByDigit: 'Answer the question (letters do not answer here)',
-      answer: 'Answer the question',
-      around: 'Move to another server or log entry',
-      menu: 'Open its menu',
-    },
-  },
 };
 
 /** Texts for the embedded page, and for the embedding options in the share dialog. */
@@ -323,6 +262,17 @@ export const embed = {
   aboutFrame: 'Shows this moment in a frame with its own controls. The frame stores nothing in the reader’s browser.',
   frameTitle: (title: string) => `Raftlight: ${title}`,
   theme: 'Light or dark',
+  help: {
+    title: 'Shortcuts and help',
+    groups: { time: 'Time', page: 'Page', panels: 'Panels', presentation: 'Presenting' },
+    singleKeys: 'Single-key shortcuts',
+    rows: {
+      answerByDigit: 'Answer the question (letters do not answer here)',
+      answer: 'Answer the question',
+      around: 'Move to another server or log entry',
+      menu: 'Open its menu',
+    },
+  },
   themes: { own: 'reader’s preference', light: 'light', dark: 'dark' },
   code: 'Embed code',
   copyCode: 'Copy code',

@@ -18,6 +18,11 @@ describe('a command that runs twice', () => {
     expect(exit).toBe(0);
   });
 
+  it('says so beside what its client was told', async () => {
+    const { output } = await play(script, ' --state');
+    expect(output).toMatch(new RegExp(`1: add x 1, ok 2 at .* ms; in fact ${en.requests.facts.ranTwice}`));
+  });
+
   it('has a JSON member of its own', async () => {
     expect(JSON.parse((await play(script, ' --json')).output)).toMatchObject({
       violations: [],

@@ -5,7 +5,7 @@ import { COMMAND_FORMS } from '#engine/cluster/parse-command.ts';
 import { createPaletteSearch } from '#page/dialogs/palette-dialog.tsx';
 import { createCommand } from '#page/store/command.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../english.ts';
 import { ANY, anyOf, patternOf, startingWith } from '../../text-patterns.ts';
 import {
   app,
