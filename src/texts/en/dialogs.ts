@@ -247,6 +247,17 @@ export const dialogs = {
     },
     inLanguage: 'Always open in English',
   },
+  help: {
+    title: 'Shortcuts and help',
+    groups: { time: 'Time', page: 'Page', panels: 'Panels', presentation: 'Presenting' },
+    singleKeys: 'Single-key shortcuts',
+    rows: {
+      answerByDigit: 'Answer the question (letters do not answer here)',
+      answer: 'Answer the question',
+      around: 'Move to another server or log entry',
+      menu: 'Open its menu',
+    },
+  },
 };
 
 /** Texts for the embedded page, and for the embedding options in the share dialog. */
@@ -262,17 +273,6 @@ export const embed = {
   aboutFrame: 'Shows this moment in a frame with its own controls. The frame stores nothing in the reader’s browser.',
   frameTitle: (title: string) => `Raftlight: ${title}`,
   theme: 'Light or dark',
-  help: {
-    title: 'Shortcuts and help',
-    groups: { time: 'Time', page: 'Page', panels: 'Panels', presentation: 'Presenting' },
-    singleKeys: 'Single-key shortcuts',
-    rows: {
-      answerByDigit: 'Answer the question (letters do not answer here)',
-      answer: 'Answer the question',
-      around: 'Move to another server or log entry',
-      menu: 'Open its menu',
-    },
-  },
   themes: { own: 'reader’s preference', light: 'light', dark: 'dark' },
   code: 'Embed code',
   copyCode: 'Copy code',

@@ -239,6 +239,17 @@ export const dialogs: Texts['dialogs'] = {
     },
     inLanguage: '对所有人都以中文打开，否则用读者自己的语言',
   },
+  help: {
+    title: '按键与帮助',
+    groups: { time: '时间', page: '页面', panels: '面板', presentation: '演示时' },
+    singleKeys: '字母键作为快捷键',
+    rows: {
+      answerByDigit: '回答问题（演示时字母键不作答）',
+      answer: '回答问题',
+      around: '绕环移动，在日志间移动',
+      menu: '可对它做的操作',
+    },
+  },
 };
 
 /** The page in a frame of another one, and what the share window offers for it. */
@@ -253,17 +264,6 @@ export const embed: Texts['embed'] = {
   aboutFrame: '把此刻放进一个框架，附带播放条。框架不保存任何内容，也不用 cookie。',
   frameTitle: (title) => `Raftlight：${title}`,
   theme: '明暗',
-  help: {
-    title: '按键与帮助',
-    groups: { time: '时间', page: '页面', panels: '面板', presentation: '演示时' },
-    singleKeys: '字母键作为快捷键',
-    rows: {
-      answerByDigit: '回答问题（演示时字母键不作答）',
-      answer: '回答问题',
-      around: '绕环移动，在日志间移动',
-      menu: '可对它做的操作',
-    },
-  },
   themes: { own: '随读者的设置', light: '浅色', dark: '深色' },
   code: '框架代码',
   copyCode: '复制代码',

@@ -135,7 +135,7 @@ it('goes to a pin on a click, and removes it with its button', async () => {
   await userEvent.click(
     screen.getByRole('button', { name: en.pins.remove(fillTemplate(en.actions.crash.sentence, { server: 'S1' })) }),
   );
-  expect([pinLabels('.pin:not([data-tick])'), serverUpStates()[0]]).toEqual([['x=7'], true]);
+  expect([pinLabels(), serverUpStates()[0]]).toEqual([['x=7'], true]);
 });
 
 it('offers the original run and a comparison after an action in the past', async () => {
@@ -143,11 +143,11 @@ it('offers the original run and a comparison after an action in the past', async
   render(<WhatIfActions />);
   expect(screen.queryByRole('button', { name: en.branches.compare })).toBeNull();
   applyActions({ do: 'crash', server: 2 });
-  expect(pinLabels('.pin:not([data-tick])')).toEqual([fillTemplate(en.actions.crash.sentence, { server: 'S2' })]);
+  expect(pinLabels()).toEqual([fillTemplate(en.actions.crash.sentence, { server: 'S2' })]);
   await userEvent.click(screen.getByRole('button', { name: en.branches.compare }));
   expect(app().besideId).toBe(1);
   await userEvent.click(screen.getByRole('button', { name: en.scenePlayback.toOriginal }));
-  expect(pinLabels('.pin:not([data-tick])')).toEqual([
+  expect(pinLabels()).toEqual([
     fillTemplate(en.actions.crash.sentence, { server: 'S1' }),
     'x=7',
   ]);
