@@ -25,7 +25,7 @@ const PARTS: { readonly [part: string]: readonly string[] } = {
   demonstration: [ROUTE_PAGE, 'src/features/find-run/view/demonstration-page.tsx'],
   cause: ['src/features/debugger/code/mistake-diff.tsx', 'src/features/learn/causes/code-check.tsx'],
   '#/learn': [ROUTE_PAGE, 'src/features/learn/learn-page.tsx'],
-  '#/teach': [ROUTE_PAGE, 'src/features/learn/teach-page.tsx'],
+  '#/teach': [ROUTE_PAGE, 'src/features/lecture/teach-page.tsx'],
   '#/practise': [ROUTE_PAGE, 'src/features/practise/view/practise-page.tsx'],
   ...Object.fromEntries(TRANSLATIONS),
 };

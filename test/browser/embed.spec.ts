@@ -1,6 +1,7 @@
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import type { Point } from '#picture/layout/point.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { buildOembedResponse } from '../../scripts/vite/hosting.ts';
@@ -292,9 +293,9 @@ test('a link gets a QR code that encodes it, or a message if it is too long', { 
   await expect(large.getByText(en.embed.onlyHere), 'a phone cannot open a page at 127.0.0.1').toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: en.topbar.places.teach }).click();
-  await page.getByRole('link', { name: learnTexts.playlistCards.pick }).click();
+  await page.getByRole('link', { name: lectures.browse }).click();
   await page.getByRole('searchbox').fill('lease');
-  await page.getByRole('button', { name: learnTexts.playlistCards.moreFor('Figure 6.3: a lease') }).click();
+  await page.getByRole('button', { name: learnTexts.learn.moreFor('Figure 6.3: a lease') }).click();
   await page.getByRole('button', { name: en.embed.qrOf('Figure 6.3: a lease') }).click();
   await expect(page.getByRole('img', { name: /#\/scene\/lease$/ })).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
@@ -414,7 +415,7 @@ test.describe('below 1,000 px of text', () => {
   test('a page that takes the focus as it opens leaves its host alone', async ({ baseURL }) => {
     const frame = await embed(`${baseURL ?? ''}#/teach`, 800, 480);
     await expect.poll(() => frame.locator('.place').evaluate((main) => main === document.activeElement)).toBe(true);
-    await expect(frame.getByRole('link', { name: learnTexts.playlistCards.pick })).toBeAttached();
+    await expect(frame.getByRole('button', { name: lectures.newLecture })).toBeAttached();
     expect(await host.evaluate(() => scrollY)).toBe(0);
   });
 

@@ -1,12 +1,12 @@
 import type { Locator, Page } from '@playwright/test';
-import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
+import { author } from '#features/lecture/texts/en/author.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { en } from '#texts/en/index.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { pressUntil, waitUntilIdle } from './idle.ts';
 import { getCursorPosition, openPage } from './raftlight.ts';
 
-const messages = learnTexts.playlistCards;
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 test.use({ viewport: { width: 1024, height: 768 }, reducedMotion: 'reduce' });
@@ -21,26 +21,27 @@ async function overlap(one: Locator, other: Locator): Promise<boolean> {
 
 test('a slide fits the screen or is reported, outlasts a reload, and is presented with a clicker', async ({ page }) => {
   const toCode = (lines: number): string =>
-    Array.from({ length: lines }, (_, index) => `  ${String(index).padEnd(53, '=')}`).join('\n');
+    Array.from({ length: lines }, (_, index) => `    ${String(index).padEnd(55, '=')}`).join('\n');
   await page.goto('/#/teach');
-  await button(page, messages.addSlide).click();
+  await button(page, lectures.newLecture).click();
+  await page.getByRole('button', { name: author.add.slide }).click();
+  await expect(page.getByRole('textbox', { name: author.slide.title })).toBeFocused();
   await page.keyboard.type('The rule');
-  const text = page.getByRole('textbox', { name: messages.slide.text });
-  const warning = page.getByText(messages.slide.tooLong);
+  const text = page.getByRole('textbox', { name: author.slide.text });
+  const warning = page.getByText(author.slide.tooLong);
 
   await text.fill(toCode(30));
   await expect(warning).toBeVisible();
   await page.reload();
   await expect(warning).toBeVisible();
-  await button(page, messages.optionsOf(messages.editSlide, 'The rule')).click();
-  await text.fill(toCode(15));
+  await text.fill(toCode(14));
   await expect(warning).toBeHidden();
   expect(await findAxeViolations(page)).toEqual([]);
 
-  await button(page, messages.presentList(messages.own)).click();
+  await button(page, lectures.present).click();
   await page.getByRole('button', { name: en.present.presentation }).click();
   const slide = page.locator('.presentation .slide-page');
-  await expect(slide).toContainText('14===');
+  await expect(slide).toContainText('13===');
   await waitUntilIdle(page);
   expect(
     await slide.evaluate((box) => [box.scrollHeight - box.clientHeight, box.scrollWidth - box.clientWidth]),

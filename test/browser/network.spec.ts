@@ -1,5 +1,5 @@
 import type { BrowserContext, Frame, Page } from '@playwright/test';
-import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
+import { learn } from '#features/learn/texts/en/learn.ts';
 import { author } from '#features/lecture/texts/en/author.ts';
 import { speaker } from '#features/lecture/texts/en/speaker.ts';
 import { en } from '#texts/en/index.ts';
@@ -114,8 +114,8 @@ const MOMENTS: readonly Moment[] = [
   {
     name: 'the scene editor',
     action: (user) => user.command(author.title),
-    shows: '.side-pane.author',
-    end: (user) => user.frame.locator('.side-pane > header button').click(),
+    shows: '.editor-outline',
+    end: (user) => user.frame.getByRole('button', { name: author.closeEditor, exact: true }).click(),
   },
   ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`].map(dialogCase),
   { name: 'Practise', action: (user) => user.command(en.quiz.window), shows: '.place-list' },
@@ -124,7 +124,7 @@ const MOMENTS: readonly Moment[] = [
     name: 'the code of a scene',
     // Use the keyboard, because late-loading styles can move the button away from the pointer.
     action: async ({ frame }) => {
-      for (const name of [playlistCards.moreFor('Split vote'), en.embed.qrOf('Split vote')])
+      for (const name of [learn.moreFor('Split vote'), en.embed.qrOf('Split vote')])
         await frame.getByRole('button', { name, exact: true }).press('Enter');
     },
     shows: '.code-large',

@@ -169,9 +169,9 @@ test('a script in a playlist is presented line by line, and leads on to the next
 
   await page.goto('/#/learn/playlists');
   await page
-    .locator('.playlist-own input[type="file"]')
+    .locator('.teach-new input[type="file"]')
     .setInputFiles({ name: 'list.json', mimeType: 'application/json', buffer });
-  await expect(page.getByRole('link', { name: en.playlists.placeSaid(1, 2) })).toBeVisible();
+  await expect(page.locator('.contents-item')).toHaveCount(2);
   await page.keyboard.press('f');
   await expect(page.locator('.presentation .region-logs')).toBeVisible();
 

@@ -81,20 +81,15 @@ test('a notice moves no button', async ({ page }) => {
   }
 });
 
-for (const { name, width, hasTouch, command } of [
-  { name: 'at 1024 px', width: 1024, hasTouch: false, command: null },
-  { name: 'on a tablet', width: 1024, hasTouch: true, command: null },
-  { name: 'beside the scene editor', width: 1366, hasTouch: false, command: en.menus.author },
+for (const { name, width, hasTouch } of [
+  { name: 'at 1024 px', width: 1024, hasTouch: false },
+  { name: 'on a tablet', width: 1024, hasTouch: true },
 ]) {
   test.describe(name, () => {
     test.use({ viewport: { width, height: 768 }, hasTouch });
 
     test('the action bar has one row', async ({ page }) => {
       await openPage(page, '');
-      if (command !== null) {
-        await runPaletteCommand(page, command);
-        await page.locator('.author').waitFor();
-      }
       const bar = await page.locator('.action-bar').boundingBox();
       expect((await page.locator('.live-foot').boundingBox())?.height).toBeLessThan(2 * (bar?.height ?? 0));
       expect(bar?.height).toBeLessThan(50);

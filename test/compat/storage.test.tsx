@@ -6,21 +6,20 @@ import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { listCourseSteps } from '#features/learn/course.ts';
 import { isStepDone, listAnswerResults } from '#features/learn/step-result.ts';
-import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
+import { listOwnLectures, toLecture } from '#features/lecture/saved-lectures.ts';
 import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
 import { leaveEditor } from '#languages/script/page/leaving.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
 import { locateNote } from '#page/scene/note-moments.ts';
 import { openItem } from '#page/scene/playlist.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { serializeTab } from '#page/sharing/history-entry.ts';
 import { pickShareDrafts } from '#page/store/place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
-import { getRunStops } from '#page/store/scene/scene-stops.ts';
+import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { persistedPreferences } from '#page/store/view/preferences.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
-import type { SceneRef } from '#scenario/library/playlist.ts';
 import { app, playUntilPaused } from '../page/page.tsx';
 import { Tab } from '../page/tab.ts';
 import { startTestPage } from '../page/test-page.ts';
@@ -64,7 +63,8 @@ describe.each([
   });
 
   it('opens the script of a playlist with a stop for each line, and without a notice', async () => {
-    const playlist = persistedUserPlaylist.get();
+    dispatchEvent(new StorageEvent('storage'));
+    const playlist = listOwnLectures().flatMap((lecture) => toLecture(lecture).list);
     expect(playlist.map(({ id }) => id)).toEqual(['too-far-behind', 'own-1']);
 
     await scriptRuntimePort.load();
@@ -82,10 +82,9 @@ it.each([
   ['0.9.0', STORED_BY_0_9],
 ])('keeps the unsaved edits, the solved labs and the side panes of version %s', (_, stored) => {
   fillStorage(stored);
-  expect((persistedUserPlaylist.get() as SceneRef[]).map(findUnsavedEdit)).toEqual([
-    null,
-    expect.stringMatching(/time passes$/),
-  ]);
+  dispatchEvent(new StorageEvent('storage'));
+  expect(listOwnLectures().map(({ entries }) => entries.length)).toEqual([2]);
+  expect(savedScripts.get()).toContainEqual(expect.stringMatching(/time passes$/));
   expect(labRulesFoundByUser.get()).toEqual(['forgetVoteOnRestart', 'skipConsistencyCheck']);
   expect(persistedPanes.get().sidePanes).toEqual(['code']);
 });
@@ -238,7 +237,7 @@ describe('a tab of version 0.14.0 that reloads into this version', () => {
 
   it('has the scene editor with its open stop', async () => {
     await reloadTabOfRelease(TABS_OF_0_14.sceneEditor);
-    expect(app().sceneEditor?.openStop).toBe(0);
+    expect([getLayout(app()).shell, getStopAtCursor(app())]).toEqual(['feature', app().scenario.beats?.[0]]);
     expect(app().scenario.beats?.[0]?.text.en).toContain('Who leads?');
   });
 });

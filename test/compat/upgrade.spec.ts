@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { waitUntilIdle } from '../browser/idle.ts';
 import { expectControlled } from '../browser/serve.ts';
 import { thinCases } from '../level.ts';
@@ -67,8 +67,8 @@ for (const release of RELEASES) {
         await test.step('progress, playlist and preferences are intact', async () => {
           await page.goto(`${home}#/learn/playlists`);
           await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-          const lists = page.getByRole('listitem', { name: playlistCards.own });
-          await expect(lists.locator('.playlist-rows li')).toHaveCount(2);
+          const lists = page.getByRole('listitem', { name: lectures.untitled });
+          await expect(lists.locator('ol > li')).toHaveCount(2);
           expect(await page.evaluate(() => Object.fromEntries(Object.entries(localStorage)))).toMatchObject(STORED);
         });
 

@@ -4,7 +4,7 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { type PageLink, parseLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch } from '#scenario/links/link-screen.ts';
-import {type PlaylistItem, restorePlaylist } from '#scenario/library/playlist.ts';
+import {type PlaylistItem, restoreLecture } from '#scenario/library/playlist.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { GOLDEN_LINK_SOURCES } from './links.ts';
@@ -56,7 +56,7 @@ else expect(made && canonicalScenario(made.scenario)).toEqual(made?.playlist ? c
   const playlists = GOLDEN_LINK_SOURCES.flatMap(({ name, playlist }) => (playlist ? { name, playlist } : []));
   it.each(playlists)('still has all its scenes: $name', async ({ name, playlist }) => {
     const { view } = await openLink(name);
-    expect(restorePlaylist(view.list ?? '').map(reduceScriptToText)).toEqual(playlist.map(reduceScriptToText));
+    expect(restoreLecture(view.list ?? '').list.map(reduceScriptToText)).toEqual(playlist.map(reduceScriptToText));
     expect(view.item).toBe(playlist.length - 1);
   });
 

@@ -4,7 +4,7 @@ import { readScript } from '#languages/script/describe/script.ts';
 import { listScriptStops } from '#languages/script/describe/script-stops.ts';
 import { en } from '#languages/script/texts/english.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
-import { NAMED_PLAYLISTS, restorePlaylist } from '#scenario/library/playlist.ts';
+import { NAMED_PLAYLISTS, restoreLecture } from '#scenario/library/playlist.ts';
 import { getChoiceText, type StopJson } from '#scenario/types.ts';
 import { readTexts } from '../picture/figure-inputs.ts';
 import { createFigureInputAt } from '../picture/moments.ts';
@@ -89,7 +89,7 @@ it.each([
     'same-log how-many-may-die first-election split-vote two-leaders lagging-commit consistency-check repairing-logs best-leader old-term-trap joint-consensus',
   ],
 ])('the published name %s keeps its scenes', (name, scenes) => {
-  expect(restorePlaylist(name).map(({ id }) => id)).toEqual(scenes.split(' '));
+  expect(restoreLecture(name).list.map(({ id }) => id)).toEqual(scenes.split(' '));
 });
 
 it.each(['short-lecture', 'lecture-45', 'lecture'] as const)(

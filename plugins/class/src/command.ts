@@ -12,7 +12,7 @@ import {
   type Subcommand,
   UsageError,
 } from '#package/cli/subcommand.ts';
-import { restorePlaylist } from '#scenario/library/playlist.ts';
+import { restoreLecture } from '#scenario/library/playlist.ts';
 import { encodeListLink } from '#scenario/links/link.ts';
 import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -97,7 +97,7 @@ export function buildClassHash(scenario: Scenario, { list, language, theme }: Li
   const view = { ...CLASS_VIEW, ...(language !== undefined && { language }), ...(theme && { theme }) };
   return list === undefined
     ? buildScenarioHash(scenario, view)
-    : encodeListLink({ list: restorePlaylist(list), index: 0, position: null, view }, deflateCompression);
+    : encodeListLink({ ...restoreLecture(list), index: 0, position: null, view }, deflateCompression);
 }
 
 function readAddress(option: string, text: string | undefined): string | null {
@@ -134,7 +134,7 @@ export function formatStartupMessage(
     `For phones it listens on port ${port} of ${where}.`,
     addresses.length === 0 ? 'This machine is not on a network yet.' : `Phones open ${addresses.join(' or ')}`,
     ...(allowsRemoteLecturers ? ['Lecturers add lecture/open to that address and enter the password.'] : []),
-    'A playlist from another address or port will not appear here. Save it there as a file, and open it under Teach.',
+    'A lecture from another address or port will not appear here. Save it there as a file, and open it under Teach.',
     'Nothing is written to disk. Press Ctrl+C to stop.\n',
   ].join('\n');
 }

@@ -79,8 +79,8 @@ function Answers({ children }: FeatureSlotProps['answers']) {
 function ClassItem() {
   const labels = useFeatureTexts(getClassLabels);
   return (
-    <RouteCard title={labels.polls} about={labels.aboutPolls}>
-      <Button variant="secondary" onClick={openClassDialog}>
+    <RouteCard about={labels.aboutPolls}>
+      <Button variant="quiet" onClick={openClassDialog}>
         {labels.command}
       </Button>
     </RouteCard>

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { figures } from '#features/export/texts/en/figures.ts';
-import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
+import { learn } from '#features/learn/texts/en/learn.ts';
 import { messages as lectureTexts } from '#features/lecture/texts/en/index.ts';
 import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { expect, test } from '../../../test/browser/fixture.ts';
@@ -31,32 +31,32 @@ async function openProfile(browser: Browser, url: string, viewport = { width: 13
 /** Returns the list's link, and the state at the question. */
 async function prepareLecture(page: Page): Promise<{ readonly link: string; readonly hash: string }> {
   await page.getByRole('link', { name: en.topbar.places.teach }).click();
-  await button(page, playlistCards.moreFor(playlistCards.shortLecture)).click();
   await button(page, 'Edit a copy: A 45-minute lecture').click();
-  await button(page, 'Remove Split vote').click();
-  await button(page, lectureLabels.writeScene).click();
+  await page.locator('.filmstrip').getByRole('button', { name: 'Split vote' }).click();
+  await expect(page.getByLabel(lectureTexts.author.sceneTitle)).toHaveValue('Split vote');
+  await button(page, lectureTexts.author.itemMenu).click();
+  await button(page, lectureTexts.author.removeItem).click();
+  await page.locator('.filmstrip-add').click();
+  await button(page, lectureTexts.author.add.run).click();
   await page
     .locator('.live-foot')
     .getByRole('button', { name: startingWith(en.actionBar.crash('S{any}')) })
     .click({ timeout: 60_000 });
   await button(page, lectureTexts.author.askHere).click();
+  await expect(page.getByLabel(lectureTexts.author.question, { exact: true })).toBeFocused();
   await page.keyboard.type(`${QUESTION}\n${CHOICES[0]}\n${CHOICES[1]}`);
   await button(page, lectureTexts.author.addChoice).click();
   await page.keyboard.type(CHOICES[2] ?? '');
   await page.getByRole('radio', { name: lectureTexts.author.isRight('B') }).check();
   await page.getByLabel(lectureTexts.author.notes).fill(NOTE);
   await page.getByLabel(lectureTexts.author.sceneTitle).fill('My crash');
-  await expect(page.locator('.headline-main')).toHaveText(QUESTION);
   const hash = await getStateHash(page);
-  await button(page, lectureTexts.author.addToPlaylist).click();
-  await button(page, lectureTexts.author.showPlaylist).click();
-  await button(page, 'Move My crash').press('Home');
-  await page.keyboard.press('ArrowDown');
-  await button(page, playlistCards.moreFor(playlistCards.own)).click();
+  await page.locator('.filmstrip [aria-current]').press('Shift+Home');
+  await page.locator('.filmstrip [aria-current]').press('Shift+ArrowRight');
+  await button(page, en.topbar.share).click();
   await page.getByLabel(en.dialogs.share.withSpeakerNotes).check();
-  await button(page, 'Copy link: Your playlist').click();
-  const confirmation = [en.playlists.copied, en.embed.onlyHere].join(' ');
-  await expect(page.getByText(confirmation, { exact: true })).toBeVisible();
+  await button(page, en.dialogs.share.copy).click();
+  await expect(page.getByText(en.playlists.copied, { exact: true })).toBeVisible();
   return { link: await page.evaluate(() => navigator.clipboard.readText()), hash };
 }
 
@@ -69,7 +69,7 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
   try {
     const { link, hash } = await prepareLecture(await openProfile(browser, server.page));
     const speaker = await openProfile(browser, link);
-    await expect(speaker.getByRole('link', { name: en.playlists.placeSaid(1, 10) })).toBeVisible();
+    await expect(speaker.locator('.contents-item')).toHaveCount(10);
     await speaker.getByRole('button', { name: en.menus.present, exact: true }).click();
     const opening = speaker.context().waitForEvent('page');
     await button(speaker, en.present.speaker).click();
@@ -131,7 +131,7 @@ who can win?
 can S4 win?
 S4 tries to become leader`;
 
-test('a script goes into the playlist, is presented and polled, survives a live crash, and becomes a quiz', {
+test('a script goes into a lecture, is presented and polled, survives a live crash, and becomes a quiz', {
   tag: '@release',
 }, async ({ browser }) => {
   test.slow();
@@ -146,8 +146,8 @@ test('a script goes into the playlist, is presented and polled, survives a live 
     await page.keyboard.press('Escape');
     const phone = await openProfile(browser, server.phones + code, { width: 390, height: 844 });
 
-    await button(page, lectureLabels.addScript).click();
-    await expect(page.getByText(lectureTexts.author.saved(1))).toBeVisible();
+    await button(page, lectureLabels.addToLecture).click();
+    await expect(page.getByText(lectureTexts.lectures.added(1, lectureTexts.lectures.untitled))).toBeVisible();
     await page.getByRole('button', { name: en.menus.present, exact: true }).click();
     await page.getByRole('button', { name: en.present.presentation }).click();
 
@@ -189,8 +189,9 @@ test('a script goes into the playlist, is presented and polled, survives a live 
 
     const teach = await page.context().newPage();
     await teach.goto(`${server.page}#/teach`);
-    await button(teach, playlistCards.moreFor(playlistCards.own)).click();
-    await button(teach, 'Export: Your playlist').click();
+    await button(teach, learn.moreFor(lectureTexts.lectures.untitled)).click();
+    await button(teach, 'Share: Untitled lecture').click();
+    await teach.getByText(figures.course.files).click();
     await expect(teach.getByText(figures.course.noSecret)).toBeVisible();
     const saving = teach.waitForEvent('download');
     await button(teach, en.quiz.saveGift).click();
@@ -208,35 +209,4 @@ test('a script goes into the playlist, is presented and polled, survives a live 
     for (const context of browser.contexts()) if (!others.includes(context)) await context.close();
     await server.stop();
   }
-});
-
-test('the next example is added beside the saved one, and a correction replaces it', async ({ page }) => {
-  await page.goto(`./#/run?script=${encodeURIComponent('S1 becomes leader')}`);
-  await button(page, lectureLabels.addScript).click();
-  await expect(page.getByText(lectureTexts.author.saved(1))).toBeVisible();
-
-  const retype = async (text: string): Promise<void> => {
-    await page.getByRole('textbox', { name: en.actionBar.script, exact: true }).fill(text);
-    await expect.poll(async () => (await getPageScenario(page)).script?.text).toBe(text);
-  };
-  await retype('S2 becomes leader');
-  const [link, add, replace] = await Promise.all(
-    [
-      page.locator('.script-break'),
-      button(page, lectureLabels.addAsNew),
-      button(page, lectureLabels.replaceScript),
-    ].map((control) => control.evaluate((element) => element.getBoundingClientRect().toJSON() as DOMRect)),
-  );
-  expect(add?.left).toBe(link?.left);
-  expect((replace?.left ?? 0) - (add?.right ?? 0)).toBeGreaterThanOrEqual(16);
-  await button(page, lectureLabels.addAsNew).click();
-  await expect(page.getByText(lectureTexts.author.saved(2))).toBeVisible();
-  await retype('S3 becomes leader');
-  await button(page, lectureLabels.replaceScript).click();
-  await expect(button(page, lectureLabels.replaceScript)).toBeHidden();
-
-  await page.goto('./#/teach');
-  await expect(page.getByRole('button', { name: /^Edit S\d becomes leader$/ })).toHaveCount(2);
-  await expect(button(page, lectureLabels.editScene('S1 becomes leader'))).toBeVisible();
-  await expect(button(page, lectureLabels.editScene('S3 becomes leader'))).toBeVisible();
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
-import { openPlaylist, openSceneByRef } from '#page/scene/playlist.ts';
+import { openLecture, openSceneByRef } from '#page/scene/playlist.ts';
 import { advanceScene, seekToStop } from '#page/scene/presenting.ts';
 import { appStore } from '#page/store/store.ts';
 import { getStops } from '#scenario/types.ts';
@@ -27,7 +27,7 @@ it('gives each item of a repeated scene its own poll, and a skipped question non
   const list = [item, item, { ...item, selection: { from: 7, questions: false } }] as const;
   const ids = [];
   for (const index of [0, 1, 0, 2]) {
-    await openPlaylist(list, index);
+    await openLecture({ list }, index);
     ids.push(getPollId());
   }
   expect(ids).toEqual([expect.any(String), expect.any(String), ids[0], undefined]);

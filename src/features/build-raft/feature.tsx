@@ -46,7 +46,7 @@ export const buildRaftFeature: Feature = {
   slots: {
     abovePicture: CardSlot,
     card: StackedCardSlot,
-    beforeCourse: Invitation,
+    afterCourse: Invitation,
     homework: HomeworkButton,
   },
   dialogs: {

@@ -11,7 +11,7 @@ declare module '#page/store/view/view-types.ts' {
   interface DialogParams {
     picture: object;
     students: object;
-    course: FeatureSlotProps['scenes'];
+    lecture: FeatureSlotProps['scenes'];
   }
 }
 
@@ -22,22 +22,21 @@ export const exportFeature: Feature = {
   dialogs: {
     picture: lazyComponent(() => import('./picture-dialog.tsx'), 'dialog'),
     students: lazyComponent(() => import('./students-dialog.tsx'), 'dialog'),
-    course: lazyComponent(() => import('./course-dialog.tsx'), 'dialog'),
+    lecture: lazyComponent(() => import('./lecture-dialog.tsx'), 'dialog'),
   },
-  slots: { share: PictureExportSection, scenes: CourseExportButton },
+  slots: { share: PictureExportSection, scenes: ShareLectureButton },
   commands: ({ kind }, { item }) => (kind === 'cluster' ? [item('picture', openPictureDialog)] : []),
 };
 
-function CourseExportButton({ name, list }: FeatureSlotProps['scenes']) {
-  const { common } = useTexts();
-  const labels = useFeatureTexts(getPicturesLabels);
+function ShareLectureButton({ name, lecture }: FeatureSlotProps['scenes']) {
+  const { common, topbar } = useTexts();
   return (
     <Button
       variant="quiet"
-      aria-label={labels.course + common.signs.colon + name}
-      onClick={() => openDialog({ kind: 'course', name, list })}
+      aria-label={topbar.share + common.signs.colon + name}
+      onClick={() => openDialog({ kind: 'lecture', name, lecture })}
     >
-      {labels.course}
+      {topbar.share}
     </Button>
   );
 }

@@ -118,6 +118,7 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
             hasOwnPage={paper.scenes.length > 1}
           />
         ))}
+      {paper.kind === 'handout' && <PrintedWhatIfs scenes={paper.scenes} />}
     </PrintOnlyContent>
   );
 }
@@ -179,9 +180,34 @@ function PrintedSlide({ title, slide }: PrintedScene) {
     slide !== undefined && (
       <section className="printed-slide">
         <h2>{title}</h2>
-        <SlideText text={slide.text} />
+        <SlideText slide={slide} />
       </section>
     )
+  );
+}
+
+/** They follow all questions, on a page of their own. */
+function PrintedWhatIfs({ scenes }: { readonly scenes: readonly PrintedScene[] }) {
+  const { figures } = useFeatureTexts(getPicturesTexts);
+  const whatIfs = scenes.flatMap(({ title: scene, whatIfs: own = [] }, index) =>
+    own.map((whatIf) => ({ ...whatIf, scene, key: `${index} ${whatIf.id}` })),
+  );
+  if (whatIfs.length === 0) return null;
+
+  return (
+    <section className="printed-part" data-own-page>
+      <h2>{figures.handout.whatIfs}</h2>
+      <ol className="printed-stops">
+        {whatIfs.map(({ key, scene, title, outcome, pictures }) => (
+          <li key={key}>
+            <p className="printed-text">
+              <small>{scene}</small> <b>{title}</b> {outcome}
+            </p>
+            <Pictures pictures={pictures} />
+          </li>
+        ))}
+      </ol>
+    </section>
   );
 }
 

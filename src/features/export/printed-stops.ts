@@ -2,9 +2,12 @@ import type { RunStop } from '#analysis/questions/answer.ts';
 import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
 import { formatFixedMs } from '#base/time.ts';
+import type { AsyncWork } from '#base/work.ts';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { getTimestampMode } from '#page/scene/diagram-options.ts';
 import { findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
+import { createTimeline } from '#page/store/new-place.ts';
+import { STEPS_PER_BUDGET_CHECK } from '#page/store/playback/playhead.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { getStopSelection, isStopKept } from '#page/store/scene/stop-selection.ts';
 import { currentTimeline } from '#page/store/store.ts';
@@ -17,7 +20,8 @@ import { listLogRows } from '#picture/logs/log-facts.ts';
 import { hasClocks } from '#picture/protocols/clock-chart.ts';
 import { buildStoryPages } from '#picture/story/export.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
-import type { Slide } from '#scenario/library/playlist.ts';
+import type { ClassWhatIf, Slide } from '#scenario/library/playlist.ts';
+import { loadProtocol } from '#scenario/protocols.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from './formats/picture.ts';
@@ -145,7 +149,7 @@ export function buildPrintedStory(state: AppState, { texts }: PageTextContext): 
 const MAX_SIDE_BY_SIDE_WIDTH = 540;
 
 /** Returns the figure that the stop focuses on. The default is the cluster, plus the logs once they have entries. */
-function chooseFigures({ focus }: StopJson, subject: FigureInput): readonly FigureName[] {
+function chooseFigures({ focus }: Pick<StopJson, 'focus'>, subject: FigureInput): readonly FigureName[] {
   if (focus?.view === 'spacetime') return ['diagram'];
   if (focus?.view === 'cluster' || focus?.view === 'logs') return [focus.view];
   if (subject.name.isSmallProtocol === true) return [chooseProtocolFigure(subject)];
@@ -169,11 +173,34 @@ function chooseProtocolFigure(subject: FigureInput): FigureName {
   return hasArrived && !knowEachOther ? 'diagram' : 'cluster';
 }
 
+/** A what-if from class, with the picture at its end. */
+interface PrintedWhatIf extends Pick<ClassWhatIf, 'id' | 'title' | 'outcome'>, Pick<PrintedStop, 'pictures'> {}
+
+export async function* buildPrintedWhatIfs(
+  whatIfs: readonly ClassWhatIf[],
+  { texts }: PageTextContext,
+): AsyncWork<readonly PrintedWhatIf[]> {
+  const printed: PrintedWhatIf[] = [];
+  for (const { id, title, outcome, scenario, endStep } of whatIfs) {
+    await loadProtocol(scenario);
+    const timeline = createTimeline(scenario);
+    while (timeline.extendTo({ steps: endStep, maxSteps: STEPS_PER_BUDGET_CHECK }) > 0) yield;
+
+    const step = Math.min(endStep, timeline.steps);
+    const subject = createFigureInput(scenario, timeline, { step, atUs: timeline.index.atUs(step) }, 0, texts);
+    const views = chooseFigures({}, subject);
+    const pictures = views.map((view) => ({ view, svg: figureToSvg(FIGURE_BUILDERS[view](subject), 'light') }));
+    printed.push({ id, title, outcome, pictures });
+  }
+  return printed;
+}
+
 export interface PrintedScene {
   readonly title: string;
   readonly stops: readonly PrintedStop[];
   /** The SVGs of its story, for the key. */
   readonly story: readonly string[];
+  readonly whatIfs?: readonly PrintedWhatIf[];
   /** A slide has this in place of stops and a story. */
   readonly slide?: Slide | undefined;
 }

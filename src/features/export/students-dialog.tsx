@@ -9,7 +9,7 @@ import { appStore, currentBranch } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { type PlaylistItem, withSelection } from '#scenario/library/playlist.ts';
-import CourseExportDialog from './course-dialog.tsx';
+import ShareLectureDialog from './lecture-dialog.tsx';
 import { getPicturesTexts } from './texts/index.ts';
 
 /** Returns the open scene or script as a playlist would hold it. A what-if gives the one that it has left. */
@@ -29,6 +29,7 @@ function getOpenScene(state: AppState): PlaylistItem {
 
 /** The course material of the open scene or script. */
 export default function StudentsDialog() {
-  const [list] = useState(() => [getOpenScene(appStore.getState())] as const);
-  return <CourseExportDialog request={{ kind: 'course', name: useSceneTitle()(list[0]), list }} />;
+  const [lecture] = useState(() => ({ list: [getOpenScene(appStore.getState())] as const }));
+  const { list } = lecture;
+  return <ShareLectureDialog request={{ name: useSceneTitle()(list[0]), lecture }} />;
 }

@@ -6,7 +6,7 @@ import { getLearnTexts } from './texts/index.ts';
 
 /** Holds all actions of a card but its main one. */
 export function CardMenu({ name, children }: { readonly name: string; readonly children: ReactNode }) {
-  const label = useFeatureTexts(getLearnTexts).playlistCards.moreFor(name);
+  const label = useFeatureTexts(getLearnTexts).learn.moreFor(name);
   const button = {
     variant: 'icon',
     className: 'place-more',

@@ -23,7 +23,7 @@ import { findNextOpenStep, getStepResult, type StepResult } from './step-result.
 import { getLearnTexts } from './texts/index.ts';
 import { getLearnLabels } from './texts/labels.ts';
 
-const RESULT_SIGNS: Record<StepResult, string> = { open: '', missed: ' ✗', done: ' ✓' };
+const RESULT_SIGNS: Record<StepResult, string> = { open: '', skipped: '', missed: ' ✗', done: ' ✓' };
 
 const getProgressSnapshot = (): string => JSON.stringify([listCourseSteps().map(getStepResult), findNextOpenStep()]);
 
@@ -43,21 +43,16 @@ export function CoursePage() {
     <div className="course">
       <RoutePageHeader title={course.title} about={course.about}>
         <div className="place-actions">
-          <FeatureSlot at="courseLinks" />
-          <RouteLink className="quiet" route="learn" part={SYMPTOMS_PART}>
-            {symptoms.title}
-          </RouteLink>
+          <Button variant="primary" onClick={() => void openCourseStep(next)}>
+            {next === undefined ? toRecap : describeNext(next.chapterNumber)}
+          </Button>
           {missed.length > 0 && (
             <Button variant="quiet" onClick={() => void askAgain(missed)}>
               {learn.askAgain(missed.length)}
             </Button>
           )}
-          <Button variant="primary" onClick={() => void openCourseStep(next)}>
-            {next === undefined ? toRecap : describeNext(next.chapterNumber)}
-          </Button>
         </div>
       </RoutePageHeader>
-      <FeatureSlot at="beforeCourse" />
       {COURSE_PARTS.map((part) => (
         <section key={part.playlist} aria-label={course.parts[part.playlist]}>
           {part !== COURSE_PARTS[0] && <h2 className="course-part">{course.parts[part.playlist]}</h2>}
@@ -68,7 +63,12 @@ export function CoursePage() {
           </ol>
         </section>
       ))}
+      <FeatureSlot at="afterCourse" />
       <nav className="place-actions" aria-label={course.more}>
+        <FeatureSlot at="courseLinks" />
+        <RouteLink className="quiet" route="learn" part={SYMPTOMS_PART}>
+          {symptoms.title}
+        </RouteLink>
         <RouteLink className="quiet" route="learn" part={RECAP_PART}>
           {learn.recap}
         </RouteLink>

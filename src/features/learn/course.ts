@@ -1,8 +1,9 @@
 import { persistedAnswers } from '#page/scene/answers.ts';
-import { activatePlaylist, isCourseActive, openSceneByRef } from '#page/scene/playlist.ts';
+import { isCourseActive, openSceneByRef } from '#page/scene/playlist.ts';
 import { type Feature, getFeatures } from '#page/store/feature.ts';
 import { mergeLists, persistedWork } from '#page/store/persisted-work.ts';
 import type { AppState } from '#page/store/types.ts';
+import { enterPlaylist } from '#page/store/view/page-actions.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import {
   COURSE_CHAPTERS,
@@ -12,7 +13,6 @@ import {
   type CoursePart,
   type CourseStepKind,
 } from '#scenario/library/course.ts';
-import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { getLearnLabels } from './texts/labels.ts';
 
 /** The subpage of the Learn page that recaps the rules. Each part of the course ends there. */
@@ -75,7 +75,7 @@ export async function openCourseStep(step: CourseStep | undefined): Promise<void
     return;
   }
 
-  const enterPart = (): void => activatePlaylist(NAMED_PLAYLISTS[step.part.playlist]);
+  const enterPart = (): void => enterPlaylist(step.part.playlist);
   if (getBaseKind(step.kind) === 'scene') {
     await openSceneByRef({ id: step.name, variant: null }, enterPart);
   } else {

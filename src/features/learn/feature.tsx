@@ -1,30 +1,30 @@
 import { lazyModule } from '#base/lazy-module.ts';
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
+import { isCourseActive } from '#page/scene/playlist.ts';
 import { startTypingLogs } from '#page/script/open.ts';
 import { createCommand, createRouteCommand } from '#page/store/command.ts';
-import type { Feature } from '#page/store/feature.ts';
+import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { LIBRARY_PART, openRoute } from '#page/store/view/route.ts';
+import { GRADING_PART, LIBRARY_PART, openRoute } from '#page/store/view/route.ts';
 import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 import { getLearnLabels } from './texts/labels.ts';
 
 const causeEntries = lazyModule(() => import('./causes/search-entries.ts'));
 const exerciseWriting = lazyModule(() => import('./write-exercise.ts'));
-const playlistEdits = lazyModule(() => import('./playlist-undo.ts'));
-const ListPosition = lazyComponent(() => import('./playlists.tsx'), 'rest');
+const CoursePosition = lazyComponent(() => import('./course-position.tsx'), 'rest');
+const Library = lazyComponent(async () => ({ default: (await import('./library.tsx')).Library }));
 
-/** The learn feature: the course, the scene library, and the Teach page with its playlists. */
+/** The learn feature: the course and the scene library. */
 export const learnFeature: Feature = {
   slots: {
     learn: preload(lazyComponent(() => import('./learn-page.tsx'))),
-    teach: lazyComponent(() => import('./teach-page.tsx')),
+    teach: LecturerLibrary,
     cause: lazyComponent(() => import('./causes/code-check.tsx'), 'rest'),
-    title: ListPositionSlot,
+    title: CoursePositionSlot,
   },
   headline: getCourseHeadline,
   followUp: getCourseFollowUp,
   openLink: markArticlePartRead,
-  openWork: { playlists: (text) => void playlistEdits.load().then((edits) => edits.restoreSavedPlaylist(text)) },
   loadSearchEntries: async (language) => (await causeEntries.load()).listCauseEntries(language),
   commands: ({ kind }, { store, texts }) => {
     if (kind !== 'cluster') return [];
@@ -45,6 +45,10 @@ export const learnFeature: Feature = {
   },
 };
 
-function ListPositionSlot() {
-  return useAppState(({ view }) => view.list !== undefined) && <ListPosition />;
+function CoursePositionSlot() {
+  return useAppState(isCourseActive) && <CoursePosition />;
+}
+
+function LecturerLibrary({ part }: FeatureSlotProps['teach']) {
+  return part !== '' && part !== GRADING_PART && <Library route="teach" part={part} />;
 }

@@ -8,7 +8,6 @@ import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { getPageBaseUrl } from '#page/store/view/page-url.ts';
 import { CardMenu } from './card-menu.tsx';
-import { AddToPlaylistButton } from './playlists.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
 interface Props {
@@ -97,10 +96,10 @@ function SceneActions({ id, isForLecturer }: { readonly id: string; readonly isF
 
   return (
     <div className="place-actions">
-      <AddToPlaylistButton scene={scene} title={title} />
+      <FeatureSlot at="sceneCard" scene={scene} title={title} />
       {isForLecturer && (
         <CardMenu name={title}>
-          <FeatureSlot at="scenes" name={title} list={[scene]} />
+          <FeatureSlot at="scenes" name={title} lecture={{ list: [scene] }} />
           {isPublic && (
             <Button variant="quiet" aria-label={embed.qrOf(title)} onClick={showCode}>
               {embed.qr}

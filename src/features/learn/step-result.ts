@@ -3,7 +3,7 @@ import { persistedAnswers } from '#page/scene/answers.ts';
 import type { CoursePart } from '#scenario/library/course.ts';
 import { type CourseStep, findProvider, getBaseKind, isPassed, listCourseSteps } from './course.ts';
 
-export type StepResult = 'open' | 'missed' | 'done';
+export type StepResult = 'open' | 'skipped' | 'missed' | 'done';
 
 /** Returns for each question of a scene whether its latest answer was right, or undefined if it has none. */
 export function listAnswerResults(sceneId: string): (boolean | undefined)[] {
@@ -11,8 +11,14 @@ export function listAnswerResults(sceneId: string): (boolean | undefined)[] {
   return questions.map((stopIndex) => persistedAnswers.get()[sceneId]?.[stopIndex]);
 }
 
-/** A scene is done only when all its questions are answered correctly. */
+/** A step is `open` exactly if *Continue* can lead to it. */
 export function getStepResult(step: CourseStep): StepResult {
+  const result = judgeStep(step);
+  return result === 'open' && (isStepDone(step) || isSkipped(step)) ? 'skipped' : result;
+}
+
+/** A scene is done only when all its questions are answered correctly. */
+function judgeStep(step: CourseStep): StepResult {
   if (getBaseKind(step.kind) !== 'scene') return isStepDone(step) ? 'done' : 'open';
 
   const results = listAnswerResults(step.name);
@@ -31,10 +37,7 @@ function isSceneAnswered(sceneId: string): boolean {
 
 /** Returns whether a step is read, answered or solved. The answers may be wrong. */
 export function isStepDone(step: CourseStep): boolean {
-  if (step.kind === 'scene') {
-    const { scene, pathScene = scene } = step.chapter;
-    return [scene, pathScene].some(isSceneAnswered) || isPassed(step);
-  }
+  if (step.kind === 'scene') return isSceneAnswered(step.name) || judgeStep(step) === 'done' || isPassed(step);
   if (step.kind === 'sequel') return isSceneAnswered(step.name) || isPassed(step);
   const solved = findProvider(step.kind)?.solved;
   return solved === undefined ? isPassed(step) : step.name in solved.get();
@@ -45,7 +48,7 @@ function isSkipped(step: CourseStep): boolean {
   if (isPassed(step)) return true;
   if (step.kind === 'article') {
     const scene: CourseStep = { ...step, kind: 'scene', name: step.chapter.scene };
-    return isPassed(scene) || getStepResult(scene) === 'done';
+    return isPassed(scene) || judgeStep(scene) === 'done';
   }
   if (step.kind !== 'sequel') return false;
 

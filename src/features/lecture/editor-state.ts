@@ -1,8 +1,8 @@
-import { watchStore } from '#page/store/page-store.ts';
+import { getCurrentRun, isShownToOthers } from '#page/store/current-run.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
-import { closeScriptEditor } from '#page/store/script/script.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
+import { isDebuggerShown } from '#page/store/view/pane-choice.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 import type { StopJson } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
@@ -10,9 +10,12 @@ import { pageState } from '#scheduler/page-lifetime.ts';
 export type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
 
 interface SceneEditorState {
-  /** The index of the stop whose fields are shown. */
-  readonly openStop: number | null;
-  /** Counts the requests to move the focus into that stop's first field. */
+  /** The lecture that is being edited, and the key of its open entry. A scene that is in no lecture has neither. */
+  readonly lectureId?: string;
+  readonly itemKey?: string | undefined;
+  /** Whether the workspace is shown in place of the editor. */
+  readonly isChangingRun?: boolean;
+  /** Counts the requests to move the focus into the first field of the stop or the slide. */
   readonly focusRequests: number;
   readonly problems: readonly string[];
   /** What was typed into each field that checks its input, and the value that the stop had afterwards. */
@@ -25,18 +28,25 @@ interface SceneEditorState {
 
 declare module '#page/store/view/view.ts' {
   interface PlaceView {
-    /** The open scene editor. It has a file of its own, because the feature reads it before the editor has loaded. */
+    /** The open editor. It has a file of its own, because the feature reads it before the editor has loaded. */
     readonly sceneEditor?: SceneEditorState | undefined;
   }
 }
+
+export const NEW_EDITOR: SceneEditorState = { focusRequests: 0, problems: [] };
 
 const setSceneEditor = createFeatureFieldAction('sceneEditor');
 
 /** Opens the editor if it is closed, and changes its state. */
 export function updateSceneEditor(change: Partial<SceneEditorState> = {}): void {
-  const { sceneEditor } = appStore.getState();
-  if (sceneEditor === undefined) closeScriptEditor();
-  setSceneEditor({ openStop: null, focusRequests: 0, problems: [], ...sceneEditor, ...change });
+  setSceneEditor({ ...NEW_EDITOR, ...appStore.getState().sceneEditor, ...change });
+}
+
+/** The script editor and the debugger are parts of the workspace, so opening one of them leads there too. */
+export function isEditorScreenShown(state: AppState): boolean {
+  if (state.sceneEditor === undefined || state.sceneEditor.isChangingRun === true || isShownToOthers(state))
+    return false;
+  return state.scriptDraft === null && !isDebuggerShown(state) && getCurrentRun(state).base !== 'recording';
 }
 
 /** The latest draft as it was begun, and where its scene came from. */
@@ -59,8 +69,3 @@ export function closeSceneEditor(): void {
   const { draft } = begun();
   if (draft !== undefined && isSameDraft(draft.state, appStore.getState())) changeOrigin(draft.sceneOrigin);
 }
-
-// The two editors share one place.
-watchStore(appStore, ({ scriptDraft, sceneEditor }) => {
-  if (scriptDraft !== null && sceneEditor !== undefined) closeSceneEditor();
-});

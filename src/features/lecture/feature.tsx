@@ -1,72 +1,118 @@
-import { isDeepEqual } from '#base/deep-equal.ts';
+import './adopt-playlist.ts';
+import './progress.ts';
+import './scene-drafts.ts';
+import './what-ifs/watch-presentation.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
-import { getActivePlaylist, getPlaylistPosition } from '#page/scene/playlist.ts';
+import { getActiveLecture, getOriginalPosition } from '#page/scene/playlist.ts';
 import { confirmPresenting, startPresenting } from '#page/scene/presenting.ts';
 import { getDisplayedQuestion } from '#page/scene/quiz.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
-import { RouteCard } from '#page/shell/route-card.tsx';
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { replayBlockedReason } from '#page/store/command.ts';
-import { getCurrentRun } from '#page/store/current-run.ts';
-import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
+import { getCurrentRun, isShownToOthers } from '#page/store/current-run.ts';
+import type { Feature, FeatureSlotProps, LayoutNeeds } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { appStore, isEmbedded, isPresentationMode } from '#page/store/store.ts';
+import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
-import type { AppState } from '#page/store/types.ts';
-import { openDialog } from '#page/store/view/open-dialog.ts';
-import { isSelfStudyPlaylist, type SceneRef } from '#scenario/library/playlist.ts';
-import type * as Editing from './editing.ts';
+import type { AppState, Place } from '#page/store/types.ts';
+import { isDebuggerShown } from '#page/store/view/pane-choice.ts';
+import { showContents } from '#page/store/view/view-actions.ts';
+import { isCoursePlaylist } from '#scenario/library/course.ts';
+import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
+import { isEditorScreenShown } from './editor-state.ts';
+import { findSavedLecture } from './saved-lectures.ts';
 import { getLectureLabels } from './texts/labels.ts';
-import { listUnsavedScenes } from './unsaved-edits.ts';
-import { loadEditing, withEditor } from './with-editor.ts';
+import { getWhatIfHeadline } from './what-ifs/open-what-if.ts';
+import { withEditor } from './with-editor.ts';
 
 declare module '#page/store/view/view-types.ts' {
   interface DialogParams {
-    unsavedScenes: { readonly scenes: readonly SceneRef[]; readonly present: () => void };
+    /** `add` gets the ID of the chosen lecture, or none for a new one. */
+    addToLecture: { readonly add: (lectureId?: string) => void };
+    library: object;
+    lectureProblems: {
+      readonly problems: readonly { readonly text: string; readonly fix: () => void }[];
+      readonly present: () => void;
+    };
   }
 }
 
-const SceneEditorPane = lazyComponent(() => import('./scene-editor-pane.tsx'));
+const Nothing = () => null;
+const TeachPage = lazyComponent(() => import('./teach-page.tsx'));
+const EditorScreen = lazyComponent(() => import('./editor/editor-screen.tsx'));
+const BackToEditor = lazyComponent(() => import('./editor/back-to-editor.tsx'), 'rest', Nothing);
+const Contents = lazyComponent(() => import('./contents.tsx'));
+const ContentsScreen = lazyComponent(async () => ({ default: (await import('./contents.tsx')).ContentsScreen }));
+const LecturePosition = lazyComponent(() => import('./lecture-position.tsx'), 'rest', Nothing);
+const WhatIfButtons = lazyComponent(() => import('./what-ifs/what-if-buttons.tsx'), 'rest', Nothing);
 
 function askHere(): void {
-  if (getCurrentRun(appStore.getState()).kind === 'script') {
+  if (getCurrentRun(appStore.getState()).kind === 'script' && !isEditorScreenShown(appStore.getState())) {
     withScriptRuntime(({ addQuestionLine }) => addQuestionLine());
     return;
   }
 
   // The question belongs to this moment, however long the editor takes to load.
   appStore.getState().pause();
-  withEditor((editing) => editing.addStopAtCursor(true));
+  void withEditor((editor) => editor.addStopAtCursor(true));
 }
 
-/** The lecture feature: the speaker's window and the scene editor. */
+/** The lecture feature: the Teach page, the editor, a student's contents, what-ifs from class and the speaker's window. */
 export const lectureFeature: Feature = {
   slots: {
+    teach: ({ part }) => part === '' && <TeachPage />,
     speaker: lazyComponent(() => import('./speaker-shell.tsx')),
-    side: SceneEditorSlot,
-    event: AskHereButton,
-    ownPlaylist: lazyComponent(() => import('./edit-playlist-button.tsx'), 'rest'),
-    newScene: NewSceneCard,
+    screen: () => (useAppState(isEditorScreenShown) ? <EditorScreen /> : <ContentsScreen />),
+    side: () => useLayout().side === 'list' && <Contents />,
+    title: TitleSlot,
+    event: EventSlot,
+    slideFoot: KeptWhatIfs,
+    speakerTools: KeptWhatIfs,
+    share: ShareLectureRow,
+    sceneCard: AddSceneButton,
     scriptEnd: AddScriptButton,
     counterexample: AddCounterexampleButton,
   },
-  getLayoutNeeds: (state) => (isEditorShown(state) ? { side: 'editor' } : null),
-  dialogs: { unsavedScenes: lazyComponent(() => import('./unsaved-scenes-dialog.tsx'), 'dialog') },
-  askBeforePresenting: (present) => {
-    const scenes = listUnsavedScenes(appStore.getState());
-    if (scenes.length > 0) openDialog({ kind: 'unsavedScenes', scenes, present });
-    return scenes.length > 0;
+  getLayoutNeeds: (state) => (isEditorScreenShown(state) ? { hasOwnScreen: true } : getContentsNeeds(state)),
+  dialogs: {
+    addToLecture: lazyComponent(() => import('./add-dialog.tsx'), 'dialog'),
+    library: lazyComponent(() => import('./editor/library-dialog.tsx'), 'dialog'),
+    lectureProblems: lazyComponent(() => import('./editor/problems-dialog.tsx'), 'dialog'),
   },
-  openWork: { scenes: (text) => withEditor((editing) => void editing.editSavedScene(text)) },
+  headline: getWhatIfHeadline,
+  openLink: (place, { afterOpen }) => {
+    afterOpen(() => showContents(isLectureOpening(place)));
+    return place;
+  },
+  onArrowKey: (direction) => {
+    const state = appStore.getState();
+    const hasStopsToEdit = isEditorScreenShown(state) && getCurrentRun(state).kind === 'scene';
+    if (hasStopsToEdit) state.jumpToStop(direction);
+    return hasStopsToEdit;
+  },
+  askBeforePresenting: (present) => {
+    const state = appStore.getState();
+    const hasLostMoment = getActiveLecture(state).list.some(
+      ({ own }) => own !== undefined && getStops(own.scenario).some(({ momentLost }) => momentLost),
+    );
+    const needsCheck = state.sceneEditor?.lectureId !== undefined || hasLostMoment || isOwnLectureActive(state);
+    if (needsCheck) void withEditor((editor) => editor.checkBeforePresenting(present));
+    return needsCheck;
+  },
+  openWork: {
+    scenes: (text) => void withEditor((editor) => editor.editSavedScene(text)),
+    playlists: (text) => void withEditor((editor) => editor.editFormerLecture(text)),
+  },
   commands: ({ kind }, { item, store, texts, why }) => {
     if (kind !== 'cluster') return [];
     const reasonIfNot = replayBlockedReason({ store, why });
     return [
       item('speaker', () => confirmPresenting(() => startPresenting('speaker')), { reasonIfNot }),
       item('askHere', askHere, { reasonIfNot, mainMenu: ['run', 5] }),
-      item('author', () => withEditor((editing) => editing.openSceneEditor()), {
+      item('author', () => void withEditor((editor) => editor.openSceneEditor()), {
         reasonIfNot,
         mainMenu: ['run', 6],
         description: texts.menus.descriptions.author,
@@ -75,78 +121,127 @@ export const lectureFeature: Feature = {
   },
 };
 
-const useIsEditorOpen = (): boolean => useAppState((state) => state.sceneEditor !== undefined);
-
-function isEditorShown(state: AppState): boolean {
-  return state.sceneEditor !== undefined && !isPresentationMode(state) && getCurrentRun(state).base !== 'recording';
+/** The course has its own page in place of contents. */
+function hasLecture({ view }: Pick<AppState, 'view'>): boolean {
+  return view.list !== undefined && !isCoursePlaylist(view.list);
 }
 
-function SceneEditorSlot() {
-  return useAppState(isEditorShown) && <SceneEditorPane />;
+function isOwnLectureActive(state: AppState): boolean {
+  return findSavedLecture(getActiveLecture(state).id) !== undefined;
 }
 
-/** Students meet scenes, tasks, the first visit and other people's playlists. There the command is only in the menu. */
+/** Whether a link leads to a whole lecture, and not to one of its moments. */
+function isLectureOpening(place: Place): boolean {
+  const { view, cursor, branches } = place;
+  const position = hasLecture(place) ? getOriginalPosition(place, view) : null;
+  if (position?.index !== 0 || (position.list.length === 1 && position.id === undefined)) return false;
+
+  const isAtStart = cursor.step === 0 || position.item.selection?.from !== undefined;
+  return isAtStart && branches.length === 1 && view.mode === undefined && view.panels === undefined;
+}
+
+/** A laptop has the contents beside the run until an editor, the debugger or *Share* needs the room. */
+function getContentsNeeds(state: AppState): LayoutNeeds | null {
+  if (!state.areContentsOpen || !hasLecture(state) || isShownToOthers(state)) return null;
+  if (state.viewport.screen !== 'laptop' && state.viewport.screen !== 'wide') return { hasOwnScreen: true };
+
+  const hasOtherPane = state.scriptDraft !== null || state.isShareDocked || isDebuggerShown(state);
+  return hasOtherPane ? null : { side: 'list' };
+}
+
+function TitleSlot() {
+  const isEditing = useAppState((state) => state.sceneEditor !== undefined);
+  const isInLecture = useAppState(hasLecture);
+  if (isEditing) return <BackToEditor />;
+  return isInLecture && <LecturePosition />;
+}
+
+/** Students meet scenes, tasks, the first visit and other people's lectures. There the command is only in the menu. */
 function isAskOffered(state: AppState): boolean {
   if (state.playing || isEmbedded(state) || getDisplayedQuestion(state) !== null) return false;
   if (['custom', 'file'].includes(state.source.kind)) return true;
-  if (isSelfStudyPlaylist(state.view.list ?? '') || getPlaylistPosition(state) === null) return false;
-
-  return isPresentationMode(state) || isDeepEqual(getActivePlaylist(state), persistedUserPlaylist.get());
+  return isPresentationMode(state) && state.view.list !== undefined && !isSelfStudyPlaylist(state.view.list);
 }
 
-function AskHereButton() {
+function EventSlot() {
   const { menus } = useTexts();
-  const isOffered = useAppState(isAskOffered);
-  if (useIsEditorOpen() || !isOffered) return null;
   return (
-    <Button variant="quiet" className="large-screen-only" onClick={askHere}>
-      {menus.askHere}
+    <>
+      <KeptWhatIfs />
+      {useAppState(isAskOffered) && (
+        <Button variant="quiet" className="large-screen-only" onClick={askHere}>
+          {menus.askHere}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function KeptWhatIfs() {
+  return (
+    useAppState((state) => getOriginalPosition(state, state.view)?.item.whatIfs !== undefined) && <WhatIfButtons />
+  );
+}
+
+function ShareLectureRow() {
+  const { shareLecture } = useFeatureTexts(getLectureLabels);
+  const isOffered = useAppState((state) => hasLecture(state) && getActiveLecture(state).list.length > 1);
+  return (
+    isOffered && (
+      <Button className="share-option" onClick={() => void withEditor((editor) => editor.shareActiveLecture())}>
+        {shareLecture}
+      </Button>
+    )
+  );
+}
+
+function AddSceneButton({ scene, title }: FeatureSlotProps['sceneCard']) {
+  const { addToLecture } = useFeatureTexts(getLectureLabels);
+  return (
+    <Button
+      variant="quiet"
+      aria-label={addToLecture + useTexts().common.signs.colon + title}
+      onClick={() => void withEditor((editor) => editor.addToLecture(scene))}
+    >
+      {addToLecture}
     </Button>
   );
 }
 
-function NewSceneCard() {
-  const labels = useFeatureTexts(getLectureLabels);
-  return (
-    <RouteCard title={labels.ownScene} about={labels.aboutOwnScene}>
-      <Button variant="secondary" onClick={() => withEditor((editing) => editing.startOwnRun())}>
-        {labels.writeScene}
-      </Button>
-    </RouteCard>
-  );
+function addRun(scenario: Scenario): void {
+  void withEditor((editor) => editor.addToLecture(editor.toOwnItem(scenario)));
 }
 
-function AddScriptButton() {
-  const labels = useFeatureTexts(getLectureLabels);
-  const isOffered = useAppState((state) => getCurrentRun(state).kind === 'script' && !isPresentationMode(state));
-  const isSaved = useAppState(({ source }) => source.kind === 'own');
-  const isEdited = useAppState(({ source }) => source.kind === 'custom' && source.editOf !== undefined);
-  // A phone's editor has no line to spare, but a change to a saved scene needs its buttons.
-  const isPhone = ['phone', 'sideways'].includes(useLayout().screen);
-  if (!isOffered || isSaved || (isPhone && !isEdited)) return null;
+function addOpenScript(): void {
+  const state = appStore.getState();
+  addRun(toScenarioWithActions(state.scenario, currentTimeline(state)));
+}
 
-  const save = (mode: Editing.SaveMode): void =>
-    void loadEditing().then((editing) => editing.saveScriptToPlaylist(mode));
-  // The text may be a correction of the saved scene or the author's next example, so the author says which.
+/** A script that is edited in a lecture saves itself. A phone's editor has no line to spare. */
+function AddScriptButton() {
+  const { addToLecture } = useFeatureTexts(getLectureLabels);
+  const isOffered = useAppState(
+    (state) =>
+      getCurrentRun(state).kind === 'script' &&
+      !isPresentationMode(state) &&
+      state.sceneEditor?.lectureId === undefined,
+  );
+  const isPhone = ['phone', 'sideways'].includes(useLayout().screen);
+  if (!isOffered || isPhone) return null;
+
   return (
     <div className="live-buttons">
-      <Button variant="quiet" onClick={() => save('add')}>
-        {isEdited ? labels.addAsNew : labels.addScript}
+      <Button variant="quiet" onClick={addOpenScript}>
+        {addToLecture}
       </Button>
-      {isEdited && (
-        <Button variant="quiet" onClick={() => save('replace')}>
-          {labels.replaceScript}
-        </Button>
-      )}
     </div>
   );
 }
 
 function AddCounterexampleButton({ className, getScenario }: FeatureSlotProps['counterexample']) {
-  const add = (): void => void loadEditing().then((editing) => editing.addToPlaylist(getScenario()));
   return (
-    <Button className={className} onClick={add}>
-      {useFeatureTexts(getLectureLabels).addScript}
+    <Button className={className} onClick={() => addRun(getScenario())}>
+      {useFeatureTexts(getLectureLabels).addToLecture}
     </Button>
   );
 }

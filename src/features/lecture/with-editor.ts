@@ -1,14 +1,10 @@
 import { lazyModule } from '#base/lazy-module.ts';
-import { loadWithRetry } from '#page/store/resource-loading.ts';
-import type * as Editing from './editing.ts';
-import { updateSceneEditor } from './editor-state.ts';
+import { loadWithRetry, withProgressBar } from '#page/store/resource-loading.ts';
+import type * as Editor from './editor/entry-points.ts';
 
-const editing = lazyModule(() => import('./editing.ts'));
+const editor = lazyModule(() => import('./editor/entry-points.ts'));
 
-export const loadEditing = () => loadWithRetry('rest', editing.load);
-
-/** Shows the pane before its code is there, so that it reports a failed load and tries again. */
-export function withEditor(action: (loaded: typeof Editing) => unknown): void {
-  updateSceneEditor();
-  void loadEditing().then(action);
+/** Runs an action of the editor once its code is there. */
+export async function withEditor(action: (loaded: typeof Editor) => unknown): Promise<void> {
+  await action(editor.peek() ?? (await withProgressBar(loadWithRetry('rest', editor.load))));
 }

@@ -95,8 +95,8 @@ function NextQuestionSlot() {
 function QuestionSheetsItem() {
   const labels = useFeatureTexts(getPractiseLabels);
   return (
-    <RouteCard title={labels.questions} about={labels.aboutSheets}>
-      <RouteLink route="practise" part="questions" className="button">
+    <RouteCard about={labels.aboutSheets}>
+      <RouteLink route="practise" part="questions" className="quiet">
         {labels.sheets}
       </RouteLink>
     </RouteCard>

@@ -16,10 +16,14 @@ import { updateOverlay } from '../store/view/presentation-overlay.ts';
 export const rowStepping = lazyModule(() => import('../scene/row-stepping.ts'));
 
 function stepByRow(direction: 1 | -1): void {
-  const step = ({ goToAdjacentRow, advanceWhatIf }: Awaited<ReturnType<typeof rowStepping.load>>): void => {
-    const isInWhatIf = direction === 1 && getRunRules(appStore.getState()).arrows === 'whatIfRows';
+  const step = ({
+    goToAdjacentRow,
+    advanceWhatIf,
+    rewindWhatIf,
+  }: Awaited<ReturnType<typeof rowStepping.load>>): void => {
+    const isInWhatIf = getRunRules(appStore.getState()).arrows === 'whatIfRows';
     if (!isInWhatIf) goToAdjacentRow(direction);
-    else if (!advanceWhatIf()) returnToOriginal();
+    else if (!(direction === 1 ? advanceWhatIf() : rewindWhatIf())) returnToOriginal();
   };
 
   const loaded = rowStepping.peek();

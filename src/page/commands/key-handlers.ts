@@ -1,5 +1,8 @@
+import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { typeAhead } from '../input/type-ahead.ts';
+import { toggleFullScreen } from '../scene/presentation-exit.ts';
+import { startPresenting } from '../scene/presenting.ts';
 import { getAnswerKeyHandler } from '../scene/quiz.ts';
 import { createCommandContext, hasKey, type UiCommand } from '../store/command.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
@@ -7,6 +10,15 @@ import { appStore, isAudienceWindow, isPresentationMode } from '../store/store.t
 import type { AppStore } from '../store/types.ts';
 import { isCharacter, type KeyPress } from './keyboard-shortcuts.ts';
 import { generatePageCommands } from './page-commands.ts';
+
+const lastKey = pageState(() => ({ hasEndedPresentation: false }));
+
+/** A clicker's start button sends F5 and Esc in turn. F5 goes to full screen, and never reloads in front of a class. */
+function pressStartButton(): void {
+  const state = appStore.getState();
+  if (!isPresentationMode(state)) startPresenting('presentation');
+  else if (state.view.mode !== 'speaker' && !document.fullscreenElement) toggleFullScreen();
+}
 
 /** Returns what a key does at present, or null if it is left to the browser. */
 export function findKeyHandler({ key, typed }: KeyPress): (() => void) | null {
@@ -20,11 +32,13 @@ export function findKeyHandler({ key, typed }: KeyPress): (() => void) | null {
   }
 
   const isPresenting = isPresentationMode(state);
+  const followsEscape = lastKey().hasEndedPresentation;
+  lastKey().hasEndedPresentation = key === 'Esc' && state.view.mode === 'presentation';
+
   // Single-character shortcuts can be disabled (WCAG 2.1.4).
   if (isCharacter(key) && !state.preferences.singleKeys) return null;
   if (state.route !== null) return findCommandHandler(key, state);
-  // A clicker's start button sends F5, which must not reload a full-screen presentation.
-  if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
+  if (key === 'F5' && (isPresenting || followsEscape)) return pressStartButton;
   if (isAudienceWindow(state) && state.overlay.frozen && key !== 'F') return null;
   // A clicker's blank button sends B, so only digits answer in a presentation.
   const letters = isPresenting ? '' : 'ABCDEFGHI';

@@ -2,8 +2,8 @@ import { getTexts } from '#texts/index.ts';
 import { canReplayAfter } from '#timeline/editing/edit.ts';
 import { startsUserAction } from '#timeline/steering.ts';
 import { editActions } from '../store/branches/action-edit.ts';
+import { reachStepActions } from '../store/branches/branching.ts';
 import { getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
-import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
 import { appStore, currentBranch, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
@@ -27,9 +27,7 @@ export function reportLeftOutActions(before: AppState): void {
   const keep = (): void => {
     const known = new Set(earlier.spec.actions);
     const added = timeline.spec.actions.filter((placed) => !known.has(placed));
-    // An action that is placed by its step keeps its time only if the run has got there.
-    for (const { place } of leftOut)
-      if ('afterStep' in place) earlier.extendTo({ steps: place.afterStep, maxSteps: MAX_SYNC_SEEK_STEPS });
+    reachStepActions(earlier);
 
     state.undo();
     editActions(new Map(), name, added);

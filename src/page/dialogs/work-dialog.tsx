@@ -34,7 +34,7 @@ const FILE_NAMES = {
   scripts: 'script.raft',
   scenes: 'scene.json',
   rules: 'rule.txt',
-  playlists: 'playlist.raftlight.json',
+  playlists: 'lecture.raftlight.json',
   notes: 'note.txt',
 };
 const PIECE_LISTS = {

@@ -1,5 +1,6 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
 import { formatSceneRef, type Playlist, type SceneRef, type StopSelection } from '#scenario/library/playlist.ts';
+import { getStops } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts, type Language } from '#texts/index.ts';
 import { findScriptRefusal } from '../store/ports.ts';
@@ -28,6 +29,8 @@ function getCacheKey(ref: SceneRef): string {
 
 /** Returns null until `loadSceneStops` has resolved. */
 export function peekSceneStops(ref: SceneRef): SceneStops | null {
+  const own = ref.own?.scenario;
+  if (own !== undefined && own.script === undefined) return { stops: getStops(own), about: own.about };
   return loadedStops().get(getCacheKey(ref)) ?? null;
 }
 

@@ -4,19 +4,20 @@ import { lazyModule } from '#base/lazy-module.ts';
 import { COURSE_CHAPTERS, isCoursePlaylist } from '#scenario/library/course.ts';
 import {
   findSceneByName,
-  formatPlaylist,
+  formatLecture,
   formatSceneRef,
   getItemName,
   LECTURE_PLAYLIST,
+  type Lecture,
   type Playlist,
   type PlaylistItem,
-  restorePlaylist,
+  restoreLecture,
   type SceneRef,
 } from '#scenario/library/playlist.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { getCurrentRun } from '../store/current-run.ts';
+import { getCurrentRun, type RunState } from '../store/current-run.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { pickPlaylist } from '../store/place.ts';
 import { findScriptRefusal } from '../store/ports.ts';
@@ -35,15 +36,18 @@ export interface ItemTarget {
   readonly index?: number;
 }
 
-export interface PlaylistPosition extends Required<ItemTarget> {
-  readonly list: Playlist;
-}
+export interface PlaylistPosition extends Required<ItemTarget>, Lecture {}
 
 type ListedState = Pick<AppState, 'view' | 'source'>;
 
 /** Returns the open item's position in the active playlist. Null if there is no playlist or the run is not in it. */
 export function getPlaylistPosition(state: ListedState): PlaylistPosition | null {
-  return findInList(getActivePlaylist(state), state.source, state.view.item);
+  return findInList(getActiveLecture(state), state.source, state.view.item);
+}
+
+/** Like `getPlaylistPosition`, but a what-if has the position of the item that it has left. */
+export function getOriginalPosition(state: RunState, view: AppState['view']): PlaylistPosition | null {
+  return getPlaylistPosition({ view, source: (getCurrentRun(state).original?.setup ?? state).source });
 }
 
 /** Returns the scene whose place in a playlist a scenario takes, or null. The result has no `own`. */
@@ -63,7 +67,8 @@ export function isRunOfItem(source: ScenarioOrigin, item: PlaylistItem): boolean
  * The place keeps its index when another run opens, so the index counts only while that item is the run. A scene that was
  * opened by its name is the first such item. A variant that is not listed takes the position of its scene.
  */
-function findInList(list: Playlist, source: ScenarioOrigin, openIndex = -1): PlaylistPosition | null {
+function findInList(lecture: Lecture, source: ScenarioOrigin, openIndex = -1): PlaylistPosition | null {
+  const { list } = lecture;
   const isOpen = (item: PlaylistItem | undefined): boolean => item !== undefined && isRunOfItem(source, item);
   let index = isOpen(list[openIndex]) ? openIndex : list.findIndex(isOpen);
 
@@ -72,14 +77,13 @@ function findInList(list: Playlist, source: ScenarioOrigin, openIndex = -1): Pla
     index = list.findIndex(({ id, variant, selection }) => id === ref.id && variant === null && !selection);
 
   const item = list[index];
-  return item === undefined ? null : { list, index, item };
+  return item === undefined ? null : { ...lecture, index, item };
 }
 
 /** Returns the link options that preserve the active playlist. Empty unless the run is in one, or is a what-if of an item. */
 export function getPlaylistLinkView(state: AppState): LinkViewOptions {
   const { view } = state;
-  const { source } = getCurrentRun(state).original?.setup ?? state;
-  return getPlaylistPosition({ view, source }) !== null || isUnlistedCourseStep(state) ? pickPlaylist(view) : {};
+  return getOriginalPosition(state, view) !== null || isUnlistedCourseStep(state) ? pickPlaylist(view) : {};
 }
 
 /** The course's playlists have neither its tasks nor all of its sequels. */
@@ -89,12 +93,16 @@ function isUnlistedCourseStep({ view, source }: ListedState): boolean {
   return source.kind === 'scene' && COURSE_CHAPTERS.some(({ sequel }) => sequel === source.id);
 }
 
-let cached: { readonly text: string; readonly list: Playlist } = { text: '', list: [] };
+let cached: { readonly text: string; readonly lecture: Lecture } = { text: '', lecture: { list: [] } };
 
-/** Empty if no playlist is active. The same text gives the same array. */
-export function getActivePlaylist({ view: { list: text = '' } }: Pick<AppState, 'view'>): Playlist {
-  if (cached.text !== text) cached = { text, list: restorePlaylist(text) };
-  return cached.list;
+/** Has no items if no playlist is active. The same text gives the same object. */
+export function getActiveLecture({ view: { list: text = '' } }: Pick<AppState, 'view'>): Lecture {
+  if (cached.text !== text) cached = { text, lecture: restoreLecture(text) };
+  return cached.lecture;
+}
+
+export function getActivePlaylist(state: Pick<AppState, 'view'>): Playlist {
+  return getActiveLecture(state).list;
 }
 
 /**
@@ -104,7 +112,7 @@ export function getActivePlaylist({ view: { list: text = '' } }: Pick<AppState, 
 export function getPresentationPosition(state: ListedState): PlaylistPosition | null {
   const { view, source } = state;
   if (view.list !== undefined || source.kind !== 'scene') return getPlaylistPosition(state);
-  return findInList(LECTURE_PLAYLIST, source);
+  return findInList({ list: LECTURE_PLAYLIST }, source);
 }
 
 /** Returns the next or previous item of the presentation. Null at either end of the list, or if there is no list. */
@@ -174,19 +182,14 @@ async function prepareItemStart(item: PlaylistItem, scenario: Scenario): Promise
 
 export const itemStops = lazyModule(() => import('./item-stops.ts'));
 
-/** Makes a playlist the active one and opens the item at `index`, like `openItem`. */
-export async function openPlaylist(list: Playlist, index = 0, onOpened?: () => void): Promise<void> {
-  const item = list[index];
+/** Makes a lecture the active one and opens the item at `index`, like `openItem`. */
+export async function openLecture(lecture: Lecture, index = 0, onOpened?: () => void): Promise<void> {
+  const item = lecture.list[index];
   if (item === undefined) return;
   await openItem({ item }, () => {
-    activatePlaylist(list, index);
+    enterPlaylist(formatLecture(lecture), index);
     onOpened?.();
   });
-}
-
-export function activatePlaylist(list: Playlist, index?: number): void {
-  if (list.length === 0) leavePlaylist();
-  else enterPlaylist(formatPlaylist(list), index);
 }
 
 export function isCourseActive({ view }: Pick<AppState, 'view'>): boolean {

@@ -9,11 +9,12 @@ import { findAdjacentRowStep } from '#story/navigation.ts';
 import { BLOCK_STEPS, getLastStep, listStoryRows } from '#story/rows.ts';
 import { simulateAhead } from '#timeline/playback/look-ahead.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { getCurrentRun } from '../store/current-run.ts';
+import { getCurrentRun, listLineage } from '../store/current-run.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState, RunCursor } from '../store/types.ts';
 import { playNextEvent, playStep } from './played-step.ts';
+import { findForkStep } from './what-if-changes.ts';
 import { findHeldMessage, findLatestArrivalUs, findNextArrival } from './withheld-messages.ts';
 
 interface ForwardMove {
@@ -79,8 +80,27 @@ export function advanceWhatIf(): boolean {
   return true;
 }
 
+/** Goes to a what-if's previous row. Returns false where that lies before the moment at which its original was left. */
+export function rewindWhatIf(): boolean {
+  const { step } = appStore.playhead.settle();
+  const state = appStore.getState();
+  const { original } = getCurrentRun(state);
+  const timeline = currentTimeline(state);
+  const rowStep = findAdjacentRowStep(timeline, step, -1) ?? 0;
+  const target = getMovesToCursor().at(-1)?.from ?? { step: rowStep, atUs: timeline.index.atUs(rowStep) };
+
+  // A detour has a past of its own.
+  const isDetour = listLineage(state).some((branch) => branch.isDetour);
+  const isBeforeFork =
+    original !== null && (target.step <= findForkStep(state, original) || target.atUs < original.cursor.atUs);
+  if (isDetour ? step === 0 : isBeforeFork) return false;
+
+  goToAdjacentRow(-1);
+  return true;
+}
+
 /** Null if no row follows soon after the user's latest change, and no arrival. Leaves the run as it is. */
-function findNextWhatIfStep(state: AppState): number | null {
+export function findNextWhatIfStep(state: AppState): number | null {
   const { step } = state.cursor;
   const timeline = currentTimeline(state);
   const arrival = findNextArrival(state);

@@ -1,11 +1,17 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
-import { formatPlaylist, needsListLink, type Playlist } from '#scenario/library/playlist.ts';
+import {
+  type ClassWhatIf,
+  formatLecture,
+  type Lecture,
+  needsListLink,
+  type PlaylistItem,
+} from '#scenario/library/playlist.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import { getPaneChoice } from '../layout/layout.ts';
 import { getLayout } from '../layout/use-layout.ts';
-import { getActivePlaylist } from '../scene/playlist.ts';
+import { getActiveLecture } from '../scene/playlist.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { hasStops, isShownToOthers } from '../store/current-run.ts';
 import { listFields, pickFields } from '../store/fields.ts';
@@ -113,17 +119,23 @@ async function discloseBranch({ stops, setup, ...branch }: Branch, audience: Aud
 /** An active playlist holds its own scenes whole. */
 async function discloseView(state: AppState, audience: Audience): Promise<AppState['view']> {
   if (!needsListLink(state.view.list ?? '')) return state.view;
-  return { ...state.view, list: formatPlaylist(await disclosePlaylist(getActivePlaylist(state), audience)) };
+  return { ...state.view, list: formatLecture(await discloseLecture(getActiveLecture(state), audience)) };
 }
 
-export function disclosePlaylist(list: Playlist, audience: Audience): Promise<Playlist> {
-  return Promise.all(
-    list.map(async (item) =>
-      item.own === undefined
-        ? item
-        : { ...item, own: { ...item.own, scenario: await discloseScenario(item.own.scenario, audience) } },
-    ),
-  );
+export async function discloseLecture({ id, title, list }: Lecture, audience: Audience): Promise<Lecture> {
+  return { id, title, list: await Promise.all(list.map((item) => discloseItem(item, audience))) };
+}
+
+async function discloseItem(item: PlaylistItem, audience: Audience): Promise<PlaylistItem> {
+  const discloseWhatIf = async (whatIf: ClassWhatIf): Promise<ClassWhatIf> => ({
+    ...whatIf,
+    scenario: await discloseScenario(whatIf.scenario, audience),
+  });
+
+  const copy = { ...item };
+  if (copy.own !== undefined) copy.own = { ...copy.own, scenario: await discloseScenario(copy.own.scenario, audience) };
+  if (copy.whatIfs !== undefined) copy.whatIfs = await Promise.all(copy.whatIfs.map(discloseWhatIf));
+  return copy;
 }
 
 /** A script and a program keep their line numbers, by which the run refers to them. */

@@ -11,7 +11,7 @@ import { summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts } from '#texts/index.ts';
 import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { findRangeProblem } from '../scene/item-stops.ts';
-import { openPlaylist } from '../scene/playlist.ts';
+import { openLecture } from '../scene/playlist.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
 import { getCurrentRun, getSnapshotBranch } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
@@ -22,6 +22,7 @@ import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 import type { Place, ScenarioOrigin } from '../store/types.ts';
+import { showContents } from '../store/view/view-actions.ts';
 import { type OpenLinkResult, SUPERSEDED } from './link-result.ts';
 import { findScenarioRefusal } from './scenario-refusal.ts';
 import { addWorkFile, isWorkFile } from './work-file.ts';
@@ -46,12 +47,12 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   }
 
   if (isPlaylistFile(text)) {
-    const list = parsePlaylistFile(text);
-    if (!list.ok) return { kind: 'problem', message: list.error };
-    const rangeProblem = await findRangeProblem(list.value);
+    const lecture = parsePlaylistFile(text);
+    if (!lecture.ok) return { kind: 'problem', message: lecture.error };
+    const rangeProblem = await findRangeProblem(lecture.value.list);
     if (rangeProblem !== null) return { kind: 'problem', message: rangeProblem };
     if (navigation.isSuperseded()) return SUPERSEDED;
-    await openPlaylist(list.value);
+    await openLecture(lecture.value, 0, () => showContents(true));
     return { kind: 'fine' };
   }
 

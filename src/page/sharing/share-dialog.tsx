@@ -244,7 +244,7 @@ function hasSpeakerNotesInFile(scenario: Scenario): boolean {
 }
 
 /** A row that expands to another way of sharing. */
-function ShareOption({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+export function ShareOption({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
     <details>
       <summary className="share-option">{title}</summary>

@@ -1,4 +1,4 @@
-import { isArranged, needsListLink, type Playlist } from '#scenario/library/playlist.ts';
+import { isArranged, type Lecture, needsListLink } from '#scenario/library/playlist.ts';
 import { isLinkTooLong } from '#scenario/links/link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { getActivePlaylist, getPlaylistLinkView } from '../scene/playlist.ts';
@@ -6,9 +6,9 @@ import { isShownToOthers } from '../store/current-run.ts';
 import type { Disclosed } from '../store/link-types.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
-import { type Audience, disclose, disclosePlaylist } from './disclosure.ts';
+import { type Audience, disclose, discloseLecture } from './disclosure.ts';
 import { formatRouteLink } from './route-link.ts';
-import { writeLink, writePlaylistLink } from './write-link.ts';
+import { writeLectureLink, writeLink } from './write-link.ts';
 
 /** Links to what is on the screen. This reads the store, and hands what the gate discloses to write-link.ts. */
 
@@ -35,13 +35,13 @@ export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(a
   return writeLink(view, await discloseMoment(view, {}));
 }
 
-/** Returns the URL hash that opens a playlist at its first item. With own scenes, it may be too long for a mail. */
-export async function buildPlaylistHash(
-  list: Playlist,
+/** Returns the URL hash that opens a lecture at its first item. With own scenes, it may be too long for a mail. */
+export async function buildLectureHash(
+  lecture: Lecture,
   audience: Audience,
   view: LinkViewOptions = {},
 ): Promise<string> {
-  return writePlaylistLink(await disclosePlaylist(list, audience), view);
+  return writeLectureLink(await discloseLecture(lecture, audience), view);
 }
 
 export interface ShareUrl {

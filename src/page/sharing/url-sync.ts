@@ -10,6 +10,7 @@ import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { PLACE_FIELDS } from '../store/place.ts';
 import { BEFORE_RELOAD_EVENT, loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
+import { isSceneEdited } from '../store/scene/edited-scene.ts';
 import { sessionValue } from '../store/session-value.ts';
 import { appStore, capturePlace, currentTimeline, isEmbedded, isRunLong, openPlace } from '../store/store.ts';
 import { loadPlaceDependencies, restorePlace, restorePlaceInRun } from '../store/stored-place.ts';
@@ -285,7 +286,8 @@ async function sync(entry: CurrentEntry): Promise<void> {
 /** A new edit, run or jump gets a history entry, so that Back undoes it. A seek, or more input to the same edit, does not. */
 function needsNewEntry(shown: AppState | null, now: AppState): boolean {
   if (shown === null || shown.runId !== now.runId || shown.jumpCount !== now.jumpCount) return true;
-  if (shown.editId === now.editId) return false;
+  // A scene in the editor saves itself, so Back leaves it and undoes nothing.
+  if (shown.editId === now.editId || (isSceneEdited(shown) && isSceneEdited(now))) return false;
 
   const isSameRun = currentTimeline(shown) === currentTimeline(now) && isDeepEqual(shown.scenario, now.scenario);
   // A tool's way back leaves behind what was written meanwhile, even if the run is the same.

@@ -1,10 +1,10 @@
 import { omit } from '#base/omit.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import {
-  formatPlaylist,
+  formatLecture,
   isArranged,
+  type Lecture,
   needsListLink,
-  type Playlist,
   type PlaylistItem,
 } from '#scenario/library/playlist.ts';
 import { formatScriptLink } from '#scenario/links/handwritten-link.ts';
@@ -22,7 +22,7 @@ import {
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '#scenario/links/scene-link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { runWork } from '#scheduler/run-work.ts';
-import { getActivePlaylist, getPlaylistPosition } from '../scene/playlist.ts';
+import { getActivePlaylist, getOriginalPosition, getPlaylistPosition } from '../scene/playlist.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getComparedBranches } from '../store/branches/comparison.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
@@ -109,7 +109,7 @@ async function buildBranchHash(
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
   const hash = await runWork(encodeRunLinkIncrementally(link, deflateCompression));
 
-  const listed = getPlaylistPosition({ view, source: (getCurrentRun(state).original?.setup ?? state).source });
+  const listed = getOriginalPosition(state, view);
   const keepsList = listed !== null && isArranged(listed.list) && view.mode !== 'embed';
   return keepsList ? appendLinkPlaylist(hash, listed, deflateCompression) : hash;
 }
@@ -148,13 +148,13 @@ function toUnlistedItem(source: ScenarioOrigin): PlaylistItem | null {
   return source.kind === 'scene' && source.selection !== undefined ? (omit(source, 'kind') as PlaylistItem) : null;
 }
 
-/** Returns the hash that opens a disclosed playlist at its first item. */
-export async function writePlaylistLink(list: Playlist, view: LinkViewOptions): Promise<string> {
-  const [first] = list;
-  if (first === undefined) throw new Error('an empty playlist has no link');
-  const formatted = formatPlaylist(list);
+/** Returns the hash that opens a disclosed lecture at its first item. */
+export async function writeLectureLink(lecture: Lecture, view: LinkViewOptions): Promise<string> {
+  const [first] = lecture.list;
+  if (first === undefined) throw new Error('an empty lecture has no link');
+  const formatted = formatLecture(lecture);
   if (first.slide !== undefined || needsListLink(formatted))
-    return encodeListLink({ list, index: 0, position: null, view }, deflateCompression);
+    return encodeListLink({ ...lecture, index: 0, position: null, view }, deflateCompression);
   const listView = { ...view, list: formatted };
   return formatSceneLink({ scene: first.id, variant: first.variant, position: null, view: listView });
 }

@@ -3,10 +3,11 @@ import { drawThumbnail } from '#picture/cluster/thumbnail.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
-import { loadSceneScenario } from '#scenario/library/scene.ts';
+import type { SceneRef } from '#scenario/library/playlist.ts';
+import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { markBusy } from '#scheduler/busy.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { delay } from '#scheduler/run-work.ts';
+import { delay, runWork } from '#scheduler/run-work.ts';
 import type { Texts } from '#texts/texts.ts';
 import { useTexts } from '../store/texts.ts';
 
@@ -14,7 +15,7 @@ import { useTexts } from '../store/texts.ts';
 const thumbnails = pageState<{ queue: Promise<unknown> }>(() => ({ queue: Promise.resolve() }));
 
 /** A scene's thumbnail. It is decorative, so it stays empty if the scene fails to load. */
-export default function SceneThumbnail({ scene }: { readonly scene: string }) {
+export default function SceneThumbnail({ scene }: { readonly scene: string | SceneRef }) {
   const texts = useTexts();
   const [marks, setMarks] = useState<readonly FigureMark[] | null>(null);
   useSvgPatterns();
@@ -39,9 +40,9 @@ export default function SceneThumbnail({ scene }: { readonly scene: string }) {
   );
 }
 
-async function buildThumbnailMarks(scene: string, texts: Texts): Promise<FigureMark[] | null> {
-  const opened = await loadSceneScenario(scene);
-  return opened.ok ? drawThumbnail(opened.value, texts) : null;
+async function buildThumbnailMarks(scene: string | SceneRef, texts: Texts): Promise<FigureMark[] | null> {
+  const opened = await loadPlaylistScene(typeof scene === 'string' ? { id: scene, variant: null } : scene);
+  return opened.ok ? runWork(drawThumbnail(opened.value, texts)) : null;
 }
 
 /** Sets the viewBox to the bounding box of the content. */

@@ -71,6 +71,7 @@ export function AppShell() {
         </ErrorBoundary>
       )}
       {hasMomentNotes && <MomentNote />}
+      {kind === 'feature' && <FeatureSlot at="screen" />}
       <NoticeArea at="page" />
       {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}
@@ -89,7 +90,7 @@ export function AppShell() {
           </ErrorBoundary>
         </>
       )}
-      {isLegendOpen && ['app', 'embed', 'place'].includes(kind) && <Legend />}
+      {isLegendOpen && ['app', 'embed', 'place', 'feature'].includes(kind) && <Legend />}
       {kind !== 'speaker' && <BlankScreen />}
       <MenusAndDialogs />
     </div>

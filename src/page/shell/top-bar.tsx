@@ -10,7 +10,7 @@ import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { reopenBet } from '../scene/bet.ts';
 import { openFirstVisitRun } from '../scene/first-run.ts';
 import { narrator } from '../scene/narration.ts';
-import { getActivePlaylist, getPlaylistPosition, isCourseActive } from '../scene/playlist.ts';
+import { getActivePlaylist, getOriginalPosition, isCourseActive } from '../scene/playlist.ts';
 import { openShare } from '../sharing/open-share.ts';
 import { useFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -76,7 +76,7 @@ function isTitleInHeadline(state: AppState): boolean {
 function getListControls(state: AppState): 'position' | 'arrows' | null {
   if (isCourseActive(state)) return 'position';
 
-  const position = getPlaylistPosition(state);
+  const position = getOriginalPosition(state, state.view);
   if (position === null) return null;
   return position.list.length > 1 ? 'arrows' : 'position';
 }
@@ -113,15 +113,7 @@ export function TopBar() {
   return (
     <header className="topbar" {...(currentRoute === undefined && runContents)}>
       <div className="topbar-start">
-        <a
-          className="topbar-home"
-          href={HOME_HASH}
-          aria-label={topbar.home}
-          title={topbar.home}
-          onClick={onPlainClick(goHome)}
-        >
-          <Logo /> {showsName && 'Raftlight'}
-        </a>
+        <HomeLink showsName={showsName} />
         {currentRoute === undefined && (
           <>
             <h1 className="topbar-title" data-tagline={subtitle}>
@@ -151,11 +143,26 @@ export function TopBar() {
         {(currentRoute !== undefined || side === 'cover') && <LegendButton />}
         {currentRoute === undefined && !hasSwitch && <DebugButton />}
         <ShareButton />
-        <Button aria-haspopup="menu" onClick={(event) => openMenuBelow({ kind: 'page' }, event)}>
-          {topbar.more}
-        </Button>
+        <MainMenuButton />
       </nav>
     </header>
+  );
+}
+
+export function HomeLink({ showsName = false }: { readonly showsName?: boolean }) {
+  const { home } = useTexts().topbar;
+  return (
+    <a className="topbar-home" href={HOME_HASH} aria-label={home} title={home} onClick={onPlainClick(goHome)}>
+      <Logo /> {showsName && 'Raftlight'}
+    </a>
+  );
+}
+
+export function MainMenuButton() {
+  return (
+    <Button aria-haspopup="menu" onClick={(event) => openMenuBelow({ kind: 'page' }, event)}>
+      {useTexts().topbar.more}
+    </Button>
   );
 }
 

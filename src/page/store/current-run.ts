@@ -174,11 +174,12 @@ export function isShownToOthers({ view }: Pick<AppState, 'view'>): boolean {
 
 type ShownRunState = RunState & Pick<AppState, 'view' | 'scriptDraft'>;
 
-/** A script is a scene while it is shown to others, and for whoever gets it by a link, a playlist or the library. */
+/** A script is a scene while it is shown to others, and in the editor of lectures, and for whoever gets it from elsewhere. */
 function isScriptShownAsScene(state: ShownRunState): boolean {
   const { source } = state;
   const isReceived = source.kind === 'link' ? source.isDebugged !== true : ['own', 'scene'].includes(source.kind);
-  return isShownToOthers(state) || (isReceived && state.scriptDraft === null);
+  const isDraft = source.kind === 'custom' && source.isDraft === true;
+  return isShownToOthers(state) || ((isReceived || isDraft) && state.scriptDraft === null);
 }
 
 /** Whether the run is read stop by stop. */

@@ -5,7 +5,7 @@ import type { ClusterAction } from '#engine/cluster/types.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import type { CourseStepKind } from '#scenario/library/course.ts';
-import type { Playlist } from '#scenario/library/playlist.ts';
+import type { Lecture, SceneRef } from '#scenario/library/playlist.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { Language } from '#texts/index.ts';
@@ -64,7 +64,7 @@ export interface Feature {
   readonly getCourseSteps?: () => CourseStepProvider | null;
   /** Loads what the feature adds to the library's search, with texts in English and in `language`. */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
-  /** Returns true if the feature has opened a dialog, which calls `present` once the user agrees. */
+  /** Returns true if the feature has taken over, and calls `present` once it is ready and the user agrees. */
   readonly askBeforePresenting?: (present: () => void) => boolean;
   /** Opens a piece of "Your work" in its editor, if it is this feature's. `text` may be that of an earlier version. */
   readonly openWork?: {
@@ -79,8 +79,10 @@ export interface Feature {
 }
 
 export interface LayoutNeeds {
-  /** What the slot `side` shows: a pane beside the run, or one that covers it. */
-  readonly side?: 'editor' | 'cover';
+  /** Whether the slot `screen` takes the place of the whole app, top bar included. */
+  readonly hasOwnScreen?: true;
+  /** What the slot `side` shows: an editor or a narrow list beside the run, or a pane that covers it. */
+  readonly side?: 'editor' | 'list' | 'cover';
   /**
    * What the run comes with: the card of a task, to which a phone's table gives way; a card or answers that need more
    * width; or a pane above the picture, in the slot `abovePicture`.
@@ -131,10 +133,10 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   card: object;
   /** Above the picture, while the debugger's column stands beside it. */
   abovePicture: object;
-  /** On the Learn page, among the links beside its title. */
+  /** On the Learn page, among the links below the chapters. */
   courseLinks: object;
-  /** On the Learn page, a row above the first chapter. */
-  beforeCourse: object;
+  /** On the Learn page, a row below the last chapter. */
+  afterCourse: object;
   /** On the Teach page, an item in the menu of homework. */
   homework: object;
   /** In a dialog that sets homework, for a button that leads to grading it. */
@@ -154,6 +156,8 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   speakerNotes: object;
   /** Among the what-ifs of the speaker's window. What it positions absolutely covers the picture and its controls. */
   speakerTools: object;
+  /** Below a slide, outside a presentation. */
+  slideFoot: object;
   /** Beside an event's description. */
   event: { readonly timeline: Timeline; readonly step: number };
   /** Beside a check of an event, and in the card of a line of the code. */
@@ -172,12 +176,12 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   nextQuestion: object;
   /** On the Teach page, an item in the list of what else a lecturer needs. */
   forLecturers: object;
-  /** On the Teach page, the item beside that for writing a script. */
-  newScene: object;
-  /** Below the name of a scene or a list of scenes on the Learn and Teach pages. */
-  scenes: { readonly name: string; readonly list: Playlist };
-  /** In the user's playlist, beside the scene at `index`. */
-  ownPlaylist: { readonly list: Playlist; readonly index: number };
+  /** In place of the app, while a feature's layout needs ask for that. */
+  screen: object;
+  /** For the button that shares a scene or a lecture. `name` stands in for a title that it lacks. */
+  scenes: { readonly name: string; readonly lecture: Lecture };
+  /** On the card of a scene of the library. */
+  sceneCard: { readonly scene: SceneRef; readonly title: string };
   /** Beside the harm in the demonstration of a broken rule. */
   cause: { readonly rule: BrokenRuleName; readonly scenario: Scenario };
   /** Among the buttons of a counterexample, which have this class. */

@@ -93,6 +93,7 @@ export const FIELDS = {
   watches: row('tab', 'recipient', []),
   claims: row('tab', 'owner', []),
   commandDraft: row('tab', 'owner', null),
+  areContentsOpen: row('tab', 'owner', false),
 
   route: row('address', 'recipient', null),
   resultLinks: row('address', 'recipient', []),

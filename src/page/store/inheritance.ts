@@ -15,9 +15,9 @@ const INHERITANCE = {
   /** The exam checker, an example, or a script from *Your work* or from a counterexample. */
   otherScript: ['presentation', 'playlist'],
   codeEditor: ['run', 'demo', 'panes', 'playlist'],
-  sceneEditor: ['run', 'panes', 'playlist'],
+  sceneEditor: ['run', 'panes'],
   /** The scene editor, opened for a stop or a question at this very moment. */
-  stopEditor: ['run', 'demo', 'labRun', 'panes', 'playlist'],
+  stopEditor: ['run', 'demo', 'labRun', 'panes'],
   /** The search and the experiments, which name the run that they use beside their results. */
   analysis: ['run', 'demo', 'panes', 'presentation', 'playlist'],
   lab: [],

@@ -31,6 +31,8 @@ export interface ScriptRuntime {
   readonly leaveEditor: (onLeft?: () => void) => void;
   /** Compiles a script in time slices, under the code of a scenario. */
   readonly prepareDraft: (text: string, signal: AbortSignal | undefined, under: Scenario) => Promise<void>;
+  /** Returns the run of a text, under the code of a scenario. */
+  readonly compileScript: (text: string, under: Scenario) => Scenario;
   readonly getScriptStops: (scenario: Scenario, spec: ClusterSpec, language: Language) => readonly RunStop[];
   readonly reportOutdatedScript: () => Promise<void>;
 

@@ -48,7 +48,7 @@ import {
   simulateUntilFound,
 } from './playback/look-ahead.ts';
 import { clampCursorToRun, Playhead } from './playback/playhead.ts';
-import { withEditedScene } from './scene/edited-scene.ts';
+import { isSceneEdited, withEditedScene } from './scene/edited-scene.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
 import type { AppActions, AppState, AppStore, Branch, Place, RunCursor, UndoSnapshot, UndoStep } from './types.ts';
 import { isDebuggerShown } from './view/pane-choice.ts';
@@ -450,6 +450,9 @@ function amend(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
   restore(next, { ...overrides, editId: appStore.getState().editId });
 }
 
+/** What a step has changed outside the place, such as a saved lecture. Undo and redo call it before they restore the place. */
+export const undoEffects = new WeakMap<UndoStep, (isUndo: boolean) => void>();
+
 /** Undoes or redoes the top step of one stack, and puts its inverse on the other. */
 function revertStep(from: 'undoStack' | 'redoStack', to: 'undoStack' | 'redoStack'): void {
   const state = appStore.getState();
@@ -457,6 +460,10 @@ function revertStep(from: 'undoStack' | 'redoStack', to: 'undoStack' | 'redoStac
   if (step === undefined) return;
 
   const inverse: UndoStep = { place: capturePlace(), isEdit: step.isEdit };
+  const effect = undoEffects.get(step);
+  if (effect !== undefined) undoEffects.set(inverse, effect);
+  effect?.(from === 'undoStack');
+
   const stacks = { [from]: state[from].slice(0, -1), [to]: [...state[to], inverse] };
   // The other window of a presentation may have opened another run since the edit.
   if (step.isEdit && step.place.runId === state.runId) restore(step.place, { ...PAUSE_AND_DESELECT, ...stacks });
@@ -512,6 +519,7 @@ function applyAtCursor(
     repeat,
     partOf,
     isInsertion: repeat === undefined && now.cursor === state.insertionPoint,
+    keepsLaterActions: repeat === undefined && action === 'join' && isSceneEdited(state),
     mayJoin: (action === 'join' && !isRunUnderDiscussion(state)) || action === 'move',
   };
   const cursor = isSceneDraft(state) ? moveBehindTimedStop(state, now.cursor) : now.cursor;

@@ -2,11 +2,15 @@ import { findMajorities } from '#analysis/majorities/majorities.ts';
 import type { Majorities } from '#analysis/majorities/types.ts';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
+import { US_PER_SECOND } from '#base/time.ts';
+import type { Work } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { triggerFromJson } from '#scenario/json/action-json.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, isSmallProtocol, type Scenario, type StopJson } from '#scenario/types.ts';
 import type { Texts } from '#texts/texts.ts';
 import { listScriptLines } from '#timeline/source-map.ts';
+import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { createFigureInput, type FigureInput } from '../figure-input.ts';
 import { drawLogs, flattenLogsDrawing, omitColumns } from '../logs/logs.ts';
@@ -32,7 +36,10 @@ interface Moment {
 }
 
 /** Lists the stops of a scene, or the ends of its script's lines. */
-function listMoments(scenario: Scenario, texts: Texts): Moment[] {
+/** The run is simulated in batches, so that a long one does not block the page. */
+const SIMULATION_BATCH = { atUs: 60 * US_PER_SECOND, maxSteps: 50 };
+
+function* listMoments(scenario: Scenario, texts: Texts): Work<Moment[]> {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const stops = getStops(scenario).filter(({ figure }) => figure === undefined);
   const toMoment = (step: number, atUs: number, stop?: StopJson): Moment => ({
@@ -41,14 +48,24 @@ function listMoments(scenario: Scenario, texts: Texts): Moment[] {
     stop,
   });
 
+  const moments: Moment[] = [];
   if (stops.length > 0) {
-    const positions = simulateToLastStop(timeline, stops);
-    return positions.flatMap(({ asked }, position) => (asked ? toMoment(asked.step, asked.atUs, stops[position]) : []));
+    const finder = new StopFinder(timeline, stops.map(triggerFromJson));
+    while (finder.all().length < stops.length && timeline.extendTo(SIMULATION_BATCH) > 0) yield;
+
+    for (const [position, { asked }] of simulateToLastStop(timeline, stops).entries()) {
+      if (asked !== undefined) moments.push(toMoment(asked.step, asked.atUs, stops[position]));
+      yield;
+    }
+    return moments;
   }
 
-  const steps = [0, ...listScriptLines(timeline.spec).map(({ lastStep }) => lastStep)];
-  timeline.extendTo({ steps: Math.max(...steps) });
-  return steps.map((step) => toMoment(step, timeline.index.atUs(step)));
+  for (const step of [0, ...listScriptLines(timeline.spec).map(({ lastStep }) => lastStep)]) {
+    while (timeline.extendTo({ steps: step, maxSteps: SIMULATION_BATCH.maxSteps }) > 0) yield;
+    moments.push(toMoment(step, timeline.index.atUs(step)));
+    yield;
+  }
+  return moments;
 }
 
 /** Says how much a moment's table has to show: pairs and joint tallies most, then logs that differ. */
@@ -69,8 +86,8 @@ function hasTwoLeadersApart({ input: { timeline, step } }: Moment): boolean {
   return leaders.length > 1 && world.links.some(({ cut }) => cut);
 }
 
-export function drawThumbnail(scenario: Scenario, texts: Texts): FigureMark[] {
-  const moments = listMoments(scenario, texts);
+export function* drawThumbnail(scenario: Scenario, texts: Texts): Work<FigureMark[]> {
+  const moments = yield* listMoments(scenario, texts);
   const opening = moments.find(({ stop }) => stop?.question !== undefined) ?? moments[0];
   if (opening === undefined) return [];
 

@@ -4,6 +4,7 @@ import {
   customSchema,
   eitherSchema,
   integerSchema,
+  listSchema,
   objectSchema,
   patternSchema,
   plainObjectSchema,
@@ -17,7 +18,33 @@ export const MAX_ITEM_MINUTES = 600;
 /** These bound the input. A slide stops fitting the screen much earlier, which the editor reports. */
 export const MAX_SLIDE_LENGTH = { title: 200, text: 10_000 };
 
+export const MAX_TITLE_LENGTH = 200;
+export const MAX_OUTCOME_LENGTH = 1000;
+export const MAX_WHAT_IFS_PER_ITEM = 50;
+
 const MAX_STOP_NUMBER = 10_000;
+const MAX_STEP_NUMBER = 1_000_000;
+
+const idSchema = patternSchema(/^[a-z0-9-]{1,40}$/, 'a name of small letters, digits and hyphens');
+
+/** The members that name a lecture. */
+export const lectureNameSchema = objectSchema({
+  id: v.exactOptional(idSchema),
+  title: v.exactOptional(textSchema(MAX_TITLE_LENGTH)),
+});
+
+const whatIfSchema = objectSchema({
+  id: idSchema,
+  stop: integerSchema(0, MAX_STOP_NUMBER),
+  stopLost: v.exactOptional(customSchema<true>((input) => input === true, 'true', { const: true })),
+  title: textSchema(MAX_TITLE_LENGTH),
+  outcome: textSchema(MAX_OUTCOME_LENGTH),
+  scenario: plainObjectSchema,
+  startStep: integerSchema(0, MAX_STEP_NUMBER),
+  endStep: integerSchema(0, MAX_STEP_NUMBER),
+});
+
+const whatIfsSchema = v.exactOptional(listSchema(MAX_WHAT_IFS_PER_ITEM, whatIfSchema));
 
 const minutesSchema = integerSchema(1, MAX_ITEM_MINUTES);
 const stopNumberSchema = v.exactOptional(integerSchema(1, MAX_STOP_NUMBER));
@@ -46,19 +73,22 @@ const sceneItemSchema = objectSchema({
   to: stopNumberSchema,
   questions: v.exactOptional(booleanSchema),
   minutes: v.exactOptional(minutesSchema),
+  whatIfs: whatIfsSchema,
 });
 
 const slideItemSchema = objectSchema({
   slide: objectSchema({
     title: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.title)),
     text: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.text)),
+    markdown: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.text)),
   }),
   minutes: v.exactOptional(minutesSchema),
+  whatIfs: whatIfsSchema,
 });
 
 /** The members choose the shape, so that a misspelt one gets the message of the shape that was meant. */
 export const playlistItemSchema = eitherSchema(
-  hasAnyMember('slide', 'title', 'text'),
+  hasAnyMember('slide', 'title', 'text', 'markdown'),
   slideItemSchema,
-  eitherSchema(hasAnyMember('scene', 'from', 'to', 'questions'), sceneItemSchema, sceneSchema),
+  eitherSchema(hasAnyMember('scene', 'from', 'to', 'questions', 'whatIfs'), sceneItemSchema, sceneSchema),
 );

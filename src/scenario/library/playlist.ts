@@ -25,29 +25,57 @@ export interface StopSelection {
   readonly questions?: false;
 }
 
-export interface SceneItem extends SceneRef {
-  /** Absent for a whole scene with its questions. */
-  readonly selection?: StopSelection;
+/** A what-if that was tried in class. It has its whole run, so that it outlasts any change of its scene. */
+export interface ClassWhatIf {
+  readonly id: string;
+  /** The stop of the whole scene at which it was tried, counted from 1. The opening is 0. */
+  readonly stop: number;
+  /** Set once that stop has been deleted, or the run before it has changed. */
+  readonly stopLost?: true;
+  readonly title: string;
+  readonly outcome: string;
+  readonly scenario: Scenario;
+  /** The steps at which it leaves its scene, and at which `outcome` is true. */
+  readonly startStep: number;
+  readonly endStep: number;
+}
+
+interface ItemOptions {
   /** Overrides the estimate. */
   readonly minutes?: number;
+  /** Those that the lecturer has kept. Never empty. */
+  readonly whatIfs?: readonly ClassWhatIf[];
+}
+
+export interface SceneItem extends SceneRef, ItemOptions {
+  /** Absent for a whole scene with its questions. */
+  readonly selection?: StopSelection;
   readonly slide?: never;
 }
 
-/** Plain text. An indented line is code. */
 export interface Slide {
   readonly title: string;
+  /** Plain text, in which an indented line is code. Empty if the slide has `markdown`. */
   readonly text: string;
+  readonly markdown?: string;
 }
 
-export interface SlideItem extends Partial<Record<keyof SceneRef | 'selection', never>> {
+export interface SlideItem extends Partial<Record<keyof SceneRef | 'selection', never>>, ItemOptions {
   readonly slide: Slide;
-  readonly minutes?: number;
 }
 
 export type PlaylistItem = SceneItem | SlideItem;
 
 /** Items in presentation order. A scene may appear more than once, so only its index identifies an item. */
 export type Playlist = readonly PlaylistItem[];
+
+/** A playlist with its name, as a file or a link has it. */
+export interface Lecture {
+  /** Stays the same through all edits, so that a student's progress outlasts a newer link. */
+  readonly id?: string | undefined;
+  readonly title?: string | undefined;
+  readonly list: Playlist;
+}
 
 /** Longer playlists would make links too long to send. */
 export const MAX_PLAYLIST_LENGTH = 80;
@@ -130,24 +158,28 @@ export function formatSceneRef({ id, variant }: SceneRef): string {
 export const PLAYLIST_VERSION = 1;
 
 type SceneJson = string | (OwnScene & { readonly id: string });
-export type ItemJson =
-  SceneJson | SlideItem | (StopSelection & { readonly scene: SceneJson; readonly minutes?: number });
+export type ItemJson = SceneJson | SlideItem | (StopSelection & ItemOptions & { readonly scene: SceneJson });
 
-interface PlaylistJson {
+interface PlaylistJson extends Omit<Lecture, 'list'> {
   readonly raftlightPlaylist: typeof PLAYLIST_VERSION;
   readonly scenes: readonly ItemJson[];
 }
 
-export function playlistToJson(list: Playlist): PlaylistJson {
-  return { raftlightPlaylist: PLAYLIST_VERSION, scenes: list.map(itemToJson) };
+export function lectureToJson({ id, title, list }: Lecture): PlaylistJson {
+  return {
+    raftlightPlaylist: PLAYLIST_VERSION,
+    ...(id && { id }),
+    ...(title && { title }),
+    scenes: list.map(itemToJson),
+  };
 }
 
-function itemToJson(item: PlaylistItem): ItemJson {
+export function itemToJson(item: PlaylistItem): ItemJson {
   if (item.slide !== undefined) return item;
 
-  const { id, own, selection, minutes } = item;
+  const { id, variant: _, own, selection, ...options } = item;
   const scene = own === undefined ? formatSceneRef(item) : { id, ...own };
-  return hasOptions(item) ? { scene, ...selection, ...(minutes !== undefined && { minutes }) } : scene;
+  return hasOptions(item) ? { scene, ...selection, ...options } : scene;
 }
 
 /** Returns null for a scene that is not in the library. */
@@ -156,9 +188,9 @@ export function itemFromJson(json: ItemJson): PlaylistItem | null {
   if ('slide' in json) return json;
   if ('id' in json) return { id: json.id, variant: null, own: { minutes: json.minutes, scenario: json.scenario } };
 
-  const { scene, minutes, ...selection } = json;
+  const { scene, from = 1, to, questions = true, ...options } = json;
   const ref = itemFromJson(scene) as SceneRef | null;
-  return ref && withSelection({ ...ref, ...(minutes !== undefined && { minutes }) }, selection);
+  return ref && withSelection({ ...ref, ...options }, { from, to, questions });
 }
 
 /** Leaves out the defaults, so that two items that mean the same are equal. */
@@ -170,8 +202,8 @@ export function withSelection(
   return Object.keys(selection).length === 0 ? item : { ...item, selection };
 }
 
-function hasOptions({ slide, selection, minutes }: PlaylistItem): boolean {
-  return (slide ?? selection ?? minutes) !== undefined;
+function hasOptions({ slide, selection, minutes, whatIfs }: PlaylistItem): boolean {
+  return (slide ?? selection ?? minutes ?? whatIfs) !== undefined;
 }
 
 /** Returns the name of an item's scene, or `slide`. Several items can have the same name. */
@@ -179,7 +211,7 @@ export function getItemName(item: PlaylistItem): string {
   return item.slide === undefined ? formatSceneRef(item) : 'slide';
 }
 
-/** Whether a playlist is more than a sequence of different scenes: it has a range, a slide, own minutes or a repetition. */
+/** Whether a playlist is more than a sequence of different scenes: it has a slide, an option or a repetition. */
 export function isArranged(list: Playlist): boolean {
   return list.some(hasOptions) || new Set(list.map(getItemName)).size < list.length;
 }
@@ -190,20 +222,25 @@ export function needsListLink(formatted: string): boolean {
 }
 
 /**
- * The inverse of `formatPlaylist`, for text that the page has stored itself. Own scenes are validated only when they are
+ * The inverse of `formatLecture`, for text that the page has stored itself. Own scenes are validated only when they are
  * opened, and a scene that has left the library is dropped, so that it does not take the user's own scenes with it.
  */
-export function restorePlaylist(formatted: string): Playlist {
+export function restoreLecture(formatted: string): Lecture {
   if (!needsListLink(formatted)) {
     const read = parsePlaylist(formatted);
-    return read.ok ? read.value : [];
+    return { list: read.ok ? read.value : [] };
   }
-  return (JSON.parse(formatted) as PlaylistJson).scenes.flatMap((json) => itemFromJson(json) ?? []);
+  const { raftlightPlaylist: _, scenes, ...name } = JSON.parse(formatted) as PlaylistJson;
+  return { ...name, list: scenes.flatMap((json) => itemFromJson(json) ?? []) };
+}
+
+export function formatLecture(lecture: Lecture): string {
+  return lecture.id || lecture.title ? JSON.stringify(lectureToJson(lecture)) : formatPlaylist(lecture.list);
 }
 
 /** Formats a playlist as text: a name such as `lecture`, a list such as `same-log,old-term-trap/off`, or else JSON. */
 export function formatPlaylist(list: Playlist): string {
-  if (isArranged(list) || list.some(({ own }) => own !== undefined)) return JSON.stringify(playlistToJson(list));
+  if (isArranged(list) || list.some(({ own }) => own !== undefined)) return JSON.stringify(lectureToJson({ list }));
   const written = list.map(getItemName).join(',');
   return (
     Object.entries(NAMED_PLAYLISTS).find(([, named]) => named.map(formatSceneRef).join(',') === written)?.[0] ?? written
@@ -219,20 +256,20 @@ export function parsePlaylist(text: string): Result<Playlist, string> {
 
   const words = text.split(',').filter((word) => word !== '');
   if (words.length === 0)
-    return fail('The playlist in this link is empty. List scenes from the library, separated by commas.');
+    return fail('The lecture in this link is empty. List scenes from the library, separated by commas.');
   if (words.length > MAX_PLAYLIST_LENGTH)
-    return fail(`The playlist in this link is longer than ${MAX_PLAYLIST_LENGTH} scenes.`);
+    return fail(`The lecture in this link is longer than ${MAX_PLAYLIST_LENGTH} scenes.`);
 
   const list: SceneRef[] = [];
   for (const word of words) {
     const found = parseSceneRef(word);
     if (found === null) {
       return fail(
-        `The playlist in this link lists “${word.slice(0, 60)}”, which is not in the library. Correct the link, or open the scene without the list.`,
+        `The lecture in this link lists “${word.slice(0, 60)}”, which is not in the library. Correct the link, or open the scene without the list.`,
       );
     }
     if (list.some((other) => formatSceneRef(other) === formatSceneRef(found))) {
-      return fail(`The playlist in this link lists “${word}” twice. To repeat a scene, build the list under Teach.`);
+      return fail(`The lecture in this link lists “${word}” twice. To repeat a scene, build the lecture under Teach.`);
     }
     list.push(found);
   }

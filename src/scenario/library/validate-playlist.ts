@@ -7,15 +7,16 @@ import { listQuestionParseErrors } from '../question.ts';
 import { finalServerCount } from '../types.ts';
 import { validateScenario } from '../validate.ts';
 import {
+  type ClassWhatIf,
   type ItemJson,
   itemFromJson,
+  type Lecture,
   MAX_PLAYLIST_LENGTH,
   PLAYLIST_VERSION,
-  type Playlist,
   type PlaylistItem,
   type SceneItem,
 } from './playlist.ts';
-import { playlistItemSchema } from './playlist-schema.ts';
+import { lectureNameSchema, playlistItemSchema } from './playlist-schema.ts';
 
 /**
  * Validates playlists that come from a file or a link (docs/reference/scenario-format.md, Playlists). Errors are in
@@ -24,26 +25,52 @@ import { playlistItemSchema } from './playlist-schema.ts';
 
 const EMPTY_SLIDE = { title: '', text: '' };
 
-export function validatePlaylist(json: unknown): Result<Playlist, string> {
-  const { raftlightPlaylist: version, scenes } = (json ?? {}) as { readonly [member: string]: unknown };
+export function validatePlaylist(json: unknown): Result<Lecture, string> {
+  const { raftlightPlaylist: version, scenes, id, title } = (json ?? {}) as { readonly [member: string]: unknown };
   if (typeof version === 'number' && version > PLAYLIST_VERSION)
-    return fail(`This playlist has version ${version}. Open it with a newer Raftlight.`);
+    return fail(`This lecture has version ${version}. Open it with a newer Raftlight.`);
   if (version !== PLAYLIST_VERSION)
-    return fail(`This is not a playlist: expected { "raftlightPlaylist": ${PLAYLIST_VERSION}, "scenes": [...] }.`);
-  if (!Array.isArray(scenes) || scenes.length === 0 || scenes.length > MAX_PLAYLIST_LENGTH)
-    return fail(`scenes: expected a list of 1 to ${MAX_PLAYLIST_LENGTH} scenes.`);
+    return fail(`This is not a lecture: expected { "raftlightPlaylist": ${PLAYLIST_VERSION}, "scenes": [...] }.`);
+  if (!Array.isArray(scenes) || scenes.length === 0)
+    return fail('This lecture has no scenes. List at least one under "scenes", such as ["split-vote"].');
+  if (scenes.length > MAX_PLAYLIST_LENGTH)
+    return fail(
+      `This lecture has ${scenes.length} scenes and slides, but a lecture can hold only ${MAX_PLAYLIST_LENGTH}. Split it into several files.`,
+    );
+
+  const name = v.safeParse(lectureNameSchema, {
+    ...(id !== undefined && { id }),
+    ...(title !== undefined && { title }),
+  });
+  if (!name.success) return fail(`The lecture’s ${v.getDotPath(name.issues[0]) ?? 'name'}: ${name.issues[0].message}`);
 
   const list: PlaylistItem[] = [];
-  for (const [index, item] of (scenes as readonly unknown[]).entries()) {
-    const read = validateItem(item);
-    if (!read.ok) return fail(`Scene ${index + 1} of the playlist cannot be opened: ${read.error}`);
+  for (const [index, written] of (scenes as readonly unknown[]).entries()) {
+    const read = validateItem(written);
+    if (!read.ok) return fail(`Scene ${index + 1} of the lecture cannot be opened: ${read.error}`);
 
-    const { id, own } = read.value;
-    if (list.some((other) => other.id === id && !isDeepEqual(other.own, own)))
-      return fail(`The playlist has two different scenes with the id “${id}”. Give one of them another id.`);
-    list.push(read.value);
+    const whole = validateWhatIfs(read.value);
+    if (!whole.ok) return fail(`Scene ${index + 1} of the lecture cannot be opened: ${whole.error}`);
+
+    const item = whole.value;
+    if (list.some((other) => other.id === item.id && !isDeepEqual(other.own, item.own)))
+      return fail(`The lecture has two different scenes with the id “${item.id}”. Give one of them another id.`);
+    list.push(item);
   }
-  return ok(list);
+  return ok({ ...name.output, list });
+}
+
+function validateWhatIfs({ whatIfs: written = [], ...item }: PlaylistItem): Result<PlaylistItem, string> {
+  const whatIfs: ClassWhatIf[] = [];
+  for (const [index, whatIf] of written.entries()) {
+    const parsed = validateScenario(whatIf.scenario);
+    if (!parsed.ok) return fail(`whatIfs.${index}: ${parsed.error.map(formatScenarioProblem).join('; ')}`);
+    if (whatIf.endStep < whatIf.startStep) return fail(`whatIfs.${index}: "endStep" is before "startStep". Swap them.`);
+    if (whatIfs.some(({ id }) => id === whatIf.id))
+      return fail(`two what-ifs have the id “${whatIf.id}”. Give one of them another id.`);
+    whatIfs.push({ ...whatIf, scenario: canonicalScenario(parsed.value) });
+  }
+  return ok(whatIfs.length === 0 ? item : { ...item, whatIfs });
 }
 
 function validateItem(written: unknown): Result<PlaylistItem, string> {
@@ -58,9 +85,11 @@ function validateItem(written: unknown): Result<PlaylistItem, string> {
     return fail(`“${name.slice(0, 60)}” is not in the library. Correct or remove it.`);
   }
   if (item.slide !== undefined) {
-    // A file may leave out either member.
-    const { title, text } = { ...EMPTY_SLIDE, ...item.slide };
-    return ok({ ...item, slide: { title, text: text.replaceAll('\r\n', '\n') } });
+    // A file may leave out any member.
+    const { title, text, markdown } = { ...EMPTY_SLIDE, ...item.slide };
+    if (markdown === undefined) return ok({ ...item, slide: { title, text: text.replaceAll('\r\n', '\n') } });
+    if (text !== '') return fail('a slide has either "text" or "markdown". Move one into the other.');
+    return ok({ ...item, slide: { title, text, markdown: markdown.replaceAll('\r\n', '\n') } });
   }
 
   const { from = 1, to = from } = item.selection ?? {};

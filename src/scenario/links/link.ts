@@ -10,7 +10,7 @@ import { stateHash } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '../checks/check-code.ts';
 import { NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { canonicalScenario } from '../format.ts';
-import { formatPlaylist, type Playlist, type PlaylistItem, playlistToJson } from '../library/playlist.ts';
+import { formatLecture, type Lecture, lectureToJson, type PlaylistItem } from '../library/playlist.ts';
 import { SLIDE_SCENARIO } from '../library/slide.ts';
 import { formatScenarioProblem } from '../problem.ts';
 import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from '../schema/schema-builders.ts';
@@ -159,8 +159,7 @@ export async function* encodeRunLinkIncrementally(
 }
 
 /** A playlist, and the scene and moment at which it opens. */
-interface ListLink extends Pick<SceneLink, 'position' | 'fingerprint' | 'view'> {
-  readonly list: Playlist;
+interface ListLink extends Pick<SceneLink, 'position' | 'fingerprint' | 'view'>, Lecture {
   readonly index: number;
 }
 
@@ -169,7 +168,7 @@ export async function encodeListLink(link: ListLink, compression: Compression): 
   const view = omit(toStoredView(link.view), 'list', 'item');
   const { index, position, fingerprint } = link;
   const moment = position === null ? {} : { position, fingerprint };
-  const json = JSON.stringify(await withPackedCode({ playlist: playlistToJson(link.list), index, ...moment, view }));
+  const json = JSON.stringify(await withPackedCode({ playlist: lectureToJson(link), index, ...moment, view }));
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
   return `#/list/v${LATEST_LINK_VERSION}.${packed}.${computeChecksum(packed)}`;
 }
@@ -182,10 +181,10 @@ export async function encodeListLink(link: ListLink, compression: Compression): 
 /** Appends the `playlist` part to the run link of a what-if, which then returns to its item. */
 export function appendLinkPlaylist(
   hash: string,
-  { list, index }: Pick<ListLink, 'list' | 'index'>,
+  listed: Lecture & Pick<ListLink, 'index'>,
   compression: Compression,
 ): Promise<string> {
-  return appendPart(hash, 'playlist', { playlist: playlistToJson(list), index }, compression);
+  return appendPart(hash, 'playlist', { playlist: lectureToJson(listed), index: listed.index }, compression);
 }
 
 export function appendLinkMoment(hash: string, details: LinkMomentDetails, compression: Compression): Promise<string> {
@@ -444,12 +443,12 @@ async function readListPart({
 }: v.InferOutput<typeof listPartSchema>): Promise<Result<{ item: PlaylistItem; view: LinkViewOptions }, LinkProblem>> {
   // Other links should not wait for it.
   const { validatePlaylist } = await import('../library/validate-playlist.ts');
-  const list = validatePlaylist(playlist);
-  if (!list.ok) return fail({ kind: 'scenario', message: list.error });
+  const lecture = validatePlaylist(playlist);
+  if (!lecture.ok) return fail({ kind: 'scenario', message: lecture.error });
 
-  const item = list.value[index];
+  const item = lecture.value.list[index];
   if (item === undefined) return failWithLinkProblem('foreign');
-  return ok({ item, view: { list: formatPlaylist(list.value), item: index } });
+  return ok({ item, view: { list: formatLecture(lecture.value), item: index } });
 }
 
 const payloadSchema = objectSchema({

@@ -19,7 +19,7 @@ export interface LinkViewOptions {
   readonly mode?: string;
   /** Forces the theme of an embedded frame to match its host page, regardless of the reader's preference. */
   readonly theme?: 'light' | 'dark';
-  /** The playlist that the scene belongs to, as formatted by `formatPlaylist`. */
+  /** The lecture that the scene belongs to, as formatted by `formatLecture`. */
   readonly list?: string;
   /** The index of the open item in `list`. A scene link needs none, because its list has each scene once. */
   readonly item?: number;

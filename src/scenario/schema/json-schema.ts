@@ -1,4 +1,4 @@
-import { playlistItemSchema } from '../library/playlist-schema.ts';
+import { lectureNameSchema, playlistItemSchema } from '../library/playlist-schema.ts';
 import { scenarioSchema } from './schema.ts';
 import type { JsonSchema } from './schema-builders.ts';
 import type { SchemaNode } from './schema-walk.ts';
@@ -22,12 +22,13 @@ export function scenarioJsonSchema(): JsonSchema {
 /** Returns the playlist format as JSON Schema. Names of scenes and embedded scenarios are checked when the file is opened. */
 export function playlistJsonSchema(): JsonSchema {
   const shared = new JsonSchemaBuilder();
+  const { id, title } = lectureNameSchema.members;
   const scenes = { type: 'array', minItems: 1, items: shared.convert(playlistItemSchema) };
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
-    title: 'A Raftlight playlist',
+    title: 'A Raftlight lecture',
     type: 'object',
-    properties: { raftlightPlaylist: { const: 1 }, scenes },
+    properties: { raftlightPlaylist: { const: 1 }, id: shared.convert(id), title: shared.convert(title), scenes },
     required: ['raftlightPlaylist', 'scenes'],
     definitions: shared.definitions(),
   };

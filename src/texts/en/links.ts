@@ -53,7 +53,7 @@ export const links = {
     'The broken rule “{rule}” has no effect in this scenario. It only applies when the “{setting}” setting is on.',
   unknownPanel: 'Unknown panel “{name}” was ignored.',
   notAScenario:
-    'This file is not a scenario. Choose a script (.raft), or a scenario or playlist that Raftlight has saved (.json).',
+    'This file is not a scenario. Choose a script (.raft), or a scenario or lecture that Raftlight has saved (.json).',
   fileTooLarge: 'This file is larger than 8 MB and was not opened. A scenario file is much smaller.',
   warnings: (file: string, found: string) => `${file} was opened, but part of it may not work as intended: ${found}.`,
 };

@@ -2,21 +2,20 @@
 
 /** Texts for playlists, which are sequences of scenes for a lecture. */
 export const playlists = {
-  region: 'Playlist',
+  region: 'Lecture',
   copied: 'Link copied.',
   notCopied: (link: string) => `The browser blocked clipboard access. Here is the link: ${link}`,
-  from: (minute: number) => `minute ${minute}`,
-  placeSaid: (place: number, all: number) => `Scene ${place} of ${all} in the playlist`,
+  placeSaid: (place: number, all: number) => `Scene ${place} of ${all} in the lecture`,
   next: (title: string) => `Next scene: ${title}`,
   nextSlide: (title: string) => `Next slide: ${title}`,
-  noPrevious: 'This is the first scene in the playlist',
-  noNext: 'This is the last scene in the playlist',
-  nextScene: 'Next scene in the playlist',
-  previousScene: 'Previous scene in the playlist',
+  noPrevious: 'This is the first scene in the lecture',
+  noNext: 'This is the last scene in the lecture',
+  nextScene: 'Next scene in the lecture',
+  previousScene: 'Previous scene in the lecture',
   noSuchStop: (item: number, stop: number, count: number) =>
-    `Item ${item} of the playlist names stop ${stop}, but its scene ends at stop ${count}. Correct its range.`,
-  leave: 'Leave the playlist',
-  notIn: 'The page was not opened with a playlist.',
+    `Item ${item} of the lecture names stop ${stop}, but its scene ends at stop ${count}. Correct its range.`,
+  leave: 'Leave the lecture',
+  notIn: 'No lecture is open.',
 };
 
 /** Validation messages for a scene being authored. Stops are numbered from 1. */

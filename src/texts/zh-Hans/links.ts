@@ -45,7 +45,7 @@ export const links: Texts['links'] = {
   },
   idleBrokenRule: '被破坏的规则“{rule}”在这个剧本中不起作用。它所针对的功能需要用设置“{setting}”开启。',
   unknownPanel: '没有名为“{name}”的面板，已将其略去。',
-  notAScenario: '这个文件不是剧本。请选择脚本 (.raft)，或 Raftlight 保存的剧本或播放列表 (.json)。',
+  notAScenario: '这个文件不是剧本。请选择脚本 (.raft)，或 Raftlight 保存的剧本或讲座 (.json)。',
   fileTooLarge: '文件超过 8 MB，没有打开。剧本文件要小得多。',
   warnings: (file, found) => `${file} 已打开。其中有些内容可能不会起作用：${found}。`,
 };

@@ -2,21 +2,19 @@ import type { Texts } from '../texts.ts';
 
 /** Scenes in a row, for a lecture. */
 export const playlists: Texts['playlists'] = {
-  region: '播放列表',
+  region: '讲座',
   copied: '链接已复制。',
   notCopied: (link) => `浏览器不允许复制链接。链接如下：${link}`,
-  from: (minute) => `第 ${minute} 分钟起`,
-  placeSaid: (place, all) => `播放列表的第 ${place} 个场景，共 ${all} 个`,
+  placeSaid: (place, all) => `讲座的第 ${place} 个场景，共 ${all} 个`,
   next: (title) => `下一个场景：${title}`,
   nextSlide: (title) => `下一张幻灯片：${title}`,
-  noPrevious: '这是播放列表的第一个场景',
-  noNext: '这是播放列表的最后一个场景',
-  nextScene: '播放列表的下一个场景',
-  previousScene: '播放列表的上一个场景',
-  noSuchStop: (item, stop, count) =>
-    `播放列表的第 ${item} 项用到第 ${stop} 站，但该场景只有 ${count} 站。请修改它的范围。`,
-  leave: '离开播放列表',
-  notIn: '本页不是随播放列表打开的。',
+  noPrevious: '这是讲座的第一个场景',
+  noNext: '这是讲座的最后一个场景',
+  nextScene: '讲座的下一个场景',
+  previousScene: '讲座的上一个场景',
+  noSuchStop: (item, stop, count) => `讲座的第 ${item} 项用到第 ${stop} 站，但该场景只有 ${count} 站。请修改它的范围。`,
+  leave: '离开讲座',
+  notIn: '没有打开任何讲座。',
 };
 
 /** 场景还缺什么。各站从 1 数起。 */

@@ -1,5 +1,5 @@
 import { omit } from '#base/omit.ts';
-import { US_PER_SECOND, usToMs } from '#base/time.ts';
+import { US_PER_MS, US_PER_SECOND, usToMs } from '#base/time.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
 import type { StopJson, TriggerJson } from '#scenario/types.ts';
 import { StopFinder } from '../stop-finder.ts';
@@ -40,7 +40,10 @@ export function carryStops(stops: readonly StopJson[], original: Timeline, edite
 
 /** Returns the position's new step number or, if its event is gone, its time. Undefined if it can stay as it is. */
 function carryPosition(position: TriggerJson, original: Timeline, edited: Timeline): TriggerJson | undefined {
-  const step = position.at === undefined ? findStep(position, original, original.endUs) : null;
+  if (position.at !== undefined)
+    return keepsLatestEvent(position.at, original, edited) ? undefined : { at: position.at };
+
+  const step = findStep(position, original, original.endUs);
   if (step === null) return undefined;
 
   const atUs = original.index.atUs(step);
@@ -48,6 +51,20 @@ function carryPosition(position: TriggerJson, original: Timeline, edited: Timeli
   // A time means before that time's events.
   if (found === null) return { at: usToMs(atUs + 1) };
   return position.when !== undefined || found === step ? undefined : { afterStep: found };
+}
+
+/** The events that a stop between two steps is taken to be about. Heartbeats come and go with any edit. */
+const NOTABLE_MARKS = ['roleChanged', 'committed', 'clientAnswered'] as const;
+
+/** Whether the latest notable event before a time happens in both runs. */
+function keepsLatestEvent(atMs: number, original: Timeline, edited: Timeline): boolean {
+  const atUs = Math.round(atMs * US_PER_MS);
+  original.extendTo({ atUs, maxSteps: LOOKAHEAD.maxSteps });
+  const step = original.nearest(original.index.stepAt(atUs - 1) + 1, NOTABLE_MARKS, -1);
+  if (step === null) return true;
+
+  const found = findSameStep(step, original, edited);
+  return found !== null && edited.nearest(found + 1, NOTABLE_MARKS, -1) === found;
 }
 
 function findStep(position: TriggerJson, timeline: Timeline, expectedUs: number): number | null {

@@ -5,6 +5,7 @@ import { labels as buildLabels } from '#features/build-raft/texts/en/labels.ts';
 import { messages as pictureTexts } from '#features/export/texts/en/index.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { messages as learnTexts } from '#features/learn/texts/en/index.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
 import { messages as ruleTexts } from '#features/rules/texts/en/index.ts';
 import { labels as ruleLabels } from '#features/rules/texts/en/labels.ts';
@@ -197,10 +198,11 @@ async function selectServer(page: Page): Promise<void> {
 }
 
 async function planCourse(page: Page): Promise<void> {
-  const { moreFor, shortLecture } = learnTexts.playlistCards;
+  const shortLecture = lectures.readyMade['short-lecture'].title;
   await page.goto('./#/teach');
-  await click(page, moreFor(shortLecture));
-  await click(page, `${pictureTexts.figures.course.title}: ${shortLecture}`);
+  await click(page, learnTexts.learn.moreFor(shortLecture));
+  await click(page, `${en.topbar.share}: ${shortLecture}`);
+  await page.getByText(pictureTexts.figures.course.print).click();
 }
 
 async function joinClass(page: Page): Promise<void> {
@@ -239,11 +241,9 @@ async function finishPartOne(page: Page): Promise<void> {
   await page.goto('./#/learn/recap');
 }
 
-async function editPlaylist(page: Page): Promise<void> {
-  const { moreFor, editCopyOf, shortLecture } = learnTexts.playlistCards;
+async function editLecture(page: Page): Promise<void> {
   await page.goto('./#/teach');
-  await click(page, moreFor(shortLecture));
-  await click(page, editCopyOf(shortLecture));
+  await click(page, `${lectures.editCopy}: ${lectures.readyMade['short-lecture'].title}`);
 }
 
 /** Opens a screen whose run or questions are seeded by the time of day, with the same seed every time. */
@@ -402,7 +402,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   'build-raft-homework': {
     open: async (page) => {
       await page.goto('./#/teach');
-      await page.getByRole('button', { name: learnTexts.teach.chooseHomework }).click();
+      await page.getByRole('button', { name: lectures.homework.set }).click();
       await page.getByRole('button', { name: buildLabels.homework }).click();
     },
     shows: 'dialog .share-link',
@@ -500,7 +500,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   'class-phone': { open: joinClass, shows: '#option0', sizes: TOUCH, hasOwnServer: true },
   'scene-editor': {
     open: afterCommand(en.menus.author),
-    shows: '.action-bar',
+    shows: '.editor-outline',
     sizes: PRESENTED,
   },
   embedded: { open: visit('#/scene/split-vote?m=embed&stop=2'), shows: '.frame-bar', sizes: ['projector'] },
@@ -552,7 +552,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   recap: { open: visit('#/learn/recap'), shows: '.place h1', sizes: TOUCH },
   'recap-after-part-one': { open: finishPartOne, shows: '.recap-score', sizes: ['smallPhone', 'laptop'] },
   'library-of-snapshots': { open: visit('#/learn/snapshots'), shows: '.place h1', sizes: ['smallPhone', 'laptop'] },
-  'playlist-editor': { open: editPlaylist, shows: '.topbar', sizes: ['smallPhone', 'laptop'] },
+  'lecture-editor': { open: editLecture, shows: '.filmstrip', sizes: ['smallPhone', 'laptop'] },
   'course-plan': {
     open: planCourse,
     shows: 'dialog[open]:has(.course-plan)',

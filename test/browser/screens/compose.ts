@@ -1,4 +1,7 @@
 import type { Page } from '@playwright/test';
+import { learn } from '#features/learn/texts/en/learn.ts';
+import { author } from '#features/lecture/texts/en/author.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
 import { en } from '../../../plugins/class/test/texts.ts';
 import { expect } from '../fixture.ts';
@@ -10,6 +13,8 @@ import type { Ingredients } from './ingredients.ts';
 
 const MODE_PARAMETERS = { app: '', presentation: '&m=stage', speaker: '&m=speaker', embed: '&m=embed' };
 const WATCHES = ['S1.currentTerm', 'S2.commitIndex', 'S3.role', 'S2.votedFor', 'S1.lastApplied'];
+
+const LONG_TITLE = 'Week 3: elections, the log, and what a client may rely on';
 
 async function press(page: Page, key: string): Promise<void> {
   // A field would take the key for itself.
@@ -115,6 +120,35 @@ async function openRequest(page: Page, where: NonNullable<Ingredients['openReque
   await clickIfPresent(page, `${where === 'list' ? '.request-list ' : ''}.drawn-button[aria-expanded]`);
 }
 
+/** Adds the run to a stored lecture with kept and waiting what-ifs, or opens its scene there. */
+async function openInLecture(page: Page, { lecture, advances, address, kind }: Ingredients): Promise<void> {
+  const click = async (name: string): Promise<void> => {
+    await page.getByRole('button', { name, exact: true }).first().click();
+    await waitUntilIdle(page);
+  };
+  const id = kind === 'scene' ? /scene\/([\w-]+)/.exec(address)?.[1] : 'when-it-is-done';
+  const whatIf = { id: 'a', stop: 1, title: LONG_TITLE, outcome: LONG_TITLE, startStep: 0, endStep: 20 };
+  const entries = [id, 'same-log', { slide: { title: LONG_TITLE, text: '' } }, 'split-vote'].map((item, index) => {
+    const whatIfs = [{ ...whatIf, scenario: { raftlight: 1, servers: 3 } }];
+    const waiting = [{ ...whatIfs[0], id: 'b' }];
+    return { key: String(index), item: index === 0 ? { scene: item, whatIfs } : item, waiting };
+  });
+  const stored = JSON.stringify({ lectures: [{ id: 'a', title: LONG_TITLE, entries }] });
+  await page.evaluate((text) => localStorage.setItem('raftlight.lectures', text), stored);
+
+  if (lecture === 'editor' && kind !== 'scene') {
+    await runCommand(page, en.menus.author);
+    await click(author.askHere);
+    await click(author.addToLecture);
+    return click(LONG_TITLE);
+  }
+
+  await runCommand(page, en.topbar.places.teach);
+  if (lecture === 'contents') await click(learn.moreFor(LONG_TITLE));
+  await click(lecture === 'editor' ? `${lectures.edit}: ${LONG_TITLE}` : lectures.read);
+  for (let count = 0; count < advances; count++) await press(page, 'ArrowRight');
+}
+
 export async function composeScreen(page: Page, ingredients: Ingredients): Promise<void> {
   const { address, mode, kind, received } = ingredients;
   // A window in full screen cannot be resized.
@@ -125,7 +159,9 @@ export async function composeScreen(page: Page, ingredients: Ingredients): Promi
   if (ingredients.debugger !== null) await openDebugger(page, ingredients.debugger);
   if (received !== null) await sendAndReceive(page, received);
 
-  if (ingredients.isSharing) await runCommand(page, en.menus.share);
+  if (ingredients.lecture !== null) await openInLecture(page, ingredients);
+
+  if (ingredients.isSharing && ingredients.lecture !== 'editor') await runCommand(page, en.menus.share);
   if (ingredients.isChinese) await runCommand(page, en.menus.language(LANGUAGE_NAMES['zh-Hans']));
   // A command that cannot run says why.
   if (ingredients.hasNotice) await press(page, 'Control+y');

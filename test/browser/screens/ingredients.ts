@@ -72,6 +72,8 @@ export interface Ingredients {
   readonly isOnTimeline: boolean;
   /** Whether the user opens the history of a request's row, or of one in the list of all requests. */
   readonly openRequest: 'row' | 'list' | null;
+  /** Whether the run is added to a lecture at the end, and shown in its editor or with its contents. */
+  readonly lecture: 'editor' | 'contents' | null;
 }
 
 function drawFreePlay(dice: RandomStream): string {
@@ -163,6 +165,7 @@ function drawSizes(dice: RandomStream, mode: Ingredients['mode'], isTouch: boole
 
 export function drawIngredients(seed: number): Ingredients {
   const dice = new RandomStream(seed, 221);
+  const lectureDice = new RandomStream(seed, 1);
   const mode = dice.weightedKey({ app: 72, presentation: 14, speaker: 5, embed: 9 });
   const isPresented = mode === 'presentation' || mode === 'speaker';
   const isTouch = !isPresented && dice.chance(65);
@@ -198,5 +201,6 @@ export function drawIngredients(seed: number): Ingredients {
     isSharing: mode === 'app' && !isTouch && dice.chance(20),
     isOnTimeline: mode === 'presentation' && dice.chance(30),
     openRequest: requestDice.pick([null, null, null, 'row', 'list'] as const),
+    lecture: mode === 'app' && lectureDice.chance(20) ? lectureDice.pick(['editor', 'contents'] as const) : null,
   };
 }

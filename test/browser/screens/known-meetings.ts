@@ -18,6 +18,7 @@ const PLAIN: Ingredients = {
   isSharing: false,
   isOnTimeline: false,
   openRequest: null,
+  lecture: null,
 };
 
 const NINE_SERVERS = '#/run?servers=9&do=partition-S1-S2/S3-S4-S5-S6-S7-S8-S9@400ms,set-y-3@410ms&at=424ms';

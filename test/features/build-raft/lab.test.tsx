@@ -202,7 +202,7 @@ it('gives a lecturer a link without their code', async () => {
 
 it('shows its progress on Learn', () => {
   saveProgress({ passedStep: 3 });
-  render(<FeatureSlot at="beforeCourse" />);
+  render(<FeatureSlot at="afterCourse" />);
   expect(screen.getByText(labels.progress(3, 10))).toBeVisible();
 });
 

@@ -10,7 +10,7 @@ import { typeIntoDraft } from '#features/debugger/code/editing/follow-program.ts
 import { pythonIndentation } from '#features/debugger/code/editing/indentation.ts';
 import ProgramEditor from '#features/debugger/code/editing/program-editor.tsx';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
-import { addStopAtCursor, changeScene } from '#features/lecture/editing.ts';
+import { addStopAtCursor, changeScene } from '#features/lecture/editor/scene-edits.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { savedPrograms, savedScenes, savedScripts, saveScript } from '#page/store/saved-work.ts';
 import { whenIdle } from '#scheduler/busy.ts';

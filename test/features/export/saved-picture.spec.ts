@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { FIGURE_EXPORTERS } from '#features/export/formats/picture.ts';
-import { playlistCards } from '#features/learn/texts/en/playlist-cards.ts';
+import { learn } from '#features/learn/texts/en/learn.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { runPaletteCommand } from '../../browser/palette.ts';
@@ -85,8 +86,9 @@ test('a lecture is exported for a course: its questions, a handout without answe
   const { figures, quiz } = en;
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await page.goto('/#/teach');
-  await page.getByRole('button', { name: playlistCards.moreFor(playlistCards.shortLecture) }).click();
-  await page.getByRole('button', { name: `${figures.course.title}: ${playlistCards.shortLecture}` }).click();
+  await page.getByRole('button', { name: learn.moreFor(lectures.readyMade['short-lecture'].title) }).click();
+  await page.getByRole('button', { name: `${en.topbar.share}: ${lectures.readyMade['short-lecture'].title}` }).click();
+  for (const row of await page.locator('dialog summary').all()) await row.click();
   const gift = String((await save(page, quiz.saveGift)).bytes);
   const questions = gift.match(/^::/gm)?.length ?? 0;
   expect(questions).toBeGreaterThanOrEqual(await page.locator('.course-plan tbody tr').count());
@@ -124,8 +126,11 @@ test.describe('in a browser whose language has a decimal comma', () => {
 
   test('the questions of a course are separated by semicolons', async ({ page }) => {
     await page.goto('/#/teach');
-    await page.getByRole('button', { name: playlistCards.moreFor(playlistCards.shortLecture) }).click();
-    await page.getByRole('button', { name: `${en.figures.course.title}: ${playlistCards.shortLecture}` }).click();
+    await page.getByRole('button', { name: learn.moreFor(lectures.readyMade['short-lecture'].title) }).click();
+    await page
+      .getByRole('button', { name: `${en.topbar.share}: ${lectures.readyMade['short-lecture'].title}` })
+      .click();
+    for (const row of await page.locator('dialog summary').all()) await row.click();
     const [head] = String((await save(page, en.quiz.saveCsv)).bytes).split(/\r?\n/);
     expect(head).toMatch(/^[^,]+;[^,]+$/);
   });

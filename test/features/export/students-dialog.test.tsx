@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { figures } from '#features/export/texts/en/figures.ts';
 import { labels } from '#features/export/texts/en/labels.ts';
-import { addStopAtCursor } from '#features/lecture/editing.ts';
+import { addStopAtCursor } from '#features/lecture/editor/scene-edits.ts';
 import { loadScriptStops } from '#page/scene/script-stops.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';

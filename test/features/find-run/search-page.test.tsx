@@ -9,8 +9,8 @@ import {
   stopSearch,
 } from '#features/find-run/state/search-store.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
+import { listOwnLectures, toLecture } from '#features/lecture/saved-lectures.ts';
 import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { hasStops } from '#page/store/current-run.ts';
 import { currentBranch } from '#page/store/store.ts';
@@ -66,21 +66,17 @@ it('shows what goes wrong without a rule as a script, beside Raft, and opens it 
   expect(timeline().violations.map(({ invariant }) => invariant)).toContain('electionSafety');
 });
 
-it.each(['voteTwice', 'countUnwritten'])(
-  'adds the demonstration %s to the playlist once, and plays it',
-  async (rule) => {
-    persistedUserPlaylist.update(() => []);
-    await renderRoute('experiment', `bug-${rule}`);
-    const add = await screen.findByRole('button', { name: lectureLabels.addScript });
-    await userEvent.click(add);
-    await expect.poll(persistedUserPlaylist.get).toHaveLength(1);
-    await userEvent.click(add);
+it.each(['voteTwice', 'countUnwritten'])('adds the demonstration %s to a lecture, and plays it', async (rule) => {
+  await renderRoute('experiment', `bug-${rule}`);
+  const add = await screen.findByRole('button', { name: lectureLabels.addToLecture });
+  await userEvent.click(add);
+  await expect.poll(listOwnLectures).toHaveLength(1);
 
-    await userEvent.click(screen.getByRole('button', { name: en.story.counterexample.play }));
-    expect([app().route, hasStops(app()), app().scenario.broken]).toEqual([null, true, [rule]]);
-    expect(persistedUserPlaylist.get().map(({ own }) => own?.scenario.title)).toEqual([app().scenario.title]);
-  },
-);
+  await userEvent.click(screen.getByRole('button', { name: en.story.counterexample.play }));
+  expect([app().route, hasStops(app()), app().scenario.broken]).toEqual([null, true, [rule]]);
+  const items = listOwnLectures().flatMap((lecture) => toLecture(lecture).list);
+  expect(items.map(({ own }) => own?.scenario.title)).toEqual([app().scenario.title]);
+});
 
 it('still has its result when Back returns from the run that it found', async () => {
   const request = { aim: { kind: 'rule', rule: 'electionSafety' }, breaking: 'voteTwice' } as const;

@@ -6,12 +6,13 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { at } from '#base/assert.ts';
 import { articleFeature } from '#features/article/feature.tsx';
 import { getCourseFollowUp, listCourseSteps, openCourseStep } from '#features/learn/course.ts';
-import { findNextOpenStep, listAnswerResults } from '#features/learn/step-result.ts';
+import { findNextOpenStep, getStepResult, listAnswerResults } from '#features/learn/step-result.ts';
 import { labels } from '#features/learn/texts/en/labels.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { findTaskByNameOrNumber } from '#features/practise/model/tasks.ts';
 import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
 import { saveAnswerResult } from '#page/scene/answers.ts';
-import { getPlaylistLinkView, openPlaylist } from '#page/scene/playlist.ts';
+import { getPlaylistLinkView, openLecture } from '#page/scene/playlist.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { COURSE_CHAPTERS, COURSE_PARTS } from '#scenario/library/course.ts';
@@ -79,7 +80,7 @@ it('goes on after a task that was skipped, without calling it done', async () =>
 });
 
 it('leads through both scenes of chapter 4 to its task', async () => {
-  await act(() => openPlaylist(NAMED_PLAYLISTS.course, 3));
+  await act(() => openLecture({ list: NAMED_PLAYLISTS.course }, 3));
   await act(async () => getCourseFollowUp(app())?.open());
   expect(app().source).toMatchObject({ id: 'half-copied' });
   expect(getPlaylistLinkView(app())).toEqual({ list: 'course' });
@@ -95,7 +96,7 @@ it('does not send a user who is past chapter 4 back to its second scene', async 
 });
 
 it('does not lead on from a task that is chosen among the further exercises', async () => {
-  await act(() => openPlaylist(NAMED_PLAYLISTS.course, 7));
+  await act(() => openLecture({ list: NAMED_PLAYLISTS.course }, 7));
   await renderRoute('practise');
   await userEvent.click(screen.getByRole('button', { name: practiseTexts.tasks.begin }));
   expect(app().source).toEqual({ kind: 'task', name: 'new-leader' });
@@ -103,11 +104,24 @@ it('does not lead on from a task that is chosen among the further exercises', as
 });
 
 it('shows a playlist whose name only links and storage know', async () => {
-  await act(() => openPlaylist(NAMED_PLAYLISTS['lecture-45']));
+  await act(() => openLecture({ list: NAMED_PLAYLISTS['lecture-45'] }));
   await renderRoute('learn', 'playlists');
-  expect(screen.getByRole('heading', { name: en.playlistCards.received })).toBeVisible();
-  expect(screen.getByText(en.playlistCards.about(11, 45))).toBeVisible();
-  expect(screen.getByText(en.playlistCards.elsewhere)).toBeVisible();
+  expect(await screen.findByText(lectures.received(lectures.summary(11, 0, 45)))).toBeVisible();
+});
+
+it('continues at the first step that it shows as to do, also after a wrong answer in an equivalent scene', async () => {
+  const steps = listCourseSteps();
+  const earlier = steps.filter(({ chapter, kind }) => chapter.id !== 'trap' || kind === 'article');
+  localStorage.setItem('raftlight.course', JSON.stringify(earlier.map(({ chapter, kind }) => `${chapter.id}/${kind}`)));
+  const questions = LIBRARY.find(({ id }) => id === 'old-term-trap')?.questions ?? [];
+  for (const [position, stopIndex] of questions.entries())
+    saveAnswerResult('old-term-trap', null, stopIndex, position > 0);
+
+  expect(findNextOpenStep()).toMatchObject({ name: 'last-trap' });
+  expect(steps.find((step) => getStepResult(step) === 'open')).toEqual(findNextOpenStep());
+
+  const page = await renderRoute('learn');
+  expect(page.querySelector('a, button')).toHaveTextContent(en.course.goOn(8));
 });
 
 it('ends with a score, and ticks no scene that was skipped or half answered', async () => {

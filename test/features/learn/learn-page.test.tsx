@@ -3,10 +3,8 @@ import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { labels } from '#features/learn/texts/en/labels.ts';
-import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { whenIdle } from '#scheduler/busy.ts';
 import { app, getFirstPaletteResult, renderDialog, renderRoute } from '../../page/page.tsx';
@@ -220,17 +218,4 @@ it('offers to check the logs of an exam, also in the palette', async () => {
   await userEvent.click(screen.getByRole('button', { name: labels.typeLogs }));
   await expect.poll(() => app().scriptDraft).toContain(en.scriptEditor.titles.logs);
   expect(app().route).toBeNull();
-});
-
-it('gives the topics of a lecture on Teach, and starts a scene from there', async () => {
-  expect(await renderRoute('teach')).toHaveTextContent(en.playlistCards.topics.secondLecture);
-  await userEvent.click(screen.getByRole('button', { name: lectureLabels.writeScene }));
-  await expect.poll(() => app().route).toBeNull();
-  expect(app().sceneEditor).toBeDefined();
-});
-
-it('adds a scene of the library to the user’s playlist', async () => {
-  await renderRoute('learn', 'scenes');
-  await userEvent.click(screen.getAllByText(en.playlistCards.add)[0] ?? document.body);
-  expect(persistedUserPlaylist.get()).toHaveLength(1);
 });

@@ -1,26 +1,24 @@
-import { act, cleanup, render, screen } from '@testing-library/react';
+import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { at } from '#base/assert.ts';
 import { letFaultsHappen } from '#features/faults/let-faults-happen.ts';
+import EditorScreen from '#features/lecture/editor/editor-screen.tsx';
+import { editCopy, toOwnItem } from '#features/lecture/editor/lectures.ts';
+import { getOpenScenario } from '#features/lecture/editor/open-scene.ts';
 import {
   addStopAtCursor,
   changeScene,
-  checkScene,
+  checkAndPlay,
   deleteStop,
-  editPlaylistScene,
   openSceneEditor,
-  saveToPlaylist,
-} from '#features/lecture/editing.ts';
-import { closeSceneEditor, updateSceneEditor } from '#features/lecture/editor-state.ts';
-import SceneEditorPane from '#features/lecture/scene-editor-pane.tsx';
+} from '#features/lecture/editor/scene-edits.ts';
+import { closeSceneEditor } from '#features/lecture/editor-state.ts';
 import { author } from '#features/lecture/texts/en/author.ts';
-import { findUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
-import { openPlaylist } from '#page/scene/playlist.ts';
-import { seekToStop, togglePresentationMode } from '#page/scene/presenting.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
+import { openLecture } from '#page/scene/playlist.ts';
+import { seekToStop, startPresenting, togglePresentationMode } from '#page/scene/presenting.ts';
 import { editActions } from '#page/store/branches/action-edit.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { runAnalysis } from '#page/store/run-analysis.ts';
@@ -41,12 +39,13 @@ import {
   seekToMs,
   timeline,
 } from '../../page/page.tsx';
+import { savedItems, settle } from './lectures.tsx';
 
 const QUESTION = { question: { en: 'Who leads?' }, choices: [{ en: 'S1' }, { en: 'Nobody' }], answer: 1 };
 
 const stops = () => getStops(app().scenario);
 const listTexts = (list = stops()) => list.map(({ text }) => text.en);
-const getSaved = () => at(persistedUserPlaylist.get(), 0) as SceneRef;
+const getSaved = () => at(savedItems(), 0) as SceneRef;
 const setThreeServers = () => applySettings((scenario) => ({ ...scenario, servers: 3 }), 'three');
 
 function addStop(fields: StopJson): void {
@@ -62,9 +61,7 @@ beforeEach(async () => {
   applyActions({ do: 'crash', server: 1 });
   addStop({ text: { en: 'second' }, ...QUESTION });
   changeScene({ title: 'Mine' });
-  saveToPlaylist();
-  await editPlaylistScene(persistedUserPlaylist.get(), 0);
-  seekToStop(0);
+  await editCopy({ list: [toOwnItem(getOpenScenario(app()))] });
 });
 
 it.each<[string, () => void]>([
@@ -77,10 +74,8 @@ it.each<[string, () => void]>([
   edit();
   while (app().progress !== null) appStore.playhead.frame(50);
   expect(app().branches).toHaveLength(2);
-  saveToPlaylist();
 
   const scenario = getSaved().own?.scenario;
-  expect(persistedUserPlaylist.get()).toHaveLength(1);
   expect(scenario).toMatchObject({ title: 'Mine', beats: [{ text: { en: 'first' } }, QUESTION] });
   expect(parseScenario(scenario).ok).toBe(true);
 });
@@ -92,28 +87,39 @@ it('keeps the stops through an edit that comes before the analysis of runs has l
   expect(listTexts()).toEqual(['first', 'second']);
 });
 
-it('marks a stop whose event is gone, and names it in the check until the author keeps it', async () => {
-  applyActions({ do: 'crash', server: 2 });
+it('marks a stop whose event is gone in the lecture’s list, and names it before presenting until it is kept', async () => {
+  editActions(new Map([[at(timeline().spec.actions, 0), []]]), 'without');
   expect(stops()).toMatchObject([{ at: 400 }, { at: 600.001, momentLost: true }]);
-  checkScene();
+  checkAndPlay();
   expect(app().sceneEditor?.problems).toEqual([fillTemplate(en.sceneProblems.momentLost, { stop: 2 })]);
+  togglePresentationMode();
+  await settle();
+  expect([app().dialog?.kind, app().view.mode]).toEqual(['lectureProblems', undefined]);
 
-  render(<SceneEditorPane />);
-  await userEvent.click(screen.getByText(author.momentLost));
+  render(<EditorScreen />);
+  expect(screen.getByRole('navigation', { name: author.items })).toHaveTextContent(author.momentLost);
+  await userEvent.click(at(screen.getAllByText(author.momentLost), 1));
   await userEvent.click(screen.getByRole('button', { name: author.keepHere }));
   expect(screen.queryByText(author.momentLost)).toBeNull();
-  act(() => void checkScene());
-  expect(app().sceneEditor?.problems).toEqual([]);
 });
 
-it('offers to keep the later actions, and the stop then follows its event', async () => {
+it('keeps the later actions when the author acts at an earlier stop, and the later stop follows its event', () => {
   performActions({ do: 'crash', server: 2 });
-  await expect.poll(() => app().notice?.text).toBe(en.dialogs.leftOutActions.notice(1));
-  app().notice?.action?.run();
-
   seekToStop(1);
   expect(stops()[1]).not.toHaveProperty('momentLost');
   expect(timeline().appliedActions.at(-1)).toMatchObject({ step: app().cursor.step, action: { server: 1 } });
+  expect(getSaved().own?.scenario.actions).toHaveLength(2);
+});
+
+it.each([
+  ['marks a stop that was added between two events if its election is gone', true],
+  ['does not mark it for a change that leaves the election alone', false],
+])('%s', (_, crashesWinner) => {
+  const wonStep = timeline().nearest(app().cursor.step + 1, ['roleChanged'], -1) ?? 0;
+  const winner = timeline().index.server(wonStep) ?? 0;
+  seekToMs(crashesWinner ? 1 : 390);
+  performActions({ do: 'crash', server: crashesWinner ? winner : (winner % 5) + 1 });
+  expect([stops()[0]?.at, stops()[0]?.momentLost === true]).toEqual([400, crashesWinner]);
 });
 
 it('marks a stop that waits for an event only if that event does not happen', () => {
@@ -130,11 +136,8 @@ it('marks a stop that waits for an event only if that event does not happen', ()
   expect(factTypesAtCursor()).toContain(when.type);
 });
 
-it('has three servers after the settings, also if the editor was opened from the menu', async () => {
-  await openPlaylist(persistedUserPlaylist.get());
-  openSceneEditor();
+it('has three servers after the settings', () => {
   setThreeServers();
-  saveToPlaylist();
 
   const scenario = getSaved().own?.scenario;
   expect([scenario?.servers, listTexts(scenario?.beats ?? [])]).toEqual([3, ['first', 'second']]);
@@ -149,10 +152,10 @@ it('refuses settings without a server that a stop names', () => {
 
 it('does not take a what-if in a presentation for an edit', () => {
   changeScene({ title: 'Changed' });
-  const edit = findUnsavedEdit(getSaved());
-  togglePresentationMode();
+  const edit = getSaved();
+  startPresenting('presentation');
   applyActions({ do: 'crash', server: 2 });
-  expect([stops(), findUnsavedEdit(getSaved())]).toEqual([[], edit]);
+  expect([stops(), getSaved()]).toEqual([[], edit]);
 });
 
 it('undoes the deletion of a question or a stop, but not the typing before it', () => {
@@ -169,21 +172,21 @@ it('undoes the deletion of a question or a stop, but not the typing before it', 
   expect([stops(), app().notice]).toEqual([typed, null]);
 });
 
-it('keeps a half-typed formula while its stop is folded, and does not save the scene without it', async () => {
+it('keeps a half-typed formula while another stop is open, and names it in the check', async () => {
   const getField = () => screen.getByRole('textbox', { name: author.holds('A') });
-  updateSceneEditor({ openStop: 1 });
-  render(<SceneEditorPane />);
+  seekToStop(1);
+  render(<EditorScreen />);
   await userEvent.selectOptions(screen.getByRole('combobox', { name: author.answeredBy }), 'formulas');
   await replaceFieldText(getField(), 'leader(S2');
 
   cleanup();
-  saveToPlaylist();
-  expect(app().sceneEditor?.problems).toEqual([author.gaps.invalid(2)]);
-  render(<SceneEditorPane />);
+  checkAndPlay();
+  expect(app().sceneEditor?.problems).toContain(author.gaps.invalid(2));
+  seekToStop(1);
+  render(<EditorScreen />);
   expect(getField()).toHaveValue('leader(S2');
 
   await userEvent.type(getField(), ')');
-  act(saveToPlaylist);
   expect(getSaved().own?.scenario.beats?.[1]?.choices?.[0]).toMatchObject({ holds: 'leader(S2)' });
 });
 
@@ -202,6 +205,7 @@ it('keeps the title of a scene that has no stops yet', () => {
 });
 
 it('keeps a newer text in "Your work" when undo or Back leads to an older one', () => {
+  closeSceneEditor();
   const older = capturePlace();
   const listTitles = () => savedScenes.get().map(({ title }) => title);
   changeScene({ title: 'Newer' });
@@ -218,7 +222,7 @@ it.each([
   ['after a change leaves the draft open to actions', () => changeScene({ title: 'Changed' }), 'scene'],
 ])('closing the editor %s', async (_, edit, kind) => {
   closeSceneEditor();
-  await openPlaylist([{ id: 'split-vote', variant: null }], 0);
+  await openLecture({ list: [{ id: 'split-vote', variant: null }] }, 0);
   openSceneEditor();
   edit();
   closeSceneEditor();

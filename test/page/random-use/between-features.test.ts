@@ -122,7 +122,7 @@ it('makes one history entry of what is typed, so that Back skips the half-typed 
 it('keeps the form of a new question open across a reload', async () => {
   await tab.load('#/run?servers=3&at=300ms');
   await play({ kind: 'addQuestion' }, { kind: 'reload' });
-  expect(app().sceneEditor).toMatchObject({ openStop: 0 });
+  expect(app().sceneEditor).toMatchObject({ focusRequests: 1 });
 });
 
 it('undoes one added question at a time, also at stops that the scene already has', async () => {

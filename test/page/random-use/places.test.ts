@@ -1,19 +1,22 @@
 import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { omit } from '#base/omit.ts';
+import { listOwnLectures, toLecture } from '#features/lecture/saved-lectures.ts';
 import { narrator } from '#page/scene/narration.ts';
+import { discloseLecture } from '#page/sharing/disclosure.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { selectQueries } from '#page/store/place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { appStore } from '#page/store/store.ts';
 import { closeRoute } from '#page/store/view/route.ts';
+import { formatPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { app } from '../page.tsx';
 import { Tab } from '../tab.ts';
 import { ADDRESSES, INPUTS, type Input } from './inputs.ts';
 import { playInput } from './play-input.ts';
 import { type PlainPlace, readPlace, toJson } from './read-place.ts';
-import { OPENERS, TOOL_INPUT, TOOLS, type ToolInput, WORK_FIELDS } from './tools.ts';
+import { LECTURE_EDITS, OPENERS, TOOL_INPUT, TOOLS, type ToolInput, WORK_FIELDS } from './tools.ts';
 
 /**
  * Plays random sequences through every tool, and types a unique token into each field that holds work. No token may be
@@ -28,8 +31,10 @@ vi.mock('#features/find-run/state/code-verdict-store.ts', async (load) => ({
 
 const SEQUENCES = sampleSize(3, 2000, 20);
 const INPUTS_PER_SEQUENCE = 20;
+const LECTURES_KEY = 'raftlight.lectures';
 
-type AnyInput = Input | ToolInput;
+/** In `otherTab`, a second tab types into the stored lectures. */
+type AnyInput = Input | ToolInput | { readonly kind: 'otherTab' };
 
 /** A run with a breakpoint, a watch, a followed server and a column, made by `createDebuggingLink`. */
 const DEBUGGING_LINK = 'debugging link';
@@ -39,6 +44,7 @@ const ANY_INPUT = fc.oneof<fc.WeightedArbitrary<AnyInput>[]>(
   { weight: 9, arbitrary: fc.oneof(...INPUTS) },
   { weight: 6, arbitrary: TOOL_INPUT },
   { weight: 3, arbitrary: fc.constant({ kind: 'write' }) },
+  { weight: 1, arbitrary: fc.constant({ kind: 'otherTab' }) },
   { weight: 1, arbitrary: fc.constantFrom(...LINKS).map((address) => ({ kind: 'open', address })) },
   { weight: 2, arbitrary: fc.constantFrom<Input>({ kind: 'reload' }, { kind: 'back' }, { kind: 'press', key: 'R' }) },
 );
@@ -122,7 +128,7 @@ class Session {
 
     const isUndo = input.kind === 'press' && input.key.startsWith('Ctrl');
     const hasOpened = readPlace()['runId'] !== before.place['runId'] && !isUndo && input.kind !== 'reload';
-    if (!hasOpened) return;
+    if (!hasOpened || (input.kind === 'tool' && input.name in LECTURE_EDITS)) return;
 
     this.checkOpenedPlace(input);
     this.checkUndo(before.place);
@@ -133,6 +139,7 @@ class Session {
     const place = readPlace();
     if ((await this.tab.go(-1)) && (await this.tab.go(1))) expect(readPlace(), 'after Back and Forward').toEqual(place);
     await this.play({ kind: 'reload' });
+    await this.checkLectureLinks();
   }
 
   private async createDebuggingLink(): Promise<string> {
@@ -153,6 +160,7 @@ class Session {
 
   private async perform(input: AnyInput): Promise<void> {
     if (input.kind === 'tool') return this.run(app().route === null ? TOOLS[input.name] : closeRoute);
+    if (input.kind === 'otherTab') return this.run(() => this.typeInOtherTab());
     if (input.kind === 'write') return this.run(app().route === null ? () => this.typeTokens() : closeRoute);
     await playInput(this.tab, input.kind === 'open' ? { ...input, address: this.resolve(input.address) } : input);
   }
@@ -161,6 +169,32 @@ class Session {
     for (const [field, type] of Object.entries(WORK_FIELDS)) {
       const token = `${field}${++this.tokenCount}z`;
       if (type(token)) this.tokens.add(token);
+    }
+  }
+
+  /** Types into the newest lecture's title, its slides and the titles of its own scenes. */
+  private typeInOtherTab(): void {
+    const stored = JSON.parse(localStorage.getItem(LECTURES_KEY) ?? '{}') as { lectures?: unknown[] };
+    const [newest, ...others] = stored.lectures ?? [];
+    if (newest === undefined) return;
+
+    const token = `otherTab${++this.tokenCount}z`;
+    const edited = JSON.stringify(newest).replace(/"title":"(?=[^"]{0,150}")(?!What if)/g, `$&${token} `);
+    if (edited.includes(token)) this.tokens.add(token);
+    localStorage.setItem(LECTURES_KEY, JSON.stringify({ ...stored, lectures: [JSON.parse(edited), ...others] }));
+    dispatchEvent(new StorageEvent('storage', { key: LECTURES_KEY }));
+  }
+
+  /** What students get of a lecture has no speaker note, and no what-if that is only waiting. */
+  private async checkLectureLinks(): Promise<void> {
+    for (const lecture of listOwnLectures()) {
+      const [disclosed] = await Promise.all([discloseLecture(toLecture(lecture), 'students'), this.tab.settle()]);
+      const file = formatPlaylistFile(disclosed);
+      expect(file, 'a lecture for students').not.toContain('speakerNote');
+      if (lecture.entries.length > 0) expect(parsePlaylistFile(file), 'its file').toMatchObject({ ok: true });
+
+      const kept = lecture.entries.flatMap(({ item }) => item.whatIfs ?? []);
+      expect(file.match(/"endStep"/g) ?? [], 'its what-ifs').toHaveLength(kept.length);
     }
   }
 

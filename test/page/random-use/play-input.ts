@@ -6,7 +6,7 @@ import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.t
 import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { getCodeSubject } from '#features/find-run/model/code/subject.ts';
 import { showTest } from '#features/find-run/state/example-run.ts';
-import { addStopAtCursor } from '#features/lecture/editing.ts';
+import { addStopAtCursor } from '#features/lecture/editor/scene-edits.ts';
 import { getListing } from '#languages/code/model/listing.ts';
 import { applyEdit, endTypedEdit } from '#languages/script/page/editing.ts';
 import { followCaret } from '#languages/script/page/typing.ts';

@@ -3,9 +3,25 @@ import { openOwnWork } from '#features/build-raft/state/session.ts';
 import { tryOwnBug } from '#features/debugger/code/editing/edit-actions.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { typeIntoDraft } from '#features/debugger/code/editing/follow-program.ts';
-import { insertItem, writeSlide } from '#features/learn/playlist-edits.ts';
-import { removeItem, replacePlaylist } from '#features/learn/playlist-undo.ts';
-import { changeScene, startOwnRun } from '#features/lecture/editing.ts';
+import {
+  addItem,
+  addPlayedRun,
+  addScript,
+  addSlide,
+  keepWhatIf,
+  moveEntry,
+  removeEntry,
+  writeLectureTitle,
+  writeSlide,
+  writeWhatIf,
+} from '#features/lecture/editor/item-edits.ts';
+import { getEditedLecture } from '#features/lecture/editor/lecture-changes.ts';
+import { deleteLecture, editCopy } from '#features/lecture/editor/lectures.ts';
+import { openEntry } from '#features/lecture/editor/open-entry.ts';
+import { getSceneState } from '#features/lecture/editor/open-scene.ts';
+import { changeStop, openSceneEditor, writeSceneTitle } from '#features/lecture/editor/scene-edits.ts';
+import { isEditorScreenShown } from '#features/lecture/editor-state.ts';
+import { type LectureEntry, listOwnLectures, type SavedLecture, toLecture } from '#features/lecture/saved-lectures.ts';
 import { openTaskByName } from '#features/practise/state/task-attempt.ts';
 import { changeRule, closeEditor, openExercise, setSource } from '#features/rules/state/editor.ts';
 import { getRuleEditor } from '#features/rules/state/editor-store.ts';
@@ -13,8 +29,8 @@ import { editScript, getExample, openText } from '#languages/script/page/editing
 import { startNewCluster } from '#page/commands/improvise-commands.ts';
 import { askWhyNot } from '#page/layout/panes.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
-import { openPlaylist } from '#page/scene/playlist.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
+import { openLecture } from '#page/scene/playlist.ts';
+import { startPresenting } from '#page/scene/presenting.ts';
 import {
   findOwnNoteAtCursor,
   getChosenTitle,
@@ -23,18 +39,19 @@ import {
   writeTitle,
 } from '#page/sharing/share-draft.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
+import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { isEditorShown } from '#page/store/script/script.ts';
 import { isPresentationMode } from '#page/store/store.ts';
 import {
   chooseColumns,
   chooseTimestamps,
   editCommandDraft,
+  showContents,
   showEveryEvent,
   unfoldTable,
 } from '#page/store/view/view-actions.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
-import type { SlideItem } from '#scenario/library/playlist.ts';
 import { getStops, type StopJson } from '#scenario/types.ts';
 import { app } from '../page.tsx';
 import { choose } from './inputs.ts';
@@ -48,18 +65,60 @@ export const OPENERS = {
   exampleScript: () => (isEditorShown(app()) ? openText(getExample('logs')) : undefined),
 } as const;
 
+const LECTURE = {
+  title: 'A lecture',
+  list: [
+    { id: 'split-vote', variant: null, selection: { from: 2, to: 4 } },
+    { slide: { title: '', text: '', markdown: '' } },
+  ],
+};
+
+/** Returns the lecture and its open entry if the editor shows them. */
+function findEdited(): { lecture: SavedLecture; entry: LectureEntry } | undefined {
+  const lecture = isEditorScreenShown(app()) ? getEditedLecture() : undefined;
+  const entry = lecture?.entries.find(({ key }) => key === app().sceneEditor?.itemKey);
+  return lecture && entry && { lecture, entry };
+}
+
+/** A tool of the editor, which first opens the user's lecture if it is not there. */
+function inEditor(action: (lecture: SavedLecture, entry: LectureEntry) => unknown): () => unknown {
+  return () => {
+    const edited = findEdited();
+    if (edited !== undefined) return action(edited.lecture, edited.entry);
+    const [own] = listOwnLectures();
+    return own === undefined || own.entries.length === 0 ? editCopy(LECTURE) : openEntry(own.id);
+  };
+}
+
+/** These change the stored lecture too, so their undo is more than a place. */
+export const LECTURE_EDITS = {
+  addRange: inEditor(() => addItem({ id: 'first-election', variant: null, selection: { from: 2, to: 4 } }, 0)),
+  addSlide: inEditor(addSlide),
+  addScript: inEditor(addScript),
+  addPlayedRun: inEditor(addPlayedRun),
+  moveItem: inEditor(({ entries }, { key }) => moveEntry(key, entries.length - 1)),
+  removeItem: inEditor((_, { key }) => removeEntry(key, '')),
+  keepWhatIf: inEditor((_, entry) => entry.waiting[0] && keepWhatIf(entry, entry.waiting[0])),
+};
+
 export const TOOLS = {
   ...OPENERS,
-  ownPlaylist: () => openPlaylist(persistedUserPlaylist.get()),
-  addRange: () => insertItem({ id: 'split-vote', variant: null, selection: { from: 2, to: 4 } }, 0),
-  removeItem: () => {
-    const [item] = persistedUserPlaylist.get();
-    if (item !== undefined) removeItem(item, 0, '');
+  ...LECTURE_EDITS,
+  nextItem: inEditor(({ id, entries }, entry) => openEntry(id, entries[entries.indexOf(entry) + 1]?.key)),
+  presentLecture: () => {
+    const [own] = listOwnLectures();
+    return openLecture(own === undefined ? LECTURE : toLecture(own), 0, () => startPresenting('presentation'));
   },
-  clearPlaylist: () => replacePlaylist([], ''),
+  contents: () => showContents(!app().areContentsOpen),
+  deleteLecture: () => {
+    const other = listOwnLectures().find(
+      ({ id, entries }) => id !== app().sceneEditor?.lectureId && entries.length > 0,
+    );
+    if (other !== undefined) deleteLecture(other);
+  },
   lab: () => openOwnWork(1),
   codeEditor: () => tryOwnBug(),
-  newScene: startOwnRun,
+  newScene: () => openSceneEditor(),
   newCluster: () => startNewCluster({ ...defaultScenario, servers: 3 }, 'three servers', false),
   ruleExercise: () => openExercise('win'),
   ruleEditor: () => changeRule('win'),
@@ -75,15 +134,21 @@ export const TOOLS = {
   removeWhatIf: () => app().removeBranch(app().branches.find(({ parent }) => parent !== null)?.id ?? app().branchId),
 } as const satisfies Record<string, () => unknown>;
 
-/** The slide's editor is on the Teach page, which covers any run. */
-function typeIntoSlide(member: 'title' | 'text', text: string): boolean {
-  if (isShownToOthers(app())) return false;
-  if (persistedUserPlaylist.get().every(({ slide }) => slide === undefined))
-    insertItem({ slide: { title: '', text: '' } }, 0);
+function typeIntoSlide(member: 'title' | 'markdown', text: string): boolean {
+  const entry = findEdited()?.entry;
+  if (entry?.item.slide === undefined) return false;
+  writeSlide(entry.key, member, `${entry.item.slide[member] ?? ''} ${text}`);
+  return true;
+}
 
-  const index = persistedUserPlaylist.get().findIndex(({ slide }) => slide !== undefined);
-  const item = persistedUserPlaylist.get()[index] as SlideItem;
-  writeSlide(item, index, member, `${item.slide[member]} ${text}`);
+const showsScene = (): boolean => isEditorScreenShown(app()) && getSceneState(app()).source.kind !== 'slide';
+
+function typeIntoStop(member: 'text' | 'notes', text: string): boolean {
+  const stop = showsScene() ? getStopAtCursor(app()) : null;
+  const index = stop === null ? -1 : getStops(app().scenario).indexOf(stop);
+  if (stop === null || index < 0) return false;
+  const edited: StopJson = { ...stop, [member]: { en: `${stop[member]?.en ?? ''} ${text}` } };
+  changeStop(index, edited);
   return true;
 }
 
@@ -113,15 +178,26 @@ export const WORK_FIELDS = {
     if (editor !== undefined) setSource(`${editor.source} ${text}`);
     return editor !== undefined;
   },
-  sceneTitle: (text: string): boolean =>
-    app().sceneEditor !== undefined && changeScene({ title: `${app().scenario.title ?? ''} ${text}` }),
-  stop: (text: string): boolean => {
-    const stops = getStops(app().scenario);
-    const index = app().sceneEditor?.openStop ?? -1;
-    const stop = stops[index];
-    if (stop === undefined) return false;
-    const edited: StopJson = { ...stop, text: { en: `${stop.text.en} ${text}` } };
-    return changeScene({ stops: stops.with(index, edited) });
+  stop: (text: string): boolean => typeIntoStop('text', text),
+  speakerNote: (text: string): boolean => typeIntoStop('notes', text),
+  sceneTitle: (text: string): boolean => {
+    const title = `${getSceneState(app()).scenario.title ?? ''} ${text}`;
+    const isTyped = showsScene() && title.length <= 200;
+    if (isTyped) writeSceneTitle(title);
+    return isTyped;
+  },
+  lectureTitle: (text: string): boolean => {
+    const title = findEdited()?.lecture.title;
+    const isTyped = title !== undefined && title.length < 180;
+    if (isTyped) writeLectureTitle(`${title} ${text}`);
+    return isTyped;
+  },
+  classWhatIf: (text: string): boolean => {
+    const entry = findEdited()?.entry;
+    const whatIf = entry?.item.whatIfs?.[0];
+    if (entry !== undefined && whatIf !== undefined)
+      writeWhatIf(entry.key, whatIf.id, 'outcome', `${text} ${whatIf.outcome}`);
+    return whatIf !== undefined;
   },
   note: typeIntoNote,
   earlierNote: (text: string): boolean => {
@@ -134,7 +210,7 @@ export const WORK_FIELDS = {
     return true;
   },
   slideTitle: (text: string): boolean => typeIntoSlide('title', text),
-  slideText: (text: string): boolean => typeIntoSlide('text', text),
+  slideText: (text: string): boolean => typeIntoSlide('markdown', text),
   whatIfName: (text: string): boolean => {
     const { id = 0, name = '' } = choose(app().branches, text.length) ?? {};
     app().renameBranch(id, `${name} ${text}`, false);

@@ -6,11 +6,11 @@ import { findKeyHandler } from '#page/commands/key-handlers.ts';
 import { Headline } from '#page/headline/headline.tsx';
 import { persistedAnswers } from '#page/scene/answers.ts';
 import { narrator } from '#page/scene/narration.ts';
-import { getPlaylistPosition, openPlaylist, openSceneByRef } from '#page/scene/playlist.ts';
+import { getPlaylistPosition, openLecture, openSceneByRef } from '#page/scene/playlist.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { getActiveQuestion, submitGuess } from '#page/scene/quiz.ts';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
-import { buildPlaylistHash, buildShareUrl } from '#page/sharing/share.ts';
+import { buildLectureHash, buildShareUrl } from '#page/sharing/share.ts';
 import { getOpenSlide } from '#page/store/current-run.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
@@ -39,7 +39,7 @@ async function press(key: string): Promise<void> {
 }
 
 const present = async (list: Playlist): Promise<void> =>
-  tab.load(await buildPlaylistHash(list, 'recipient', { mode: 'presentation' }));
+  tab.load(await buildLectureHash({ list }, 'recipient', { mode: 'presentation' }));
 const getSceneStopNumber = (): number => getStops(app().scenario).indexOf(getStopAtCursor(app()) as never) + 1;
 
 describe('in a presentation', () => {
@@ -123,7 +123,7 @@ it('B answers outside a presentation', async () => {
 });
 
 it('a reader’s arrow keys cross from item to item', async () => {
-  await tab.load(await buildPlaylistHash(LIST, 'recipient'));
+  await tab.load(await buildLectureHash({ list: LIST }, 'recipient'));
   const seen = [];
   for (const direction of [1, 1, -1, -1] as const) {
     navigateByArrowKey(direction);
@@ -134,7 +134,7 @@ it('a reader’s arrow keys cross from item to item', async () => {
 });
 
 it('an answer in a range counts for its stop of the whole scene', async () => {
-  await tab.load(await buildPlaylistHash([trap({ from: 7 })], 'recipient'));
+  await tab.load(await buildLectureHash({ list: [trap({ from: 7 })] }, 'recipient'));
   submitGuess(0, 0);
   expect(Object.keys(persistedAnswers.get()['old-term-trap'] ?? {})).toEqual(['6']);
 });
@@ -153,14 +153,14 @@ describe('a link', () => {
 
   it.each([0, 1, 2])('from Share has the whole list and item %i', async (index) => {
     await tab.load('#/');
-    await openPlaylist(LIST, index);
+    await openLecture({ list: LIST }, index);
     await openShared();
     expect(getPlaylistPosition(app())).toMatchObject({ list: LIST, index });
   });
 
   it('for a frame has only its item', async () => {
     await tab.load('#/');
-    await openPlaylist(LIST, 2);
+    await openLecture({ list: LIST }, 2);
     await openShared({ mode: 'embed' });
     expect([getPlaylistPosition(app())?.list, getSceneStopNumber()]).toEqual([LIST.slice(2), 7]);
   });
@@ -169,7 +169,7 @@ describe('a link', () => {
     const text = Array.from({ length: 900 }, (_, index) => (index * 7919).toString(36)).join(' ');
     const list = [...LIST, { slide: { title: 'Long', text } }];
     await tab.load('#/');
-    await openPlaylist(list, 2);
+    await openLecture({ list }, 2);
     await tab.settle();
     expect(location.hash.length).toBeGreaterThan(2000);
     await tab.load(location.hash);
@@ -178,7 +178,7 @@ describe('a link', () => {
 
   it('keeps a slide whose playlist has been left', async () => {
     await tab.load('#/');
-    await openPlaylist(LIST, 1);
+    await openLecture({ list: LIST }, 1);
     leavePlaylist();
     await openShared();
     expect(getOpenSlide(app())).toEqual(slide);
@@ -187,7 +187,7 @@ describe('a link', () => {
 
 it('a range past the end of its scene is refused in a file, and reported in a link', async () => {
   const list = [{ slide }, trap({ from: 3, to: 20 })];
-  const bytes = new TextEncoder().encode(formatPlaylistFile(list));
+  const bytes = new TextEncoder().encode(formatPlaylistFile({ list }));
   await tab.load('#/');
   const file = { name: 'list.json', size: bytes.length, arrayBuffer: () => Promise.resolve(bytes.buffer) };
   expect(await openScenarioFile(file)).toEqual({ kind: 'problem', message: en.playlists.noSuchStop(2, 20, 13) });

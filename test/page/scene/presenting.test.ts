@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { getNextItemForReader, openItem, openPlaylist, openSceneByRef } from '#page/scene/playlist.ts';
+import { getNextItemForReader, openItem, openLecture, openSceneByRef } from '#page/scene/playlist.ts';
 import { advanceScene, rewindToPreviousStop } from '#page/scene/presenting.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
@@ -64,7 +64,7 @@ describe('the ninety-minute lecture', () => {
   it('advances from its first stop to its last with one key, and skips none', async () => {
     const wanted = await lecture();
     expect(wanted.length).toBeGreaterThan(80);
-    await openPlaylist(LECTURE_PLAYLIST);
+    await openLecture({ list: LECTURE_PLAYLIST });
     const seen = [describePosition()];
     const last = wanted[wanted.length - 1];
     for (let index = 0; index < MAX_PRESSES && seen[seen.length - 1] !== last; index++)
@@ -99,7 +99,7 @@ describe('the ninety-minute lecture', () => {
   });
 
   it('restores every stop from the state that survives a reload', async () => {
-    await openPlaylist(LECTURE_PLAYLIST.slice(17, 20), 0);
+    await openLecture({ list: LECTURE_PLAYLIST.slice(17, 20) }, 0);
     const seen = new Set<string>();
     for (let index = 0; index < 120; index++) {
       await press(advanceScene);
@@ -147,7 +147,7 @@ describe('a playlist', () => {
   ];
 
   it('leads on to the next scene and back to the last stop of the one before', async () => {
-    await openPlaylist(LIST);
+    await openLecture({ list: LIST });
     for (
       let index = 0;
       index < 60 && appStore.getState().source.kind === 'scene' && !describePosition().startsWith('old');
@@ -163,7 +163,7 @@ describe('a playlist', () => {
   });
 
   it('opens the next scene once, however often the key is pressed while it loads', async () => {
-    await openPlaylist(LIST);
+    await openLecture({ list: LIST });
     const last = (await listStops('best-leader')).pop();
     for (let index = 0; index < 60 && describePosition() !== last; index++) await press(advanceScene);
     let opened = 0;
@@ -178,7 +178,7 @@ describe('a playlist', () => {
   });
 
   it('appears in the URL of its own scenes only, until it is left', async () => {
-    await openPlaylist(LIST);
+    await openLecture({ list: LIST });
     expect(await buildLinkHash()).toBe('#/scene/best-leader?list=best-leader,old-term-trap/off');
     await openSceneByRef({ id: 'same-log', variant: null });
     expect(await buildLinkHash()).toBe('#/scene/same-log');

@@ -5,7 +5,7 @@ import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.
 import { loadSceneStops } from '#page/scene/item-stops.ts';
 import { getPlaylistPosition } from '#page/scene/playlist.ts';
 import { getDisplayedQuestion } from '#page/scene/quiz.ts';
-import { buildPlaylistHash } from '#page/sharing/share.ts';
+import { buildLectureHash } from '#page/sharing/share.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { toSceneStopIndex } from '#page/store/scene/stop-selection.ts';
@@ -116,7 +116,7 @@ it.each(await fc.sample(PLAN, { seed: 6, numRuns: PLAYLISTS }))(
   'shows exactly the chosen stops of playlist %#',
   async (plan) => {
     const { list, stops } = await buildPlaylist(plan.items);
-    await tab.load(await buildPlaylistHash(list, 'recipient', { mode: 'presentation' }));
+    await tab.load(await buildLectureHash({ list }, 'recipient', { mode: 'presentation' }));
     expect(app().notice).toBeNull();
 
     const seen: string[] = [];

@@ -5,12 +5,11 @@ import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
 import { getRaftText } from '#features/debugger/model/text-edits.ts';
-import { saveScriptToPlaylist } from '#features/lecture/editing.ts';
+import { openLecture } from '#page/scene/playlist.ts';
 import { openTool } from '#page/scene/tools.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { buildScenarioFile } from '#page/sharing/save-file.ts';
-import { buildPlaylistHash, buildShareUrl } from '#page/sharing/share.ts';
+import { buildLectureHash, buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
 import { withSentDraft, writeNote } from '#page/sharing/share-draft.ts';
 import { compareWith } from '#page/store/branches/comparison.ts';
@@ -83,12 +82,12 @@ const WAYS_OUT: Record<string, WayOut> = {
     carries: [],
     read: async () => (await finish(buildShareUrl('', {}, { audience: 'qrCode', sent: withSentDraft(app()) }))).url,
   },
-  playlist: { carries: ['comment'], read: () => finish(buildPlaylistHash(toPlaylist(), 'recipient')) },
+  playlist: { carries: ['comment'], read: () => finish(buildLectureHash({ list: toPlaylist() }, 'recipient')) },
   playlistWithTick: {
     carries: ['speakerNote', 'comment'],
-    read: () => finish(buildPlaylistHash(toPlaylist(), 'speaker')),
+    read: () => finish(buildLectureHash({ list: toPlaylist() }, 'speaker')),
   },
-  courseLink: { carries: [], read: () => finish(buildPlaylistHash(toPlaylist(), 'students')) },
+  courseLink: { carries: [], read: () => finish(buildLectureHash({ list: toPlaylist() }, 'students')) },
   quizAndTakeHome: {
     carries: [],
     read: async () => JSON.stringify(await finish(discloseScenario(app().scenario, 'students'))),
@@ -117,8 +116,7 @@ const PLACES: Record<string, (tokens: Tokens) => Promise<void>> = {
   scene: openEditedScene,
   scriptInPlaylist: async (tokens) => {
     await openScript(tokens);
-    saveScriptToPlaylist('add');
-    expect(persistedUserPlaylist.get()).toHaveLength(1);
+    await finish(openLecture({ id: 'mine', title: 'Mine', list: toPlaylist() }));
   },
   whatIfOfScript: async (tokens) => {
     await openScript(tokens);
@@ -217,7 +215,7 @@ it('knows every file that builds a link from a scenario, and each of them asks t
 
   for (const file of builders) {
     expect(WAYS_OUT, file).toHaveProperty(LINK_BUILDERS[file] ?? 'a way out');
-    expect(readFileSync(file, 'utf8'), file).toMatch(/\bdisclose(Scenario|Playlist)?\(|content: Disclosed\b/);
+    expect(readFileSync(file, 'utf8'), file).toMatch(/\bdisclose(Scenario|Lecture)?\(|content: Disclosed\b/);
   }
   expect(builders).toContain('src/page/sharing/write-link.ts');
 });

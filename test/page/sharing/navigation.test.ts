@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { openPlaylist } from '#page/scene/playlist.ts';
+import { openLecture } from '#page/scene/playlist.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { appStore } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
@@ -9,7 +9,7 @@ import { Tab } from '../tab.ts';
 /** These have to load a scene, so they finish after those below. */
 const SLOW = {
   link: (id: string) => openUrlHash(`#/scene/${id}`),
-  playlist: (id: string) => openPlaylist([{ id, variant: null }]),
+  playlist: (id: string) => openLecture({ list: [{ id, variant: null }] }),
 };
 const QUICK = {
   link: () => openUrlHash('#/run?servers=4&event=0'),

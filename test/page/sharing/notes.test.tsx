@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { assert, beforeEach, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
-import { addStopAtCursor } from '#features/lecture/editing.ts';
+import { addStopAtCursor } from '#features/lecture/editor/scene-edits.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import ReaderWords from '#page/reader/reader-words.tsx';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';

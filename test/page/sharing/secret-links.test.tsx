@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
-import { changeScene } from '#features/lecture/editing.ts';
+import { changeScene } from '#features/lecture/editor/scene-edits.ts';
 import { Headline } from '#page/headline/headline.tsx';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { buildLinkHash } from '#page/sharing/share.ts';

@@ -4,15 +4,14 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { buildProgress, saveProgress } from '#features/build-raft/state/progress.ts';
 import { editProgram, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { getCourseFollowUp, isPassed, listCourseSteps, openCourseStep } from '#features/learn/course.ts';
-import { findUnsavedEdit, setUnsavedEdit } from '#features/lecture/unsaved-edits.ts';
+import { persistedProgress, recordProgress } from '#features/lecture/progress.ts';
+import { addLecture, createEntry, listOwnLectures } from '#features/lecture/saved-lectures.ts';
 import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
 import { bestMoveCountByTask } from '#features/practise/state/solved-tasks.ts';
 import { solvedRules } from '#features/rules/state/solved-rules.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
-import { updateUserPlaylist } from '#page/scene/update-playlist.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { formatWorkFile } from '#page/sharing/work-file.ts';
 import { NoticeArea } from '#page/shell/notice-area.tsx';
@@ -64,8 +63,20 @@ const KINDS: Record<string, readonly [make: () => unknown, isThere: () => boolea
     () => savedPlaylists.get().length === 1,
   ],
   unsentNotes: [() => savePiece(savedNotes, { text: '{}', title: '' }, ''), () => savedNotes.get().length === 1],
-  playlist: [() => updateUserPlaylist(() => [SCENE]), () => persistedUserPlaylist.get().length === 1],
-  playlistEdits: [() => setUnsavedEdit(SCENE, 'edit'), () => findUnsavedEdit(SCENE) === 'edit'],
+  lectures: [
+    () => addLecture({ id: 'a', title: '', entries: [createEntry(SCENE)] }),
+    () => listOwnLectures().length === 1,
+  ],
+  lectureProgress: [
+    () => recordProgress('a', { stop: 1, count: 1, isDone: true }),
+    () => 'a' in persistedProgress.get(),
+  ],
+  // Only a file from an older release writes these two.
+  playlist: [() => WORK_KINDS.get('playlist')?.prepareMerge('lease')(), () => listOwnLectures().length === 1],
+  playlistEdits: [
+    () => WORK_KINDS.get('playlistEdits')?.prepareMerge('{"own-1":"S1 wins"}')(),
+    () => savedScripts.get().includes('S1 wins'),
+  ],
   answers: [() => saveAnswerResult('lease', null, 1, true), () => 'lease' in persistedAnswers.get()],
   course: [passScene, () => listCourseSteps().some(isPassed)],
   build: [() => saveProgress({ passedStep: 3 }), () => buildProgress.get().passedStep === 3],
@@ -125,22 +136,19 @@ it('keeps the warning through edits and other notices, until the work is saved',
   expect(screen.queryByRole('alert')).toBeNull();
 });
 
-it('keeps both versions of a scene if another tab has changed the playlist before the reload', async () => {
-  const withTitle = (title: string): SceneRef[] => [
-    { id: 'own-1', variant: null, own: { minutes: 1, scenario: { raftlight: 1, servers: 3, title } } },
-  ];
-  updateUserPlaylist(() => withTitle('theirs'));
-  const theirs = localStorage.getItem('raftlight.playlist') ?? '';
-  updateUserPlaylist(() => withTitle('old'));
+it('keeps both versions of a lecture if another tab has changed it before the reload', async () => {
+  const save = (title: string): void => addLecture({ id: 'a', title, entries: [] });
+  save('theirs');
+  const theirs = localStorage.getItem('raftlight.lectures') ?? '';
+  save('old');
   const free = fillStorage();
-  updateUserPlaylist(() => withTitle('mine'));
+  save('mine');
 
   free();
-  localStorage.setItem('raftlight.playlist', theirs);
+  localStorage.setItem('raftlight.lectures', theirs);
   await reload();
-  const list = persistedUserPlaylist.get();
-  expect(list.map(({ own }) => own?.scenario.title)).toEqual(['mine', 'theirs']);
-  expect(new Set(list.map(({ id }) => id)).size).toBe(2);
+  expect(listOwnLectures().map(({ title }) => title)).toEqual(['theirs', 'mine']);
+  expect(new Set(listOwnLectures().map(({ id }) => id)).size).toBe(2);
 });
 
 it('takes over the programs that version 0.14 could not write', async () => {

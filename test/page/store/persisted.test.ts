@@ -1,8 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { persistedAnswers, saveAnswerResult } from '#page/scene/answers.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { persistedValue } from '#page/store/persisted.ts';
 import { appStore } from '#page/store/store.ts';
+import { formatPlaylist, restoreLecture } from '#scenario/library/playlist.ts';
+
+const scenes = persistedValue('playlist', (text) => restoreLecture(text ?? '').list, formatPlaylist);
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -16,9 +18,9 @@ function writeFromOtherTab(key: string, text: string): void {
 }
 
 it('adds to what another tab has written in the meantime', () => {
-  persistedUserPlaylist.update(() => [{ id: 'lease', variant: null }]);
+  scenes.update(() => [{ id: 'lease', variant: null }]);
   localStorage.setItem('raftlight.playlist', 'lease,bully');
-  persistedUserPlaylist.update((list) => [...list, { id: 'ring', variant: null }]);
+  scenes.update((list) => [...list, { id: 'ring', variant: null }]);
   expect(localStorage.getItem('raftlight.playlist')).toBe('lease,bully,ring');
 
   saveAnswerResult('lease', null, 1, true);
@@ -34,20 +36,20 @@ it('adds to what another tab has written in the meantime', () => {
 
 it('notifies subscribers of writes from another tab', () => {
   const listener = vi.fn();
-  const stop = persistedUserPlaylist.subscribe(listener);
+  const stop = scenes.subscribe(listener);
   writeFromOtherTab('raftlight.playlist', 'ring');
   expect(listener).toHaveBeenCalledTimes(1);
-  expect(persistedUserPlaylist.get()).toEqual([{ id: 'ring', variant: null }]);
+  expect(scenes.get()).toEqual([{ id: 'ring', variant: null }]);
   stop();
 });
 
 it('is scoped to the page’s folder, and starts from the legacy host-wide value', () => {
   localStorage.setItem('raftlight.playlist', 'lease');
   history.replaceState(null, '', '/course-a/index.html');
-  persistedUserPlaylist.update((list) => [...list, { id: 'bully', variant: null }]);
-  expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['lease', 'bully']);
+  scenes.update((list) => [...list, { id: 'bully', variant: null }]);
+  expect(scenes.get().map(({ id }) => id)).toEqual(['lease', 'bully']);
   history.replaceState(null, '', '/course-b/');
-  expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['lease']);
+  expect(scenes.get().map(({ id }) => id)).toEqual(['lease']);
 });
 
 it('lasts for this visit if storage is unavailable', () => {

@@ -4,22 +4,19 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { openOwnWork } from '#features/build-raft/state/session.ts';
 import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
-import { replacePlaylist, restoreSavedPlaylist } from '#features/learn/playlist-undo.ts';
 import { changeRule, closeEditor, setSource } from '#features/rules/state/editor.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
 import { openSceneByRef } from '#page/scene/playlist.ts';
-import { persistedUserPlaylist } from '#page/scene/user-playlist.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { markDraftAsSent, pointNoteAt, writeNote, writeTitle } from '#page/sharing/share-draft.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
-import { savedNotes, savedPlaylists } from '#page/store/saved-work.ts';
+import { savedNotes } from '#page/store/saved-work.ts';
 import { MAX_UNDO_DEPTH } from '#page/store/store.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
-import { LECTURE_PLAYLIST } from '#scenario/library/playlist.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, seekStep, world } from '../page.tsx';
 import type { Input } from '../random-use/inputs.ts';
@@ -147,19 +144,6 @@ describe('in a tab', () => {
     render(<WorkDialog />);
     await play(() => fireEvent.click(screen.getByRole('button', { name: /^Why S2/ })));
     expect(app().noteDrafts).toMatchObject([{ text: 'Why S2?', cursor }]);
-  });
-
-  it('keeps a playlist that a copy has replaced in "Your work", from where it comes back', async () => {
-    const own = [{ id: 'split-vote', variant: null }];
-    await tab.load('#/teach');
-    await play(
-      () => persistedUserPlaylist.update(() => own),
-      () => replacePlaylist(LECTURE_PLAYLIST, ''),
-      { kind: 'reload' },
-    );
-
-    await play(() => restoreSavedPlaylist(savedPlaylists.get()[0]?.text ?? ''));
-    expect([persistedUserPlaylist.get(), savedPlaylists.get().length]).toEqual([own, 2]);
   });
 
   it('undoes Back, so that a new action does not take the later work with it', async () => {

@@ -1,4 +1,5 @@
 import { assert, expect, it } from 'vitest';
+import { runToCompletion } from '#base/work.ts';
 import { drawThumbnail } from '#picture/cluster/thumbnail.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
@@ -7,7 +8,7 @@ import { en } from '#texts/en/index.ts';
 async function draw(id: string): Promise<string> {
   const scene = await loadSceneScenario(id);
   assert(scene.ok);
-  return JSON.stringify(drawThumbnail(scene.value, en));
+  return JSON.stringify(runToCompletion(drawThumbnail(scene.value, en)));
 }
 
 it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatPlaylist, type Playlist, playlistToJson, restorePlaylist } from '#scenario/library/playlist.ts';
+import { formatPlaylist, lectureToJson, type Playlist, restoreLecture } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile, isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { appendLinkScreen, encodeListLink, parseLink } from '#scenario/links/link.ts';
 import { playlistJsonSchema } from '#scenario/schema/json-schema.ts';
@@ -20,16 +20,16 @@ const fileWith = (...scenes: readonly unknown[]): string => JSON.stringify({ raf
 
 describe('a playlist with own scenes', () => {
   it('comes back unchanged from a file and from storage', () => {
-    expect(parsePlaylistFile(formatPlaylistFile(list))).toEqual({ ok: true, value: list });
-    expect(restorePlaylist(formatPlaylist(list))).toEqual(list);
+    expect(parsePlaylistFile(formatPlaylistFile({ list }))).toEqual({ ok: true, value: { list } });
+    expect(restoreLecture(formatPlaylist(list)).list).toEqual(list);
   });
 
   it('keeps its stored own scenes when a scene has left the library', () => {
-    expect(restorePlaylist(fileWith('gone', playlistToJson(list).scenes[1]))).toEqual(list.slice(1));
+    expect(restoreLecture(fileWith('gone', lectureToJson({ list }).scenes[1])).list).toEqual(list.slice(1));
   });
 
   it('is not confused with a scenario that mentions the format', () => {
-    expect(isPlaylistFile(formatPlaylistFile(list))).toBe(true);
+    expect(isPlaylistFile(formatPlaylistFile({ list }))).toBe(true);
     expect(isPlaylistFile(JSON.stringify({ ...scenario, title: '"raftlightPlaylist": 1' }))).toBe(false);
   });
 
@@ -41,8 +41,12 @@ describe('a playlist with own scenes', () => {
   it.each([
     ['{ "raftlightPlaylist": 1, ', /line 1/i],
     ['{ "raftlightPlaylist": 2 }', /version 2\. Open it with a newer Raftlight/],
-    ['null', /not a playlist/],
-    [fileWith(), /scenes: expected a list of 1 to 80/],
+    ['null', /not a lecture/],
+    [fileWith(), /has no scenes/],
+    [fileWith(...Array<string>(200).fill('same-log')), /has 200 scenes and slides, but a lecture can hold only 80/],
+    ['{ "raftlightPlaylist": 1, "title": 7, "scenes": ["lease"] }', /title: expected a string/],
+    [fileWith({ slide: { text: 'a', markdown: 'b' } }), /either "text" or "markdown"/],
+    [fileWith({ scene: 'lease', whatIfs: [{ id: 'a' }] }), /whatIfs\.0\.stop: this field is missing/],
     [fileWith('same-log', 'gone'), /Scene 2 .*“gone” is not in the library/],
     [fileWith(own, { ...own, minutes: 2 }), /two different scenes with the id “own-1”/],
     [fileWith({ scene: 'gone', from: 2 }), /Scene 1 .*“gone” is not in the library/],
@@ -74,8 +78,8 @@ describe('a playlist with ranges, slides and repetitions', () => {
   ];
 
   it('comes back unchanged from a file, from storage and from a link', async () => {
-    expect(parsePlaylistFile(formatPlaylistFile(arranged))).toEqual({ ok: true, value: arranged });
-    expect(restorePlaylist(formatPlaylist(arranged))).toEqual(arranged);
+    expect(parsePlaylistFile(formatPlaylistFile({ list: arranged }))).toEqual({ ok: true, value: { list: arranged } });
+    expect(restoreLecture(formatPlaylist(arranged)).list).toEqual(arranged);
 
     const hash = await encodeListLink({ list: arranged, index: 2, position: null, view: {} }, deflateCompression);
     expect(hash).toMatch(/^#\/list\/v7\./);
@@ -88,16 +92,23 @@ describe('a playlist with ranges, slides and repetitions', () => {
     const file = fileWith({ scene: 'figure-8', from: 1, questions: true }, { slide: { text: 'a\r\n b' } });
     expect(parsePlaylistFile(file)).toEqual({
       ok: true,
-      value: [{ id: 'old-term-trap', variant: null }, { slide: { title: '', text: 'a\n b' } }],
+      value: { list: [{ id: 'old-term-trap', variant: null }, { slide: { title: '', text: 'a\n b' } }] },
     });
+  });
+
+  it('opens a file that is still in its Markdown fence, with its name', () => {
+    const lecture = { id: 'week-3', title: 'Week 3', list: arranged };
+    const fenced = `\`\`\`json\n${formatPlaylistFile(lecture)}\`\`\`\n`;
+    expect([isPlaylistFile(fenced), parsePlaylistFile(fenced)]).toEqual([true, { ok: true, value: lecture }]);
   });
 
   it('has a JSON Schema that names the members of each shape', () => {
     const shapes = Object.values(playlistJsonSchema()['definitions'] as Record<string, { properties: object }>);
     expect(shapes.map(({ properties }) => Object.keys(properties).join()).sort()).toEqual([
       'id,minutes,scenario',
-      'scene,from,to,questions,minutes',
-      'slide,minutes',
+      'id,stop,stopLost,title,outcome,scenario,startStep,endStep',
+      'scene,from,to,questions,minutes,whatIfs',
+      'slide,minutes,whatIfs',
     ]);
   });
 });

@@ -22,7 +22,7 @@ export function renderCourseLink(part: CoursePart, anchor: string): string {
   return renderToStaticMarkup(
     <p className="course-link">
       <a className="button tinted" href={`../#/scene/${chapter.scene}?list=${part.playlist}`}>
-        Continue with chapter {getChapterNumber(chapter)} of the course
+        Practise chapter {getChapterNumber(chapter)} in the course
       </a>
       Predict a run, and then try it yourself.
     </p>,

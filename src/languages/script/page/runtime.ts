@@ -24,6 +24,7 @@ export const scriptRuntime: ScriptRuntime = {
   prepareEditor,
   leaveEditor,
   prepareDraft,
+  compileScript: (text, under) => getDraft(text, undefined, under).scenario,
   getScriptStops,
   reportOutdatedScript,
   writeActionsAsLines,

@@ -1,11 +1,15 @@
-/** Consecutive lines of a slide's text that are all code, or all prose. */
-export interface SlideBlock {
-  readonly isCode: boolean;
-  readonly text: string;
-}
+/** The content of a slide. What the author has typed is only ever a string in it, and never a tag. */
+export type SlideNode =
+  | string
+  | {
+      readonly tag: 'p' | 'pre' | 'h3' | 'ul' | 'ol' | 'li' | 'strong' | 'em' | 'code';
+      /** The number of a numbered list's first item. */
+      readonly start?: number;
+      readonly children: readonly SlideNode[];
+    };
 
-/** An indented line is code. A blank line stays with the block above it. */
-export function splitSlideText(text: string): SlideBlock[] {
+/** Splits plain text into paragraphs and code. An indented line is code. A blank line stays with the block above it. */
+export function splitSlideText(text: string): SlideNode[] {
   const blocks: { isCode: boolean; lines: string[] }[] = [];
   for (const line of text.trimEnd().split('\n')) {
     const isBlank = line.trim() === '';
@@ -15,5 +19,8 @@ export function splitSlideText(text: string): SlideBlock[] {
     else if (!isBlank) blocks.push({ isCode, lines: [line] });
   }
   // A browser draws no line after the last line break, so a blank last line needs one more.
-  return blocks.map(({ isCode, lines }) => ({ isCode, text: lines.join('\n').replace(/\n$/, '\n\n') }));
+  return blocks.map(({ isCode, lines }) => ({
+    tag: isCode ? 'pre' : 'p',
+    children: [lines.join('\n').replace(/\n$/, '\n\n')],
+  }));
 }

@@ -1,8 +1,13 @@
 import './slide.css';
-import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { createElement, type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { lazyModule } from '#base/lazy-module.ts';
 import type { Slide } from '#scenario/library/playlist.ts';
 import { useElementSize } from '../../hooks/use-size.ts';
-import { splitSlideText } from './slide-blocks.ts';
+import { useAppState } from '../../store/hooks.ts';
+import { loadWithRetry } from '../../store/resource-loading.ts';
+import { type SlideNode, splitSlideText } from './slide-blocks.ts';
+
+export const slideMarkdown = lazyModule(() => import('./slide-markdown.ts'));
 
 /** Sizes of the text, in the units of slide.css. Below `legible`, the back row cannot read it. */
 const TEXT_SIZE = { max: 26, legible: 15, min: 10 };
@@ -20,6 +25,7 @@ export function SlideView({ slide, aside, onFit }: SlideViewProps) {
   const [frame, frameSize] = useElementSize<HTMLDivElement>();
   const [head, headSize] = useElementSize<HTMLDivElement>();
   const page = useRef<HTMLElement>(null);
+  const parser = useAppState(slideMarkdown.peek);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the fit depends on the text, and on the room that it has.
   useLayoutEffect(() => {
@@ -34,7 +40,7 @@ export function SlideView({ slide, aside, onFit }: SlideViewProps) {
     const fonts = document.fonts as FontFaceSet | undefined;
     fonts?.addEventListener('loadingdone', update);
     return () => fonts?.removeEventListener('loadingdone', update);
-  }, [slide.title, slide.text, frameSize, headSize.height, onFit]);
+  }, [slide.title, slide.text, slide.markdown, parser, frameSize, headSize.height, onFit]);
 
   return (
     <div ref={frame} className="slide-frame">
@@ -43,7 +49,7 @@ export function SlideView({ slide, aside, onFit }: SlideViewProps) {
           {slide.title !== '' && <h2>{slide.title}</h2>}
           {aside}
         </div>
-        <SlideText text={slide.text} />
+        <SlideText slide={slide} />
       </article>
     </div>
   );
@@ -58,14 +64,28 @@ function fitText(page: HTMLElement): number {
   }
 }
 
-export function SlideText({ text }: Pick<Slide, 'text'>) {
-  return splitSlideText(text).map((block, index) => {
-    const Tag = block.isCode ? 'pre' : 'p';
-    return (
-      // biome-ignore lint/suspicious/noArrayIndexKey: a block is identified by its position
-      <Tag key={index} className="slide-block">
-        {block.text}
-      </Tag>
-    );
-  });
+/** Returns the content of a slide, which is empty while the parser of its Markdown is loading. */
+function useSlideContent({ text, markdown }: Slide): readonly SlideNode[] {
+  const parser = useAppState(slideMarkdown.peek);
+  const needsParser = markdown !== undefined && parser === null;
+  useEffect(() => {
+    if (needsParser) void loadWithRetry('rest', slideMarkdown.load);
+  }, [needsParser]);
+
+  return useMemo(
+    () => (markdown === undefined ? splitSlideText(text) : (parser?.parseSlideMarkdown(markdown) ?? [])),
+    [text, markdown, parser],
+  );
+}
+
+function renderNode(node: SlideNode): ReactNode {
+  if (typeof node === 'string') return node;
+  const { tag, start, children } = node;
+  const className = tag === 'p' || tag === 'pre' ? 'slide-block' : undefined;
+  return createElement(tag, { className, start }, ...children.map(renderNode));
+}
+
+export function SlideText({ slide }: { readonly slide: Slide }) {
+  const className = slide.markdown === undefined ? undefined : 'slide-markdown';
+  return createElement('div', { className }, ...useSlideContent(slide).map(renderNode));
 }

@@ -1,12 +1,13 @@
 import type { ClusterAction, ClusterPlacedAction } from '#engine/cluster/types.ts';
 import type { ActionTrigger } from '#engine/simulation/types.ts';
 import { getStops, type Scenario, type StopJson } from '#scenario/types.ts';
-import { canReplayAfter, insertActions } from '#timeline/editing/edit.ts';
+import { canReplayAfter, insertActions, replaceActionsInRun } from '#timeline/editing/edit.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
 import { findScriptEnd, listScriptReleases } from '#timeline/source-map.ts';
 import { isWithinSteering, listSteeringReleases } from '#timeline/steering.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findReceivedBranch, getCurrentRun, getSnapshotBranch, type RunState } from '../current-run.ts';
+import { MAX_SYNC_SEEK_STEPS } from '../playback/look-ahead.ts';
 import { withStopsOrNone } from '../scene/stop-list.ts';
 import type { Branch, RunCursor, UndoSnapshot } from '../types.ts';
 import { getNextBranchName } from './branch-names.ts';
@@ -59,6 +60,8 @@ export interface ActionOptions {
   readonly repeat?: { readonly everyUs: number; readonly forUs: number } | undefined;
   /** Whether the new branch keeps the actions that come later. */
   readonly isInsertion?: boolean;
+  /** The same for a scene that is being written, where the actions also keep their exact time. */
+  readonly keepsLaterActions?: boolean;
   /** Whether the actions may continue the current branch. */
   readonly mayJoin?: boolean;
 }
@@ -71,7 +74,7 @@ export function applyActionsAtCursor(
   snapshot: UndoSnapshot,
   actions: readonly ClusterAction[],
   getBranchName: (count: number) => string,
-  { repeat, partOf, isInsertion = false, mayJoin = false }: ActionOptions = {},
+  { repeat, partOf, isInsertion = false, keepsLaterActions = false, mayJoin = false }: ActionOptions = {},
 ): UndoSnapshot {
   const branch = getSnapshotBranch(snapshot);
   const { timeline } = branch;
@@ -86,19 +89,25 @@ export function applyActionsAtCursor(
   const place: ActionTrigger =
     repeat === undefined ? now : { atUs, repeat: { everyUs: repeat.everyUs, untilUs: atUs + repeat.forUs } };
 
-  const keepsFuture = isInsertion && partOf === undefined && canReplayAfter(timeline, step);
+  const hasLaterActions = timeline.spec.actions.length > timeline.actionsUntil(step).length;
+  const isSceneInsertion = keepsLaterActions && hasLaterActions;
+  if (isSceneInsertion) reachStepActions(timeline);
+
+  const keepsFuture = (isInsertion || isSceneInsertion) && partOf === undefined && canReplayAfter(timeline, step);
   const releases = keepsFuture ? [] : listScriptReleases(timeline.spec, world);
   const placed: ClusterPlacedAction[] = [
     ...steeringReleases,
     ...releases.map((action) => ({ place: now, action })),
     ...actions.map((action) => (partOf === undefined ? { place, action } : { place, action, partOf })),
   ];
-  const next = keepsFuture ? insertActions(timeline, step, actions) : timeline.branch(step, placed);
+  let next: Timeline;
+  if (!keepsFuture) next = timeline.branch(step, placed);
+  else if (isSceneInsertion && 'atUs' in place) next = replaceActionsInRun(timeline, new Map(), placed).timeline;
+  else next = insertActions(timeline, step, actions);
   const last = step + placed.length;
   next.extendTo({ steps: last });
   const cursor: RunCursor = { step: last, atUs: Math.max(atUs, next.index.atUs(last)) };
 
-  const hasLaterActions = timeline.spec.actions.length > timeline.actionsUntil(step).length;
   if (mayJoin && timeline.steps === step && !hasLaterActions) {
     const branches = snapshot.branches.map((other) => (other === branch ? { ...branch, timeline: next } : other));
     return { ...snapshot, branches, cursor };
@@ -106,6 +115,12 @@ export function applyActionsAtCursor(
 
   const name = getNextBranchName(snapshot.branches, getBranchName);
   return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, []);
+}
+
+/** An action that is placed by its step keeps its time through an edit only if the run has got there. */
+export function reachStepActions(timeline: Timeline): void {
+  for (const { place } of timeline.spec.actions)
+    if ('afterStep' in place) timeline.extendTo({ steps: place.afterStep, maxSteps: MAX_SYNC_SEEK_STEPS });
 }
 
 /**

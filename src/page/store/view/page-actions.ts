@@ -16,7 +16,7 @@ export function leaveViewMode(): void {
   appStore.setState(({ view }) => ({ view: pickPlaylist(view) }));
 }
 
-/** Activates a playlist, given as `formatPlaylist` writes it. */
+/** Activates a playlist, given as `formatLecture` writes it. */
 export function enterPlaylist(list: string, item?: number): void {
   appStore.setState(({ view }) => ({ view: { ...withoutPlaylist(view), list, ...(item !== undefined && { item }) } }));
 }

@@ -26,6 +26,10 @@ export function chooseOpenNote(openNote: number): void {
   appStore.setState({ openNote });
 }
 
+export function showContents(areContentsOpen: boolean): void {
+  appStore.setState({ areContentsOpen });
+}
+
 export function dockShare(isShareDocked: boolean): void {
   appStore.setState({ isShareDocked });
 }

@@ -91,6 +91,8 @@ export interface ViewState extends PlaceView {
   readonly dialog: DialogRequest | null;
   readonly menu: MenuRequest | null;
   readonly isLegendOpen: boolean;
+  /** Whether the contents of the active lecture are shown. They stay open from one of its items to the next. */
+  readonly areContentsOpen: boolean;
   /** Whether the code editor is on the screen. It is not behind another tab, or while its program is not the run's. */
   readonly isCodeEditorOpen: boolean;
   /** In a scene, the action bar is folded until the user asks for it. */

@@ -17,7 +17,7 @@ import { goToLine, stepByLine } from '#languages/script/page/stepping.ts';
 import { scheduleEdit } from '#languages/script/page/typing.ts';
 import { en as texts } from '#languages/script/texts/english.ts';
 import { openFirstVisitRun } from '#page/scene/first-run.ts';
-import { openPlaylist } from '#page/scene/playlist.ts';
+import { openLecture } from '#page/scene/playlist.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { buildLinkHash } from '#page/sharing/share.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
@@ -157,7 +157,7 @@ it('writes the script that leads to starting logs', () => {
 
 it('opens a script of a playlist as a scene, without its text', async () => {
   const { scenario } = getDraft('S2 wins');
-  await openPlaylist([{ id: 'own-1', variant: null, own: { minutes: 1, scenario } }]);
+  await openLecture({ list: [{ id: 'own-1', variant: null, own: { minutes: 1, scenario } }] });
   expect(getState().scriptDraft).toBeNull();
   expect(getRunStops(getState())).toMatchObject([{ text: { en: 'S2 wins' } }]);
 });

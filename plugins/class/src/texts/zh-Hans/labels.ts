@@ -1,7 +1,6 @@
 import type { labels as english } from '../en/labels.ts';
 
 export const labels: typeof english = {
-  polls: '课堂问答',
   aboutPolls: '学生用卡片作答；如果您运行服务器，也可以用手机。',
   command: '向全班提问…',
 };

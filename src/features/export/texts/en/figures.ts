@@ -47,18 +47,24 @@ export const figures = {
     part: (number: number, before: number) =>
       `Part ${number}. Do not read this until you have finished part ${before}, because it may give away some of the answers.`,
     key: 'Answer key',
+    whatIfs: 'What-ifs from class. Read these last, because they may give away some of the answers.',
   },
   course: {
-    title: labels.course,
+    title: (name: string) => `Share “${name}”`,
+    about: (whatIfs: number) =>
+      `The link holds it as it is now${whatIfs === 0 ? '' : `, with ${whatIfs} ${whatIfs === 1 ? 'what-if' : 'what-ifs'} from class`}. Send a new link after you change it.`,
+    tooLong: 'This link is long, and some email programs cut long links. A file is safer.',
+    opensPresentation: 'Open as a presentation',
+    print: 'Print: handout, answer key',
+    files: 'Embed or file: lecture, web page, GIFT, CSV',
+    saveLecture: 'Save the lecture as a file',
+    aboutFile: 'The lecture’s file is a complete copy, with your speaker notes.',
     untitled: 'A Raft exercise',
     link: 'Link for your students',
     noSecret:
-      'The link and the embed code leave out your notes and comments. The answers are computed in the browser, so they are no secret.',
+      'The embed code and the web page leave out your notes and comments. The answers are computed in the browser, so they are no secret.',
     frames: 'Embed code for your course page',
-    copy: 'Copy',
-    copied: 'Copied.',
     savePage: 'Save a page with the plan and embedded scenes',
-    questions: 'Questions for Moodle or printing',
     coming: 'Running the scenes to work out the answers…',
     aboutQuestions: 'Use GIFT for Moodle and CSV for spreadsheets. The browser’s print dialog can save a PDF.',
     needLink: (count: number) =>

@@ -5,5 +5,4 @@ export const labels = {
     'You can use them in slides, papers and handouts. They are created in your browser, and nothing is sent to a server.',
   open: 'Save a picture or recording',
   students: 'For students: link, quiz and handout',
-  course: 'Export',
 };

@@ -36,6 +36,7 @@ export const figures: typeof english = {
   },
   /** The stops of a scene on paper. */
   handout: {
+    whatIfs: '课堂上的假设。请最后再读，因为它们可能透露一些答案。',
     heading: '把本场景的各站印在纸上',
     about: '讲义包含各道题目，连环画包含每一站。浏览器的打印窗口也可以存为 PDF。',
     of: '图片显示',
@@ -45,15 +46,20 @@ export const figures: typeof english = {
     key: '答案',
   },
   course: {
-    title: labels.course,
+    title: (name) => `分享“${name}”`,
+    about: (whatIfs) =>
+      `链接包含它现在的内容${whatIfs === 0 ? '' : `，以及课堂上的 ${whatIfs} 个假设`}。修改之后请发送新的链接。`,
+    tooLong: '这个链接比较长，有些邮件程序会截断长链接。用文件更稳妥。',
+    opensPresentation: '以演示方式打开',
+    print: '打印：讲义、答案',
+    files: '嵌入或文件：讲座、网页、GIFT、CSV',
+    saveLecture: '把讲座存为文件',
+    aboutFile: '讲座文件是完整的副本，包含您的讲者备注。',
     untitled: 'Raft 练习',
     link: '给学生的链接',
-    noSecret: '链接和嵌入代码不含您的备注和注释。答案是在浏览器中算出的，所以并不保密。',
+    noSecret: '嵌入代码和网页不含您的备注和注释。答案是在浏览器中算出的，所以并不保密。',
     frames: '嵌入课程页面的框架代码',
-    copy: '复制',
-    copied: '已复制。',
     savePage: '保存包含安排和框架的页面',
-    questions: '题目：用于 Moodle 或打印',
     coming: '正在运行各个场景，以得出题目的答案。',
     aboutQuestions: 'Moodle 可以导入 GIFT，电子表格可以打开 CSV。浏览器的打印窗口可以存为 PDF。',
     needLink: (count) =>

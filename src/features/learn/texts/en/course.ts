@@ -8,7 +8,7 @@ export const course = {
   article: 'Article',
   start: (number: number) => `Start chapter ${number}`,
   step: (kind: string, title: string, result: string) => `${kind}: ${title} (${result})`,
-  results: { open: 'to do', missed: 'answered incorrectly', done: 'done' },
+  results: { open: 'to do', skipped: 'skipped', missed: 'answered incorrectly', done: 'done' },
   score: (right: number, questions: number, solved: number, exercises: number) =>
     `You answered ${right} of ${questions} questions correctly, and solved ${solved} of ${exercises} exercises.`,
   parts: { course: 'Part one: elections and the log', 'course-2': 'Part two: snapshots, membership and clients' },

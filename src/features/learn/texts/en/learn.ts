@@ -23,19 +23,6 @@ export const learn = {
   askAgain: (count: number) =>
     count === 1 ? 'Retry the question you missed' : `Retry the ${count} questions you missed`,
   toPractise: 'Practise what you have learned',
+  moreFor: (name: string) => `More actions: ${name}`,
   quoted: (statement: string) => `Is it true? “${statement}”`,
-};
-
-/** Texts for the Teach page. */
-export const teach = {
-  title: 'Teach Raft',
-  about: 'Ready-made lectures with speaker notes and questions for the class.',
-  example: 'Your own script',
-  aboutExample: 'Type logs and steps, such as “S1 crashes”, and Raftlight plays them.',
-  writeScript: 'Write a script',
-  chooseHomework: 'Choose…',
-  homework: 'Homework',
-  aboutHomework: 'Set the course, the lab or your own exercise. The lab can be graded here.',
-  parts: { course: 'Part one:', 'course-2': 'Part two:' },
-  courses: { course: 'Course scenes as homework', 'course-2': 'Scenes of part two as homework' },
 };

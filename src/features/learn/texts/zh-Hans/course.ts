@@ -9,7 +9,7 @@ export const course: typeof english = {
   article: '英文文章',
   start: (number) => `开始第 ${number} 章`,
   step: (kind, title, result) => `${kind}：${title}（${result}）`,
-  results: { open: '未完成', missed: '有题答错', done: '已完成' },
+  results: { skipped: '已跳过', open: '未完成', missed: '有题答错', done: '已完成' },
   score: (right, questions, solved, exercises) =>
     `您答对了 ${questions} 道题中的 ${right} 道，完成了 ${exercises} 个练习中的 ${solved} 个。`,
   parts: { course: '第一部分：选举与日志', 'course-2': '第二部分：快照、成员与客户端' },

@@ -1,4 +1,4 @@
-import type { learn as english, teach as englishTeach } from '../en/learn.ts';
+import type { learn as english } from '../en/learn.ts';
 
 export const learn: typeof english = {
   all: '全部场景',
@@ -23,18 +23,6 @@ export const learn: typeof english = {
   persistent: 'currentTerm、votedFor 和 log[] 是持久的：它们在磁盘上。其余状态在崩溃时丢失。',
   askAgain: (count) => `重做答错的 ${count} 道题`,
   toPractise: '练习您学到的内容',
+  moreFor: (name) => `更多操作：${name}`,
   quoted: (statement) => `这样说对吗？“${statement}”`,
-};
-
-export const teach: typeof englishTeach = {
-  title: '讲授 Raft',
-  about: '现成的讲座，附有讲者备注和课堂问题。',
-  example: '您自己的脚本',
-  aboutExample: '输入日志和步骤，例如“S1 crashes”，Raftlight 会把它们演示出来。',
-  writeScript: '编写脚本',
-  chooseHomework: '选择…',
-  homework: '作业',
-  aboutHomework: '布置课程、编程实验或您自己的练习。编程实验可以在这里批改。',
-  parts: { course: '第一部分：', 'course-2': '第二部分：' },
-  courses: { course: '课程中的场景，可用作作业', 'course-2': '把第二部分的场景布置为作业' },
 };

@@ -1,4 +1,5 @@
 import { author } from './author.ts';
+import { lectures } from './lectures.ts';
 import { speaker } from './speaker.ts';
 
-export const messages = { author, speaker };
+export const messages = { author, lectures, speaker };

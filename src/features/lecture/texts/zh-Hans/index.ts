@@ -1,8 +1,9 @@
 import type { Translated } from '#texts/template.ts';
 import type { messages as english } from '../en/index.ts';
 import { author } from './author.ts';
+import { lectures } from './lectures.ts';
 import { speaker } from './speaker.ts';
 
-const own = { author, speaker };
+const own = { author, lectures, speaker };
 
 export const messages = own satisfies Translated<typeof english, typeof own>;

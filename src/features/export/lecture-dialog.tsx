@@ -1,0 +1,353 @@
+import { isSmallProtocol } from '#scenario/types.ts';
+import './pictures.css';
+import { useEffect, useMemo, useState } from 'react';
+import { escapeHtml } from '#base/escape-html.ts';
+import type { AsyncWork } from '#base/work.ts';
+import { hasSpeakerNotes } from '#languages/script/model/writing/private-lines.ts';
+import { Button } from '#page/controls/button.tsx';
+import { CheckboxField } from '#page/controls/fields.tsx';
+import { ModalDialog, SandboxWarning, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
+import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { withReplacedScenario } from '#page/scene/quiz.ts';
+import type { Audience } from '#page/sharing/disclosure.ts';
+import { downloadFile, getCsvSeparator, titleToFileName } from '#page/sharing/save-file.ts';
+import { buildLectureHash } from '#page/sharing/share.ts';
+import { CopyField, ShareOption } from '#page/sharing/share-dialog.tsx';
+import { type SlideNode, splitSlideText } from '#page/shell/slide/slide-blocks.ts';
+import { slideMarkdown } from '#page/shell/slide/slide-view.tsx';
+import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
+import { toItemOrigin } from '#page/store/scene/stop-selection.ts';
+import { appStore } from '#page/store/store.ts';
+import { createSceneTextLocalizer, type PageTextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
+import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
+import { getItemName, type Lecture, type Playlist, type Slide } from '#scenario/library/playlist.ts';
+import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
+import { loadPlaylistScene } from '#scenario/library/scene.ts';
+import { isLinkTooLong } from '#scenario/links/link.ts';
+import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
+import { runWork } from '#scheduler/run-work.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
+import { loadProtocolTexts } from '#texts/protocols/load.ts';
+import { type PrintJob, PrintJobView } from './handout.tsx';
+import { buildPrintedStops, buildPrintedStory, buildPrintedWhatIfs, type PrintedScene } from './printed-stops.ts';
+import { quizToCsv, quizToGift } from './quiz/quiz-files.ts';
+import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
+
+type SimulatedScene = Omit<PrintedScene, 'title'>;
+
+interface PlannedScene extends PrintedScene {
+  /** The scene's time slot in minutes from the start, such as `4–9`. */
+  readonly minutes: string;
+  readonly embedHash: string;
+}
+
+const getQuizItems = ({ stops }: PlannedScene) => stops.flatMap(({ item }) => item ?? []);
+
+/** Shares a lecture or one scene: its link, and behind two rows everything that can be printed, embedded or saved. */
+export default function ShareLectureDialog({ request }: { readonly request: FeatureSlotProps['scenes'] }) {
+  const { lecture, name } = request;
+  const { figures, dialogs, embed, playlists } = useFeatureTexts(getPicturesTexts);
+  const { course } = figures;
+  const [withSpeakerNotes, setWithSpeakerNotes] = useState(false);
+  const [opensPresentation, setOpensPresentation] = useState(false);
+  const [problems, setProblems] = useState<readonly string[]>([]);
+  const link = useLectureLink(lecture, withSpeakerNotes ? 'speaker' : 'students', opensPresentation);
+
+  const hasNotes = lecture.list.some(({ own }) => own !== undefined && hasSpeakerNotes(own.scenario));
+  const whatIfs = lecture.list.flatMap((item) => item.whatIfs ?? []);
+  const reportProblem = (problem: string): void => setProblems([problem]);
+
+  return (
+    <ModalDialog title={course.title(name)}>
+      <div className="share-form">
+        <p className="window-note">{course.about(whatIfs.length)}</p>
+        <CopyField
+          label={course.link}
+          text={link ?? dialogs.share.making}
+          isReady={link !== null}
+          button={dialogs.share.copy}
+          copied={playlists.copied}
+          onProblem={reportProblem}
+        />
+        {link !== null && isLinkTooLong(link) && <p className="window-note">{course.tooLong}</p>}
+        {isLocalUrl(getPageBaseUrl().url) && <p className="window-note">{embed.onlyHere}</p>}
+        {hasNotes && (
+          <CheckboxField
+            label={dialogs.share.withSpeakerNotes}
+            checked={withSpeakerNotes}
+            onChange={setWithSpeakerNotes}
+          />
+        )}
+        <CheckboxField label={course.opensPresentation} checked={opensPresentation} onChange={setOpensPresentation} />
+        <ValidationErrorList problems={problems} />
+        <Exports {...request} onProblem={reportProblem} />
+      </div>
+    </ModalDialog>
+  );
+}
+
+/** Null while the link for these very options is being built, so that no earlier one with speaker notes is copied. */
+function useLectureLink(lecture: Lecture, audience: Audience, opensPresentation: boolean): string | null {
+  const pending = useMemo(
+    () => buildLinkHash(lecture, audience, opensPresentation ? { mode: 'presentation' } : {}),
+    [lecture, audience, opensPresentation],
+  );
+  const [built, setBuilt] = useState<{ readonly pending: Promise<string>; readonly hash: string } | null>(null);
+
+  useEffect(() => {
+    let isCurrent = true;
+    void pending.then((hash) => isCurrent && setBuilt({ pending, hash }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [pending]);
+  return built?.pending === pending ? getPageBaseUrl().url + built.hash : null;
+}
+
+function Exports(props: FeatureSlotProps['scenes'] & { readonly onProblem: (problem: string) => void }) {
+  const { lecture, name } = props;
+  const { list } = lecture;
+  const texts = useFeatureTexts(getPicturesTexts);
+  const { course, handout } = texts.figures;
+  const { quiz, embed } = texts;
+  const getTitle = useSceneTitle();
+  const simulated = useSimulatedScenes(list);
+  const links = useCourseLinks(lecture);
+  const [paper, setPaper] = useState<PrintJob | null>(null);
+
+  const scenes = usePlaylistSchedule(list).map(({ item, from, to }, index): PlannedScene => {
+    const embedHash = links?.embeds[index] ?? '';
+    return {
+      slide: item.slide,
+      title: getTitle(item),
+      minutes: `${from}–${to}`,
+      embedHash,
+      stops: [],
+      story: [],
+      ...simulated?.[index],
+    };
+  });
+
+  const hash = links?.hash ?? '';
+  const file = titleToFileName(name) || 'raftlight';
+  const isReady = simulated !== null && links !== null;
+  const questions = scenes.flatMap(getQuizItems);
+  const linkedCount = questions.filter(({ caveat }) => caveat !== null).length;
+  const hasQuestions = isReady && questions.length > 0;
+  const hasHandout = hasQuestions || (isReady && list.some(({ slide, whatIfs }) => (slide ?? whatIfs) !== undefined));
+
+  const saveLecture = (): void =>
+    downloadFile(`${file}.raftlight.json`, formatPlaylistFile(lecture), 'application/json');
+  const savePage = (): void =>
+    downloadFile(`${file}.html`, buildCoursePageHtml(name, getPageBaseUrl().url + hash, scenes, texts), 'text/html');
+  const saveGift = (): void => {
+    const asking = scenes.filter((scene) => getQuizItems(scene).length > 0);
+    const categories = asking.map((scene) => quizToGift(scene.title, getQuizItems(scene), quiz));
+    downloadFile(`${file}.gift.txt`, categories.join('\n'));
+  };
+  const saveCsv = (): void =>
+    downloadFile(`${file}.csv`, quizToCsv(quiz.columns, questions, getCsvSeparator()), 'text/csv');
+
+  const aboutQuestions = hasQuestions ? course.aboutQuestions : quiz.none;
+  return (
+    <>
+      <ShareOption title={course.print}>
+        <SandboxWarning />
+        <p className="window-note" role="status">
+          {isReady ? aboutQuestions : course.coming}
+        </p>
+        {linkedCount > 0 && <p className="window-note">{course.needLink(linkedCount)}</p>}
+        <div className="share-row">
+          {(['handout', 'key'] as const).map((kind) => (
+            <Button
+              key={kind}
+              variant="secondary"
+              disabled={kind === 'key' ? !hasQuestions : !hasHandout}
+              onClick={() => setPaper({ kind, title: name, hash, scenes })}
+            >
+              {handout.print[kind]}
+            </Button>
+          ))}
+        </div>
+        {scenes.length > 1 && <SchedulePlan scenes={scenes} isCounted={isReady} />}
+      </ShareOption>
+      <ShareOption title={course.files}>
+        <SandboxWarning />
+        <div className="share-row">
+          <Button variant="secondary" onClick={saveLecture}>
+            {course.saveLecture}
+          </Button>
+          <Button variant="secondary" disabled={!isReady} onClick={savePage}>
+            {course.savePage}
+          </Button>
+          <Button variant="secondary" disabled={!hasQuestions} onClick={saveGift}>
+            {quiz.saveGift}
+          </Button>
+          <Button variant="secondary" disabled={!hasQuestions} onClick={saveCsv}>
+            {quiz.saveCsv}
+          </Button>
+        </div>
+        <p className="window-note">
+          {course.aboutFile} {course.noSecret}
+        </p>
+        <CopyField
+          label={course.frames}
+          text={isReady ? buildEmbedHtml(scenes, texts) : ''}
+          rows={2}
+          isReady={isReady}
+          button={embed.copyCode}
+          copied={embed.copied}
+          onProblem={props.onProblem}
+        />
+      </ShareOption>
+      {paper !== null && <PrintJobView paper={paper} />}
+    </>
+  );
+}
+
+function SchedulePlan({
+  scenes,
+  isCounted,
+}: {
+  readonly scenes: readonly PlannedScene[];
+  readonly isCounted: boolean;
+}) {
+  const { columns } = useFeatureTexts(getPicturesTexts).figures.course;
+  return (
+    <table className="course-plan">
+      <thead>
+        <tr>
+          {columns.map((column) => (
+            <th key={column}>{column}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {scenes.map((scene) => (
+          <tr key={scene.minutes}>
+            <td>{scene.minutes}</td>
+            <td>{scene.title}</td>
+            <td>{isCounted && getQuizItems(scene).length}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Returns each scene's stops, questions and story, or null until all scenes have been simulated. */
+function useSimulatedScenes(list: Playlist): readonly SimulatedScene[] | null {
+  const [context] = useState(useTextContext());
+  const [scenes, setScenes] = useState<readonly SimulatedScene[] | null>(null);
+  useEffect(() => {
+    void loadWithRetry('scene', () => runWork(simulateScenes(list, context))).then(setScenes);
+  }, [list, context]);
+  return scenes;
+}
+
+async function* simulateScenes(list: Playlist, context: PageTextContext): AsyncWork<readonly SimulatedScene[]> {
+  const all: SimulatedScene[] = [];
+  for (const item of list) {
+    const whatIfs = yield* buildPrintedWhatIfs(item.whatIfs ?? [], context);
+    if (item.slide !== undefined) {
+      if (item.slide.markdown !== undefined) await slideMarkdown.load();
+      all.push({ stops: [], story: [], whatIfs });
+      continue;
+    }
+
+    const scene = await loadPlaylistScene(item);
+    if (!scene.ok) throw new Error(`the library has no scene ${getItemName(item)}`);
+    const state = appStore.getState();
+    if (isSmallProtocol(scene.value)) await loadProtocolTexts(state.language);
+    const alone = { ...withReplacedScenario(state, scene.value), source: toItemOrigin(item), timestamps: null };
+    const localize = createSceneTextLocalizer(state.language, scene.value.about);
+    const named = { ...context, localize, name: getHostNamer(scene.value) };
+    all.push({
+      stops: await buildPrintedStops(alone, named, null, false),
+      story: buildPrintedStory(alone, named),
+      whatIfs,
+    });
+    yield;
+  }
+  return all;
+}
+
+interface CourseLinks {
+  readonly hash: string;
+  readonly embeds: readonly string[];
+}
+
+/** Returns the hashes of the lecture and of each scene's frame, or null while own scenes are being compressed. */
+function useCourseLinks(lecture: Lecture): CourseLinks | null {
+  const [links, setLinks] = useState<CourseLinks | null>(null);
+  useEffect(() => {
+    void buildCourseLinks(lecture).then(setLinks);
+  }, [lecture]);
+  return links;
+}
+
+async function buildCourseLinks(lecture: Lecture): Promise<CourseLinks> {
+  const embeds: string[] = [];
+  for (const { whatIfs: _, ...item } of lecture.list)
+    embeds.push(await buildLinkHash({ list: [item] }, 'students', { mode: 'embed' }));
+  return { hash: await buildLinkHash(lecture, 'students'), embeds };
+}
+
+/** The link includes the current language unless that is English. A whole scene of the library gets its short link. */
+async function buildLinkHash(lecture: Lecture, audience: Audience, options: LinkViewOptions = {}): Promise<string> {
+  const { language } = appStore.getState();
+  const view = language === 'en' ? options : { ...options, language };
+  const [first, second] = lecture.list;
+  if (first?.id === undefined || (lecture.id ?? second ?? first.own ?? first.selection ?? first.whatIfs) !== undefined)
+    return buildLectureHash(lecture, audience, view);
+  return formatSceneLink({ scene: first.id, variant: first.variant, position: null, view });
+}
+
+/** Builds the iframe code. An iframe shows one scene, so a list gets a heading and an iframe for each. A slide is text. */
+function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: PicturesTexts): string {
+  const parts = scenes.map(({ embedHash, title, slide }) => {
+    const heading = `<h3>${escapeHtml(title)}</h3>\n`;
+    if (slide !== undefined) return heading + buildSlideHtml(slide);
+
+    const frame = buildIframeHtml(getPageBaseUrl().url + embedHash, embed.frameTitle(title));
+    return scenes.length === 1 ? frame : heading + frame;
+  });
+  return parts.join('\n');
+}
+
+function buildSlideHtml({ text, markdown }: Slide): string {
+  const content = markdown === undefined ? splitSlideText(text) : slideMarkdown.get().parseSlideMarkdown(markdown);
+  return content.map(toHtml).join('\n');
+}
+
+function toHtml(node: SlideNode): string {
+  if (typeof node === 'string') return escapeHtml(node);
+
+  const { tag, start, children } = node;
+  const inner = children.map(toHtml).join('');
+  const opening = start === undefined ? tag : `${tag} start="${start}"`;
+  return `<${opening}>${tag === 'p' ? inner.trimEnd().replaceAll('\n', '<br>') : inner}</${tag}>`;
+}
+
+/** Builds a standalone HTML page with the link, the schedule and the embedded scenes. */
+function buildCoursePageHtml(
+  name: string,
+  link: string,
+  scenes: readonly PlannedScene[],
+  texts: PicturesTexts,
+): string {
+  const { columns, plan } = texts.figures.course;
+  const row = (tag: string, cells: readonly string[]): string =>
+    `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
+  return [
+    `<!doctype html>\n<html lang="${appStore.getState().language}">\n<meta charset="utf-8">`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    `<title>${escapeHtml(name)}</title>`,
+    '<style>body { max-width: 60em; margin: auto; padding: 1em; font-family: sans-serif } td, th { padding-right: 1em; text-align: left }</style>',
+    `<h1>${escapeHtml(name)}</h1>\n<p><a href="${escapeHtml(link)}">${escapeHtml(link)}</a></p>\n<h2>${escapeHtml(plan)}</h2>\n<table>`,
+    row('th', columns.slice(0, 2)),
+    ...scenes.map(({ minutes, title }) => row('td', [minutes, title])),
+    `</table>\n${buildEmbedHtml(scenes, texts)}\n`,
+  ].join('\n');
+}

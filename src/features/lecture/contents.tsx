@@ -1,0 +1,160 @@
+import './lectures.css';
+import { type CSSProperties, useSyncExternalStore } from 'react';
+import { CardMenu } from '#features/learn/card-menu.tsx';
+import { Button } from '#page/controls/button.tsx';
+import { scrollIntoSight } from '#page/input/scrolling.ts';
+import { getLayout } from '#page/layout/use-layout.ts';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
+import { getActiveLecture, getOriginalPosition, openItem } from '#page/scene/playlist.ts';
+import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
+import { useAppState } from '#page/store/hooks.ts';
+import { appStore } from '#page/store/store.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
+import { leavePlaylist } from '#page/store/view/page-actions.ts';
+import { showContents } from '#page/store/view/view-actions.ts';
+import { Icon } from '#picture/svg/icons.tsx';
+import type { ClassWhatIf, PlaylistItem } from '#scenario/library/playlist.ts';
+import { ItemPicture } from './item-picture.tsx';
+import { getLectureName } from './lecture-names.ts';
+import { type ItemProgress, listProgressKeys, persistedProgress } from './progress.ts';
+import { ScreenBar } from './screen-bar.tsx';
+import { getLectureTexts } from './texts/index.ts';
+import { goToWhatIf } from './what-ifs/detours.ts';
+import { withEditor } from './with-editor.ts';
+
+interface Row {
+  readonly item: PlaylistItem;
+  readonly index: number;
+  readonly progress: ItemProgress | undefined;
+}
+
+/** Opens an item where the student has left it, or else at one of its what-ifs. On a small screen, the contents close. */
+async function read({ item, index, progress }: Row, whatIf?: ClassWhatIf): Promise<void> {
+  const state = appStore.getState();
+  if (getOriginalPosition(state, state.view)?.index !== index) {
+    await openItem({ item, index });
+    if (whatIf === undefined && progress?.isDone === false && progress.stop > 0) seekToStop(progress.stop - 1);
+  } else if (whatIf === undefined && state.cursor.step === 0 && progress?.isDone === false && progress.stop > 0) {
+    seekToStop(progress.stop - 1);
+  }
+
+  if (getLayout(state).shell === 'feature') showContents(false);
+  if (whatIf !== undefined) await goToWhatIf(whatIf);
+}
+
+/** The contents on a small screen, in place of the run. */
+export function ContentsScreen() {
+  return (
+    <>
+      <ScreenBar start="Raftlight" />
+      <main className="contents-screen">
+        <Contents hasContinue />
+      </main>
+    </>
+  );
+}
+
+/** The items of the open lecture, with the student's ticks and the what-ifs from class. */
+export default function Contents({ hasContinue = false }: { readonly hasContinue?: boolean }) {
+  const { lectures, dialogs, playlists, scenePlayback } = useFeatureTexts(getLectureTexts);
+  const lecture = useAppState(getActiveLecture);
+  const name = useAppState(({ language }) => getLectureName(lecture, language));
+  const openIndex = useAppState((state) => getOriginalPosition(state, state.view)?.index);
+  const all = useSyncExternalStore(persistedProgress.subscribe, persistedProgress.get);
+
+  const keys = listProgressKeys(lecture);
+  const rows = lecture.list.map((item, index): Row => ({ item, index, progress: all[keys[index] ?? ''] }));
+  const doneCount = rows.filter(({ progress }) => progress?.isDone).length;
+  const hasBegun = rows.some(({ progress }) => progress !== undefined && (progress.isDone || progress.stop > 0));
+  const next = rows.find(({ progress }) => progress?.isDone !== true) ?? rows[0];
+  const slides = lecture.list.filter(({ slide }) => slide !== undefined).length;
+  const whatIfs = lecture.list.flatMap((item) => item.whatIfs ?? []).length;
+  const offersContinue = hasContinue || (hasBegun && doneCount < rows.length && next?.index !== openIndex);
+
+  return (
+    <nav className="pane lecture-contents" aria-label={lectures.contents}>
+      <header>
+        <h2>{name}</h2>
+        <CardMenu name={name}>
+          <FeatureSlot at="scenes" name={name} lecture={lecture} />
+          <Button variant="quiet" onClick={() => void withEditor((editor) => editor.editCopy(lecture))}>
+            {lectures.editCopy}
+          </Button>
+          <Button variant="quiet" onClick={leavePlaylist}>
+            {playlists.leave}
+          </Button>
+        </CardMenu>
+        <Button variant="icon" aria-label={dialogs.close} onClick={() => showContents(false)}>
+          <Icon name="close" size={16} />
+        </Button>
+      </header>
+      <p>
+        {hasBegun ? lectures.readCount(doneCount, rows.length) : lectures.holds(rows.length - slides, slides, whatIfs)}
+      </p>
+      {hasBegun && (
+        <div className="contents-progress" aria-hidden="true">
+          {rows.map(({ index, progress }) => (
+            <span key={index} style={{ '--read': `${100 * getReadShare(progress)}%` } as CSSProperties} />
+          ))}
+        </div>
+      )}
+      <ol>
+        {rows.map((row) => (
+          <ContentsRow key={row.index} row={row} isCurrent={row.index === (hasContinue ? next?.index : openIndex)} />
+        ))}
+      </ol>
+      {offersContinue && next !== undefined && (
+        <Button variant={hasContinue ? 'primary' : 'secondary'} onClick={() => void read(next)}>
+          {hasBegun ? scenePlayback.goOn : scenePlayback.start}
+        </Button>
+      )}
+    </nav>
+  );
+}
+
+function getReadShare(progress: ItemProgress | undefined): number {
+  if (progress === undefined) return 0;
+  return progress.isDone ? 1 : progress.stop / (progress.count + 1);
+}
+
+function showRow(row: HTMLElement | null): void {
+  if (row !== null) scrollIntoSight(row);
+}
+
+function ContentsRow({ row, isCurrent }: { readonly row: Row; readonly isCurrent: boolean }) {
+  const { lectures, speaker } = useFeatureTexts(getLectureTexts);
+  const getTitle = useSceneTitle();
+  const { item, index, progress } = row;
+
+  return (
+    <li>
+      <Button
+        ref={isCurrent ? showRow : null}
+        className="contents-item"
+        aria-current={isCurrent ? 'step' : undefined}
+        onClick={() => void read(row)}
+      >
+        {progress?.isDone === true ? (
+          <span className="contents-tick" role="img" aria-label={lectures.isRead}>
+            ✓
+          </span>
+        ) : (
+          <span>{index + 1}</span>
+        )}
+        <ItemPicture item={item} />
+        <span>
+          {getTitle(item)}{' '}
+          {progress?.isDone === false && progress.stop > 0 && (
+            <small>{speaker.stopPosition(progress.stop, progress.count)}</small>
+          )}
+        </span>
+      </Button>
+      {item.whatIfs?.map((whatIf) => (
+        <Button key={whatIf.id} className="contents-what-if" onClick={() => void read(row, whatIf)}>
+          <Icon name="branch" size={16} /> {whatIf.title || lectures.untitledWhatIf}
+        </Button>
+      ))}
+    </li>
+  );
+}

@@ -1,0 +1,113 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { estimateMinutes, listScenarioStops } from '#page/scene/own-scene.ts';
+import { getActiveLecture } from '#page/scene/playlist.ts';
+import { appStore } from '#page/store/store.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
+import { canonicalScenario } from '#scenario/format.ts';
+import { type Lecture, MAX_PLAYLIST_LENGTH, type PlaylistItem, type SceneItem } from '#scenario/library/playlist.ts';
+import { parsePlaylistFile } from '#scenario/library/playlist-file.ts';
+import { MAX_ITEM_MINUTES, MAX_TITLE_LENGTH } from '#scenario/library/playlist-schema.ts';
+import type { Scenario } from '#scenario/types.ts';
+import { getLectureName } from '../lecture-names.ts';
+import {
+  addLecture,
+  createEntry,
+  createId,
+  findSavedLecture,
+  getSavedLectures,
+  isBlank,
+  listOwnLectures,
+  removeLecture,
+  type SavedLecture,
+  toLecture,
+  updateLecture,
+} from '../saved-lectures.ts';
+import { getLectureTexts } from '../texts/index.ts';
+import { keepLecture } from './lecture-changes.ts';
+import { openEntry } from './open-entry.ts';
+
+/** Creates, copies and deletes whole lectures, and adds to one from outside the editor. */
+
+/** A lecture that comes from another browser keeps its ID, so that its students keep their ticks. */
+function createLecture({ id, title = '', list }: Lecture): SavedLecture {
+  for (const blank of getSavedLectures().filter(isBlank)) removeLecture(blank.id);
+
+  const isFree = id !== undefined && findSavedLecture(id) === undefined;
+  const lecture = { id: isFree ? id : createId(), title, entries: list.map(createEntry) };
+  addLecture(lecture);
+  return lecture;
+}
+
+export async function startLecture(): Promise<void> {
+  await openEntry(createLecture({ list: [] }).id);
+}
+
+export async function editCopy(lecture: Lecture): Promise<void> {
+  const { language } = appStore.getState();
+  const name = getLectureName(lecture, language);
+  const isTaken = listOwnLectures().some(({ title }) => title === name);
+  const title = isTaken ? getLectureTexts(language).lectures.copyOf(name).slice(0, MAX_TITLE_LENGTH) : name;
+  await openEntry(createLecture({ ...lecture, title }).id);
+}
+
+/** Opens a lecture or a playlist of "Your work" as one of the user's lectures. */
+export async function editFormerLecture(text: string): Promise<void> {
+  const former = parsePlaylistFile(text);
+  if (!former.ok) return appStore.getState().setNotice({ kind: 'problem', text: former.error });
+
+  const { title = '', list } = former.value;
+  const known = listOwnLectures().find((own) => own.title === title && isDeepEqual(toLecture(own).list, list));
+  await openEntry((known ?? createLecture(former.value)).id);
+}
+
+export function deleteLecture(lecture: SavedLecture): void {
+  const { language, setNotice } = appStore.getState();
+  const { lectures, author } = getLectureTexts(language);
+  const stored = findSavedLecture(lecture.id) ?? lecture;
+  keepLecture(toLecture(stored));
+  removeLecture(stored.id);
+
+  const undo = (): void => {
+    addLecture(stored);
+    setNotice(null);
+  };
+  const text = lectures.deleted(getLectureName(toLecture(stored), language));
+  setNotice({ kind: 'info', text, action: { label: author.undo, run: undo } });
+}
+
+export function shareActiveLecture(): void {
+  const state = appStore.getState();
+  const lecture = getActiveLecture(state);
+  openDialog({ kind: 'lecture', name: getLectureName(lecture, state.language), lecture });
+}
+
+/** Returns a run as an item. Without a title, it is named after its first stop. */
+export function toOwnItem(run: Scenario): SceneItem {
+  const stops = listScenarioStops(run);
+  const title = run.title || (stops[0]?.question ?? stops[0]?.text)?.en.slice(0, MAX_TITLE_LENGTH);
+  const scenario = canonicalScenario(title ? { ...run, title } : run);
+  const minutes = Math.min(estimateMinutes(stops), MAX_ITEM_MINUTES);
+  return { id: `own-${createId()}`, variant: null, own: { minutes, scenario } };
+}
+
+/** Adds an item to the lecture that the user chooses, or to a first one. With `opens`, the editor goes on there. */
+export function addToLecture(item: PlaylistItem, opens = false): void {
+  const add = (lectureId?: string): void => {
+    const { language, setNotice } = appStore.getState();
+    const { lectures } = getLectureTexts(language);
+    const lecture = findSavedLecture(lectureId) ?? createLecture({ list: [] });
+    if (lecture.entries.length >= MAX_PLAYLIST_LENGTH)
+      return setNotice({ kind: 'problem', text: lectures.full(MAX_PLAYLIST_LENGTH) });
+
+    const entry = createEntry(item);
+    updateLecture(lecture.id, (stored) => ({ ...stored, entries: [...stored.entries, entry] }));
+    const edit = (): void => void openEntry(lecture.id, entry.key);
+    if (opens) return edit();
+
+    const text = lectures.added(lecture.entries.length + 1, getLectureName(toLecture(lecture), language));
+    setNotice({ kind: 'info', text, action: { label: lectures.editLecture, run: edit } });
+  };
+
+  if (listOwnLectures().length === 0) add();
+  else openDialog({ kind: 'addToLecture', add });
+}

@@ -1,0 +1,146 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
+import { loadScriptStops } from '#page/scene/script-stops.ts';
+import { isShownToOthers } from '#page/store/current-run.ts';
+import { beginNavigation } from '#page/store/navigation.ts';
+import { createPlace, createTimeline } from '#page/store/new-place.ts';
+import { watchStore } from '#page/store/page-store.ts';
+import { loadWithRetry } from '#page/store/resource-loading.ts';
+import { changeOrigin } from '#page/store/scene/scene-actions.ts';
+import { getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
+import { applyPlace, appStore, isPresentationMode, openNewPlace, undoEffects } from '#page/store/store.ts';
+import type { AppState, Place, ScenarioOrigin } from '#page/store/types.ts';
+import { PLAIN_PICTURE } from '#page/store/view/pane-choice.ts';
+import { loadPlaylistScene } from '#scenario/library/scene.ts';
+import { SLIDE_SCENARIO } from '#scenario/library/slide.ts';
+import { formatScenarioProblem } from '#scenario/problem.ts';
+import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
+import { closeSceneEditor, NEW_EDITOR } from '../editor-state.ts';
+import { findSavedLecture, type LectureEntry, lectureStore } from '../saved-lectures.ts';
+import { getEditedLecture } from './lecture-changes.ts';
+import { getOpenScenario, toSavedScenario } from './open-scene.ts';
+import { saveOpenScene, synced, withStoredTitle } from './save-scene.ts';
+
+/**
+ * The stored lecture owns its scenes, and the editor's run follows it. An edit of the run is saved. Whatever else brings
+ * a run, such as Back or a reload, gives way to the stored scene, and so never overwrites newer work.
+ */
+
+/** The run behind a lecture without items, and behind a scene that cannot be opened. */
+const NO_RUN = { scenario: SLIDE_SCENARIO, source: { kind: 'slide', slide: { title: '', text: '' } } } as const;
+
+/** True while this module itself shows a run. */
+const showing = pageState(() => ({ isActive: false }));
+
+async function createEntryPlace(lectureId: string, entry: LectureEntry | undefined): Promise<Place> {
+  const { language } = appStore.getState();
+  const sceneEditor = { ...NEW_EDITOR, lectureId, itemKey: entry?.key };
+  const fields = { sceneEditor, panes: PLAIN_PICTURE };
+  if (entry === undefined) return createPlace({ ...NO_RUN, fields }, language);
+
+  const { slide } = entry.item;
+  const loaded = await loadWithRetry('scene', () => loadPlaylistScene(entry.item));
+  if (!loaded.ok) {
+    const problems = loaded.error.map(formatScenarioProblem);
+    return createPlace({ ...NO_RUN, fields: { ...fields, sceneEditor: { ...sceneEditor, problems } } }, language);
+  }
+
+  await loadScriptStops(loaded.value);
+  const source: ScenarioOrigin = slide === undefined ? { kind: 'custom', isDraft: true } : { kind: 'slide', slide };
+  return createPlace({ scenario: loaded.value, source, fields }, language);
+}
+
+function show(entry: LectureEntry | undefined, stopIndex: number, apply: () => void): void {
+  showing().isActive = true;
+  try {
+    apply();
+  } finally {
+    showing().isActive = false;
+  }
+  synced().scenario = entry?.item.own?.scenario;
+  if (getRunStops(appStore.getState()).length > 0) seekToStop(stopIndex);
+}
+
+/**
+ * Opens an item of a lecture in the editor, by default the first. With `amends`, that is part of the latest undo step,
+ * which has added or removed an item. Resolves to false if the user has opened something else meanwhile.
+ */
+export async function openEntry(lectureId: string, key?: string, amends = false): Promise<boolean> {
+  const navigation = beginNavigation();
+  const { entries = [] } = findSavedLecture(lectureId) ?? {};
+  const entry = entries.find((other) => other.key === key) ?? entries[0];
+  const place = await createEntryPlace(lectureId, entry);
+  if (navigation.isSuperseded()) return false;
+
+  if (isPresentationMode(appStore.getState())) exitPresentationMode();
+  const open = amends ? applyPlace : openNewPlace;
+  show(entry, (entry?.item.selection?.from ?? 1) - 1, () => open(place, { route: null }));
+  return true;
+}
+
+/** Makes the editor show what is stored, if it does not. */
+async function followLecture(): Promise<void> {
+  const state = appStore.getState();
+  const { lectureId, itemKey } = state.sceneEditor ?? {};
+  if (lectureId === undefined || isShownToOthers(state)) return;
+
+  const lecture = getEditedLecture();
+  if (lecture === undefined) return closeSceneEditor();
+
+  const entry = lecture.entries.find(({ key }) => key === itemKey) ?? lecture.entries[0];
+  const isSameEntry = entry?.key === itemKey;
+  if (isSameEntry && entry === undefined) return;
+  if (isSameEntry && entry?.item.slide !== undefined) {
+    const source = { kind: 'slide', slide: entry.item.slide } as const;
+    if (state.source.kind === 'slide' && !isDeepEqual(state.source, source)) changeOrigin(source);
+    return;
+  }
+
+  const place = await createEntryPlace(lectureId, entry);
+  const now = appStore.getState();
+  // Whatever has happened meanwhile has been saved, or has started this again.
+  if (now.scenario !== state.scenario || now.editId !== state.editId || getEditedLecture() !== lecture) return;
+
+  if (isSameEntry && entry?.item.id !== undefined) {
+    const stored = toSavedScenario(place.scenario, createTimeline(place.scenario));
+    synced().scenario = entry.item.own?.scenario;
+    if (isDeepEqual(stored, withStoredTitle(getOpenScenario(now), entry.item))) return;
+  }
+
+  // With its `runId`, the place takes over the history entry, and Forward still works.
+  const scriptDraft = isSameEntry && now.scriptDraft !== null ? (place.scenario.script?.text ?? null) : null;
+  const sceneEditor = isSameEntry && place.source.kind !== 'slide' ? now.sceneEditor : place.sceneEditor;
+  const stopIndex = isSameEntry ? (getStopFinder(now).at(now.cursor) ?? 0) : 0;
+  show(entry, stopIndex, () =>
+    applyPlace({ ...place, runId: now.runId, scriptDraft, sceneEditor }, { route: now.route }),
+  );
+}
+
+/** Whether the run has changed by an edit, and not by undo, redo or a navigation. */
+function isEdit(state: AppState, before: AppState): boolean {
+  if (state.runId !== before.runId || state.sceneEditor?.itemKey !== before.sceneEditor?.itemKey) return false;
+  if (state.undoStack === before.undoStack) return true;
+
+  const step = state.undoStack.at(-1);
+  return step?.isEdit === true && !before.undoStack.includes(step) && !undoEffects.has(step);
+}
+
+watchStore(appStore, (state, before) => {
+  if (state.sceneEditor?.lectureId === undefined || showing().isActive || isShownToOthers(state)) return;
+
+  const isRunChanged = state.scenario !== before.scenario || state.branches !== before.branches;
+  if (!isEdit(state, before)) void followLecture();
+  else if (isRunChanged && before.source.kind !== 'slide') saveOpenScene(state, before);
+});
+
+onPageStart(() => {
+  // This tab's own edits of a scene are on the screen already.
+  const follow = (): void => {
+    const { itemKey } = appStore.getState().sceneEditor ?? {};
+    const item = getEditedLecture()?.entries.find(({ key }) => key === itemKey)?.item;
+    if (item?.id === undefined || item.own?.scenario !== synced().scenario) queueMicrotask(() => void followLecture());
+  };
+  onPageEnd(lectureStore.subscribe(follow));
+  void followLecture();
+});

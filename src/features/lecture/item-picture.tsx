@@ -1,0 +1,44 @@
+import './lectures.css';
+import { useState } from 'react';
+import { LazySceneThumbnail } from '#page/shell/route-page.tsx';
+import type { PlaylistItem, SceneRef, Slide } from '#scenario/library/playlist.ts';
+
+/** A small picture of a scene or a slide. */
+export function ItemPicture({ item }: { readonly item: PlaylistItem }) {
+  if (item.slide !== undefined) return <SlideSketch slide={item.slide} />;
+
+  // Typing changes no picture, so only another run draws a new one.
+  const { beats, title: _, script: __, ...run } = item.own?.scenario ?? {};
+  return <ScenePicture key={JSON.stringify([item.id, item.variant, run, beats?.length])} scene={item} />;
+}
+
+function ScenePicture({ scene }: { readonly scene: SceneRef }) {
+  const [drawn] = useState(scene);
+  return (
+    <span className="item-picture">
+      <LazySceneThumbnail scene={drawn} />
+    </span>
+  );
+}
+
+const MAX_SKETCHED_LINES = 4;
+
+/** One bar for the title and for each of the first lines, as long as its text. */
+export function SlideSketch({ slide: { title, text, markdown = text } }: { readonly slide: Slide }) {
+  const lines = markdown.split('\n').filter((line) => /[\p{L}\p{N}]/u.test(line));
+  const bars = [title, ...lines.slice(0, MAX_SKETCHED_LINES)].map((line, row) => ({
+    row,
+    indent: Math.min(20, 2 * line.search(/\S|$/)),
+    width: Math.min(64, 16 + 2 * line.trim().length),
+  }));
+
+  return (
+    <span className="item-picture">
+      <svg className="slide-sketch" viewBox="0 0 100 56" aria-hidden="true">
+        {bars.map(({ row, indent, width }) => (
+          <rect key={row} x={12 + indent} y={6 + 10 * row} width={width} height={row === 0 ? 6 : 3} rx={1.5} />
+        ))}
+      </svg>
+    </span>
+  );
+}
