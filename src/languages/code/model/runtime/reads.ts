@@ -1,10 +1,8 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
-import { NO_ROUNDS } from '#raft/extensions/state.ts';
 import { mayBeReplacedByOrder } from '#raft/extensions/transfer.ts';
-import { followersOf, type Server } from '#raft/server.ts';
+import type { Server } from '#raft/server.ts';
 import { asClient, asInteger, asList, asType } from '../language/conversions.ts';
-import { createSet, createTable, type ReadValue, readTable, toHost, type Value } from '../language/values.ts';
-import type { Listing } from '../listing.ts';
+import { type ReadValue, readTable, type Value } from '../language/values.ts';
 import { type ProvidedFunction, provide } from './provided-function.ts';
 import type { ServerTurn } from './server-turn.ts';
 
@@ -50,43 +48,6 @@ function isVoteRequestByTransfer({ task: { input } }: ServerTurn): boolean {
 function getRepliedRound({ task: { input } }: ServerTurn): number {
   const isReply = input.type === 'Received' && input.message.type === 'AppendEntriesResponse';
   return isReply ? (input.message.round ?? 0) : 0;
-}
-
-/** Returns a server's waiting reads and its heartbeat rounds, as the variables that the listing declares. */
-export function toReadVariables(raft: Server, listing: Listing): Map<string, Value> {
-  const reads = raft.reads.toArray().map((read, position) => ({ ...read, type: 'read', position }) as const);
-  const tabulate = (field: 'readIndex' | 'round'): Value =>
-    createTable(
-      0,
-      reads.map((value) => [value, value[field] ?? 0]),
-    );
-
-  return new Map([
-    ['reads', createSet(reads)],
-    ['unconfirmed', createSet(reads.filter(({ confirmed }) => !confirmed))],
-    ['readIndex', tabulate('readIndex')],
-    ['neededRound', tabulate('round')],
-    ...toRoundVariables(raft, listing),
-  ]);
-}
-
-/** Only a leader has rounds. For another server, these are the first values. */
-export function toRoundVariables(raft: Server, { readSwitches }: Listing): Map<string, Value> {
-  const variables = new Map<string, Value>();
-  const rounds = raft.role === 'leader' ? raft.rounds : NO_ROUNDS;
-
-  if (readSwitches.includes('readIndex')) {
-    const followers = raft.role === 'leader' ? followersOf(raft) : [];
-    const answered = followers.map((id) => [toHost(id), rounds.answered[id] ?? 0] as const);
-    variables.set('currentRound', rounds.started);
-    variables.set('confirmedRound', rounds.confirmed);
-    variables.set('answeredRound', createTable(0, answered));
-  }
-  if (readSwitches.includes('lease')) {
-    variables.set('roundStart', rounds.startedUs);
-    variables.set('leaseEnd', rounds.leaseUntilUs);
-  }
-  return variables;
 }
 
 /** Whether the same reads wait in the listing as in the engine's server, and have come equally far. */

@@ -16,7 +16,7 @@ import {
 } from '../language/values.ts';
 import type { Listing } from '../listing.ts';
 import { adoptValue } from './bookkeeping.ts';
-import { toReadVariables, toRoundVariables } from './reads.ts';
+import { toReadVariables, toRoundVariables } from './read-variables.ts';
 import { toSnapshotValue } from './snapshots.ts';
 
 /** The variables that the engine and the views read, with the values that they have if a program does not declare them. */

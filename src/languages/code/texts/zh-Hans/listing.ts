@@ -360,7 +360,7 @@ const listing: typeof english = {
     conflictHint: '冲突提示',
     preVote: '预投票',
     checkQuorum: 'CheckQuorum',
-    stickiness: 'stickiness',
+    stickiness: '忽略候选人',
     pipelining: '流水线',
     snapshots: '快照',
     directReads: '直接读取',
