@@ -174,10 +174,12 @@ function readCommands({ address: server }: ClusterHost, context: CommandContext)
   const { world, store, texts, item, why } = context;
   const address = pickClient(world);
   const key = findLastWrittenKey(world) ?? 'x';
-  const modes = ['log', store.scenario.raft?.reads === 'lease' ? 'lease' : 'readIndex', 'local'] as const;
+  const { reads: defaultMode = 'log' } = store.scenario.raft ?? {};
+  const modes = ['log', defaultMode === 'lease' ? 'lease' : 'readIndex', 'local'] as const;
 
   const reads = modes.map((read) => {
-    const order = { operation: { kind: 'get', key }, server, read } as const;
+    const byDefault = { operation: { kind: 'get', key }, server } as const;
+    const order = read === defaultMode ? byDefault : { ...byDefault, read };
     const actions: ClusterAction[] = address === null ? [] : [{ do: 'tell', address, order }];
     return createActionCommand(context, `read.${read}`, texts.menus.readBy[read](key), actions, {
       reasonIfNot: address === null ? why.noClient : null,

@@ -163,7 +163,7 @@ export const eventSentences = {
     '{who} answers the read from its state machine at index {index}. Its lease is valid, so it does not contact the other servers.',
   local:
     '{who} answers the read from its state machine at index {index}. It did not ask a majority, so the answer may be stale.',
-  readSentOn: '{who} can no longer confirm the read, so it redirects the client to {leader}.',
+  readSentOn: '{who} can no longer confirm the read, so it rejects it. As far as it knows, {leader} is the leader.',
   readWithoutLeader: '{who} does not know of a leader that could confirm a read, so it rejects the read.',
   readTooLate: '{who} rejects the read, because the leader can no longer confirm it.',
   LeaseGained:

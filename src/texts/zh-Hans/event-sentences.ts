@@ -139,7 +139,7 @@ export const eventSentences = {
   readIndex: '{who} 用状态机在索引 {index} 处的内容应答读。多数派已确认谁是领导者。',
   lease: '{who} 用状态机在索引 {index} 处的内容应答读。它的租约有效，所以不询问其他服务器。',
   local: '{who} 用状态机在索引 {index} 处的内容应答读。它没有询问多数派，所以应答可能陈旧。',
-  readSentOn: '{who} 不再能确认这次读，所以让客户端去找 {leader}。',
+  readSentOn: '{who} 无法再确认这次读，所以拒绝了它。据它所知，领导者是 {leader}。',
   readWithoutLeader: '{who} 不知道有哪个领导者能确认读，所以拒绝这次读。',
   readTooLate: '读请求所等待的领导者已无法确认它，所以 {who} 拒绝这次读取。',
   LeaseGained: '多数派已应答第 {round} 轮。一段时间内这些服务器都不会投票给别的服务器，所以 {who} 可以独自应答读。',

@@ -208,6 +208,7 @@ describe('reading at a server', () => {
   const target: MenuTarget = { kind: 'server', id: 3 };
 
   it.each(['log', 'readIndex', 'local'])('reads by %s, whatever the cluster’s setting is', (read) => {
+    openDefaultRun({ raft: { reads: read === 'log' ? 'local' : 'log' } });
     find(target, `read.${read}`).run();
     expect(timeline().spec.actions.at(-1)?.action).toMatchObject({
       order: { operation: { kind: 'get', key: 'x' }, server: 3, read },

@@ -143,6 +143,8 @@ function toOrderInstruction(
   { address, order }: Extract<ClusterAction, { do: 'tell' }>,
   serverCount: number,
 ): PlannedInstruction | null {
+  // A line reads as the script's setting says, and cannot choose another way.
+  if ('operation' in order && order.read !== undefined) return null;
   if ('operation' in order) return toCommandInstruction(order.server ?? LEADER_PLACEHOLDER, order.operation);
   if (!('type' in order)) return null;
   if (order.type === 'Edit') return { kind: 'set', server: address, edit: order.edit };

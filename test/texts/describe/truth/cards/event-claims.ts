@@ -433,7 +433,7 @@ const CLIENTS = [
     on('ReadServed', [said[read]], ({ step }) => sends(step, { read })),
   ),
   on('ReadRefused', [titles.ReadRefused, said.readTooLate]),
-  on('ReadRefused', [said.readSentOn], ({ step, n }) => sends(step, { leaderHint: n('leader') })),
+  on('ReadRefused', [said.readSentOn], ({ is, n }) => is.leaderId === n('leader')),
   on('ReadRefused', [said.readWithoutLeader], ({ is }) => is.leaderId === null),
   on('LeaseChecked', [titles.leaseHolds, said.leaseHolds], ({ step }) => !has(step, { type: 'ReadStarted' })),
   on('LeaseChecked', [titles.noLease, said.noLease], ({ step }) => has(step, { type: 'ReadStarted' })),
