@@ -24,8 +24,8 @@ const SCREENS: readonly Screen[] = [
   {
     media: '(max-width: 699.9px) and (min-height: 440px), (max-width: 559.9px)',
     viewport: [390, 844],
-    cluster: [374, 291],
-    table: [358, 182],
+    cluster: [374, 261],
+    table: [358, 212],
     timeline: [172, 44],
   },
   {

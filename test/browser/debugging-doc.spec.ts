@@ -32,7 +32,7 @@ test('the lost write and the stale read of docs/guides/debugging.md', { tag: '@r
 
   await page.getByRole('button', { name: /sent “get x”.*stale/ }).click();
   await click(en.requestCard.code);
-  await expect(page.locator('.code-path')).toContainText('local');
+  await expect(page.locator('.code-path')).toContainText('on LocalRead');
 
   await openScenePage(page, hash.replace('reads=local', quotedInDoc('reads=readIndex')));
   await expect(page.getByRole('button', { name: /sent “get x”/ })).not.toHaveAccessibleName(/“7”/);

@@ -103,7 +103,7 @@ test.describe('on a phone', () => {
     const copies = page.locator('[data-entry="2 2"]');
     await copies.last().tap();
     const card = page.getByRole('menu');
-    await expect(card).toContainText('S5 learns that index 2 is committed');
+    await expect(card).toContainText(fillTemplate(en.commandHistory.title, { command: 'b=2' }));
     for (const copy of await copies.all())
       await expect.poll(async () => boxesOverlap(await getBox(card), await getBox(copy))).toBe(false);
 
