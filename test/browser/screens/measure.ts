@@ -190,7 +190,9 @@ export function measurePage(): Measurements {
       // The marks of a story are as far apart as its lanes and rows, and lines of code and a table's rows as their text.
       needsTouchSize: element.matches(FIELDS) && drawing === null && element.closest('.code-line, .processes') === null,
       isMainAction:
-        root === document.body && element.matches(MAIN_ACTIONS) && !element.closest('.side-pane, .shell-place'),
+        root === document.body &&
+        element.matches(MAIN_ACTIONS) &&
+        !element.closest('.side-pane, .shell-place, .editor-preview'),
     };
   }
 
@@ -260,6 +262,8 @@ export function measurePage(): Measurements {
     });
 
   function measureLabel(control: Element): Box {
+    if (control instanceof HTMLInputElement) return boxOf(control);
+
     const range = document.createRange();
     range.selectNodeContents(control);
     return toBox(range.getBoundingClientRect());

@@ -212,6 +212,9 @@ class Session {
     for (const token of this.tokens) {
       if (shown.includes(token) || saved.includes(token)) continue;
       if (isDeletion) this.tokens.delete(token);
+      // The texts of a removed item stay in Your work, but the branches of its run go with it.
+      if (input.kind === 'tool' && input.name === 'removeItem' && token.startsWith('whatIfName'))
+        this.tokens.delete(token);
       if (input.kind === 'back') this.forwardTokens.add(token);
       if (input.kind === 'reload' && this.forwardTokens.has(token)) this.tokens.delete(token);
     }

@@ -150,14 +150,16 @@ function ChoiceListEditor(props: { readonly stop: StopJson; readonly onChange: (
             {hasFormulas ? (
               <b>{letter}</b>
             ) : (
-              <input
-                type="radio"
-                name={group}
-                aria-label={author.isRight(letter)}
-                checked={answer === index}
-                onKeyDown={keepKeys}
-                onChange={() => change(choices, index)}
-              />
+              <label>
+                <input
+                  type="radio"
+                  name={group}
+                  aria-label={author.isRight(letter)}
+                  checked={answer === index}
+                  onKeyDown={keepKeys}
+                  onChange={() => change(choices, index)}
+                />
+              </label>
             )}
             <SceneTextField
               look="inline"
