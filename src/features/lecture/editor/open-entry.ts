@@ -1,4 +1,5 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
+import { omit } from '#base/omit.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { loadScriptStops } from '#page/scene/script-stops.ts';
@@ -19,7 +20,7 @@ import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
 import { closeSceneEditor, NEW_EDITOR } from '../editor-state.ts';
 import { findSavedLecture, type LectureEntry, lectureStore } from '../saved-lectures.ts';
 import { getEditedLecture } from './lecture-changes.ts';
-import { getOpenScenario, toSavedScenario } from './open-scene.ts';
+import { getOpenScenario, getSceneState, toSavedScenario } from './open-scene.ts';
 import { saveOpenScene, synced, withStoredTitle } from './save-scene.ts';
 
 /**
@@ -102,10 +103,16 @@ async function followLecture(): Promise<void> {
   // Whatever has happened meanwhile has been saved, or has started this again.
   if (now.scenario !== state.scenario || now.editId !== state.editId || getEditedLecture() !== lecture) return;
 
+  let kept: Partial<Place> = {};
   if (isSameEntry && entry?.item.id !== undefined) {
     const stored = toSavedScenario(place.scenario, createTimeline(place.scenario));
     synced().scenario = entry.item.own?.scenario;
-    if (isDeepEqual(stored, withStoredTitle(getOpenScenario(now), entry.item))) return;
+    const open = withStoredTitle(getOpenScenario(now), entry.item);
+    if (isDeepEqual(stored, open)) return;
+
+    // If only the texts have changed, this tab's branches still fit.
+    const { branches, branchId } = getSceneState(now);
+    if (isDeepEqual(omit(stored, 'title', 'stops'), omit(open, 'title', 'stops'))) kept = { branches, branchId };
   }
 
   // With its `runId`, the place takes over the history entry, and Forward still works.
@@ -113,7 +120,7 @@ async function followLecture(): Promise<void> {
   const sceneEditor = isSameEntry && place.source.kind !== 'slide' ? now.sceneEditor : place.sceneEditor;
   const stopIndex = isSameEntry ? (getStopFinder(now).at(now.cursor) ?? 0) : 0;
   show(entry, stopIndex, () =>
-    applyPlace({ ...place, runId: now.runId, scriptDraft, sceneEditor }, { route: now.route }),
+    applyPlace({ ...place, ...kept, runId: now.runId, scriptDraft, sceneEditor }, { route: now.route }),
   );
 }
 
