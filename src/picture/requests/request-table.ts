@@ -76,7 +76,7 @@ export function drawRequests(input: RequestInput, width: number, limit: number, 
 function drawLink(count: number, room: Box, { texts }: RequestInput): RequestsDrawing['link'] {
   const label = fillTemplate(texts.requests.all, { count });
   const labelWidth = measureWords(label, FontSize.caption) + GAP / 2;
-  const width = Math.min(labelWidth, room.width);
+  const width = Math.max(0, Math.min(labelWidth, room.width));
   const right = room.x + room.width;
 
   const style = { anchor: 'end', ink: 'accent-text', isStrong: true, meaning: 'decoration' } as const;

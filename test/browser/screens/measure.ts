@@ -182,11 +182,13 @@ export function measurePage(): Measurements {
     // Within a drawing, marks lie over each other on purpose. covered.ts checks those of the cluster.
     const drawing = element.closest('svg, .story-canvas');
     const owner = drawing?.parentElement ?? target;
+    // The ticks of commands stand on the timeline on purpose.
+    const isCover = (hit: Element): boolean => !(element.matches('.scrubber') && hit.matches('.pin[data-tick]'));
     return {
       name: `${selectorOf(element)} ${quote(element.getAttribute('aria-label') ?? element.textContent)}`,
       box,
       ...placed,
-      coveredBy: element.matches(':disabled') ? null : findCover(placed.inView, () => true, owner),
+      coveredBy: element.matches(':disabled') ? null : findCover(placed.inView, isCover, owner),
       // The marks of a story are as far apart as its lanes and rows, and lines of code and a table's rows as their text.
       needsTouchSize: element.matches(FIELDS) && drawing === null && element.closest('.code-line, .processes') === null,
       isMainAction:
