@@ -74,8 +74,20 @@ export function rewriteScript(text: string, members: Pick<Scenario, 'title'> = {
   // The run names its lines by number, and those have changed.
   const scenario = { ...getOpenScenario(state), ...members, script };
   const fresh = createInitialSnapshot(scenario, state.source, getTexts(state.language).shell);
-  currentTimeline({ ...state, ...fresh }).extendTo({ steps: state.cursor.step + 1 });
-  state.reviseRun((_, { cursor, notes }) => ({ ...fresh, cursor, notes }), state.editId === lastEdit().id);
+  const timeline = currentTimeline({ ...state, ...fresh });
+  timeline.extendTo({ steps: state.cursor.step + 1 });
+
+  // The other branches stay with the text that they have come from.
+  const { source, branchId } = state;
+  const branches = state.branches.map((branch) =>
+    branch.id === branchId
+      ? { ...branch, timeline, ...(state.branches.length > 1 && { setup: { scenario: fresh.scenario, source } }) }
+      : { setup: { scenario: state.scenario, source }, ...branch },
+  );
+  state.reviseRun(
+    (_, { cursor, notes }) => ({ ...fresh, branches, branchId, cursor, notes }),
+    state.editId === lastEdit().id,
+  );
   lastEdit().id = appStore.getState().editId;
   return true;
 }
