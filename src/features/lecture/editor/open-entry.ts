@@ -10,12 +10,14 @@ import { watchStore } from '#page/store/page-store.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
+import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
 import { applyPlace, appStore, isPresentationMode, openNewPlace, undoEffects } from '#page/store/store.ts';
 import type { AppState, Place, ScenarioOrigin } from '#page/store/types.ts';
 import { PLAIN_PICTURE } from '#page/store/view/pane-choice.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { SLIDE_SCENARIO } from '#scenario/library/slide.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
 import { closeSceneEditor, NEW_EDITOR } from '../editor-state.ts';
 import { findSavedLecture, type LectureEntry, lectureStore } from '../saved-lectures.ts';
@@ -80,6 +82,8 @@ export async function openEntry(lectureId: string, key?: string, amends = false)
   return true;
 }
 
+const withoutTexts = (scenario: Scenario) => omit(withStopsOrNone(scenario, []), 'title');
+
 /** Makes the editor show what is stored, if it does not. */
 async function followLecture(): Promise<void> {
   const state = appStore.getState();
@@ -112,7 +116,7 @@ async function followLecture(): Promise<void> {
 
     // If only the texts have changed, this tab's branches still fit.
     const { branches, branchId } = getSceneState(now);
-    if (isDeepEqual(omit(stored, 'title', 'stops'), omit(open, 'title', 'stops'))) kept = { branches, branchId };
+    if (isDeepEqual(withoutTexts(stored), withoutTexts(open))) kept = { branches, branchId };
   }
 
   // With its `runId`, the place takes over the history entry, and Forward still works.
