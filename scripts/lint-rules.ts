@@ -36,7 +36,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   stemmer: ['page/search'],
   uqr: ['page'],
   gifenc: ['features/export'],
-  marked: ['features/article'],
+  marked: ['features/article', 'page/shell'],
   mediabunny: ['features/export'],
   '@fontsource': ['page'],
   '@fontsource-variable': ['page'],

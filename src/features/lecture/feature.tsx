@@ -60,13 +60,21 @@ function askHere(): void {
   void withEditor((editor) => editor.addStopAtCursor(true));
 }
 
+function ScreenSlot() {
+  return useAppState(isEditorScreenShown) ? <EditorScreen /> : <ContentsScreen />;
+}
+
+function SideSlot() {
+  return useLayout().side === 'list' && <Contents />;
+}
+
 /** The lecture feature: the Teach page, the editor, a student's contents, what-ifs from class and the speaker's window. */
 export const lectureFeature: Feature = {
   slots: {
     teach: ({ part }) => part === '' && <TeachPage />,
     speaker: lazyComponent(() => import('./speaker-shell.tsx')),
-    screen: () => (useAppState(isEditorScreenShown) ? <EditorScreen /> : <ContentsScreen />),
-    side: () => useLayout().side === 'list' && <Contents />,
+    screen: ScreenSlot,
+    side: SideSlot,
     title: TitleSlot,
     event: EventSlot,
     slideFoot: KeptWhatIfs,

@@ -24,7 +24,7 @@ function ScenePicture({ scene }: { readonly scene: SceneRef }) {
 const MAX_SKETCHED_LINES = 4;
 
 /** One bar for the title and for each of the first lines, as long as its text. */
-export function SlideSketch({ slide: { title, text, markdown = text } }: { readonly slide: Slide }) {
+function SlideSketch({ slide: { title, text, markdown = text } }: { readonly slide: Slide }) {
   const lines = markdown.split('\n').filter((line) => /[\p{L}\p{N}]/u.test(line));
   const bars = [title, ...lines.slice(0, MAX_SKETCHED_LINES)].map((line, row) => ({
     row,

@@ -56,7 +56,7 @@ function estimateItem(item: PlaylistItem, isLecture: boolean): number {
 }
 
 /** Loads the stops of these scenes for `peekSceneStops`, and renders again when some have arrived. */
-export function useLoadedStops(scenes: readonly SceneRef[]): void {
+function useLoadedStops(scenes: readonly SceneRef[]): void {
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   useAppState((state) => state.language);
 

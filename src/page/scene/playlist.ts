@@ -58,7 +58,7 @@ export function getSourceSceneRef(source: ScenarioOrigin): SceneRef | null {
 }
 
 /** Whether a run is this item, or the user's edit of its scene. */
-export function isRunOfItem(source: ScenarioOrigin, item: PlaylistItem): boolean {
+function isRunOfItem(source: ScenarioOrigin, item: PlaylistItem): boolean {
   if (source.kind !== 'custom') return isDeepEqual(source, toItemOrigin(item));
   return source.editOf !== undefined && formatSceneRef(source.editOf) === getItemName(item);
 }

@@ -62,9 +62,7 @@ export function AppShell() {
       onClickCapture={kind === 'place' ? rememberCard : undefined}
     >
       {kind === 'app' && <SkipLink />}
-      <ErrorBoundary>
-        {kind === 'embed' ? <EmbedBar /> : (kind === 'app' || kind === 'place') && <TopBar />}
-      </ErrorBoundary>
+      <ErrorBoundary>{kind === 'embed' ? <EmbedBar /> : ['app', 'place'].includes(kind) && <TopBar />}</ErrorBoundary>
       {kind === 'app' && isFirstVisit && (
         <ErrorBoundary>
           <FirstSteps />

@@ -60,7 +60,7 @@ export interface Slide {
   readonly markdown?: string;
 }
 
-export interface SlideItem extends Partial<Record<keyof SceneRef | 'selection', never>>, ItemOptions {
+interface SlideItem extends Partial<Record<keyof SceneRef | 'selection', never>>, ItemOptions {
   readonly slide: Slide;
 }
 

@@ -53,7 +53,10 @@ export async function editCopy(lecture: Lecture): Promise<void> {
 /** Opens a lecture or a playlist of "Your work" as one of the user's lectures. */
 export async function editFormerLecture(text: string): Promise<void> {
   const former = parsePlaylistFile(text);
-  if (!former.ok) return appStore.getState().setNotice({ kind: 'problem', text: former.error });
+  if (!former.ok) {
+    appStore.getState().setNotice({ kind: 'problem', text: former.error });
+    return;
+  }
 
   const { title = '', list } = former.value;
   const known = listOwnLectures().find((own) => own.title === title && isDeepEqual(toLecture(own).list, list));

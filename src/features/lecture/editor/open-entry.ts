@@ -14,6 +14,7 @@ import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
 import { applyPlace, appStore, isPresentationMode, openNewPlace, undoEffects } from '#page/store/store.ts';
 import type { AppState, Place, ScenarioOrigin } from '#page/store/types.ts';
 import { PLAIN_PICTURE } from '#page/store/view/pane-choice.ts';
+import type { SceneItem } from '#scenario/library/playlist.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { SLIDE_SCENARIO } from '#scenario/library/slide.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
@@ -84,6 +85,26 @@ export async function openEntry(lectureId: string, key?: string, amends = false)
 
 const withoutTexts = (scenario: Scenario) => omit(withStopsOrNone(scenario, []), 'title');
 
+/** Replaces the open scene by its stored version, at the same stop. */
+function followScene(entry: LectureEntry, item: SceneItem, place: Place): void {
+  const now = appStore.getState();
+  const stored = toSavedScenario(place.scenario, createTimeline(place.scenario));
+  const open = withStoredTitle(getOpenScenario(now), item);
+  synced().scenario = item.own?.scenario;
+  if (isDeepEqual(stored, open)) return;
+
+  // If only the texts have changed, this tab's branches still fit.
+  const { branches, branchId } = getSceneState(now);
+  const followed: Place = {
+    ...place,
+    ...(isDeepEqual(withoutTexts(stored), withoutTexts(open)) && { branches, branchId }),
+    runId: now.runId,
+    scriptDraft: now.scriptDraft === null ? null : (place.scenario.script?.text ?? null),
+    sceneEditor: place.source.kind === 'slide' ? place.sceneEditor : now.sceneEditor,
+  };
+  show(entry, getStopFinder(now).at(now.cursor) ?? 0, () => applyPlace(followed, { route: now.route }));
+}
+
 /** Makes the editor show what is stored, if it does not. */
 async function followLecture(): Promise<void> {
   const state = appStore.getState();
@@ -91,7 +112,10 @@ async function followLecture(): Promise<void> {
   if (lectureId === undefined || isShownToOthers(state)) return;
 
   const lecture = getEditedLecture();
-  if (lecture === undefined) return closeSceneEditor();
+  if (lecture === undefined) {
+    closeSceneEditor();
+    return;
+  }
 
   const entry = lecture.entries.find(({ key }) => key === itemKey) ?? lecture.entries[0];
   const isSameEntry = entry?.key === itemKey;
@@ -107,25 +131,9 @@ async function followLecture(): Promise<void> {
   // Whatever has happened meanwhile has been saved, or has started this again.
   if (now.scenario !== state.scenario || now.editId !== state.editId || getEditedLecture() !== lecture) return;
 
-  let kept: Partial<Place> = {};
-  if (isSameEntry && entry?.item.id !== undefined) {
-    const stored = toSavedScenario(place.scenario, createTimeline(place.scenario));
-    synced().scenario = entry.item.own?.scenario;
-    const open = withStoredTitle(getOpenScenario(now), entry.item);
-    if (isDeepEqual(stored, open)) return;
-
-    // If only the texts have changed, this tab's branches still fit.
-    const { branches, branchId } = getSceneState(now);
-    if (isDeepEqual(withoutTexts(stored), withoutTexts(open))) kept = { branches, branchId };
-  }
-
+  if (isSameEntry && entry?.item.id !== undefined) followScene(entry, entry.item, place);
   // With its `runId`, the place takes over the history entry, and Forward still works.
-  const scriptDraft = isSameEntry && now.scriptDraft !== null ? (place.scenario.script?.text ?? null) : null;
-  const sceneEditor = isSameEntry && place.source.kind !== 'slide' ? now.sceneEditor : place.sceneEditor;
-  const stopIndex = isSameEntry ? (getStopFinder(now).at(now.cursor) ?? 0) : 0;
-  show(entry, stopIndex, () =>
-    applyPlace({ ...place, ...kept, runId: now.runId, scriptDraft, sceneEditor }, { route: now.route }),
-  );
+  else show(entry, 0, () => applyPlace({ ...place, runId: now.runId }, { route: now.route }));
 }
 
 /** Whether the run has changed by an edit, and not by undo, redo or a navigation. */

@@ -37,7 +37,7 @@ import { hasInvalidInput } from './unfinished-inputs.ts';
 /** The actions of the editor on the open scene. They change its stops, never its run. */
 
 export const BLANK_TEXT = { en: '' } as const;
-export const BLANK_QUESTION = { question: BLANK_TEXT, choices: [BLANK_TEXT, BLANK_TEXT] } as const;
+const BLANK_QUESTION = { question: BLANK_TEXT, choices: [BLANK_TEXT, BLANK_TEXT] } as const;
 
 /** The store's `editId` after the latest change of the scene. Null makes the next change an undo step of its own. */
 const lastSceneEdit = pageState<{ id: number | null }>(() => ({ id: null }));

@@ -16,7 +16,7 @@ function isPseudocode(text: string): boolean {
 }
 
 /** Returns pasted pseudocode as one block of code. Null for any other text, and within a block. */
-export function formatPastedCode(pasted: string, before: string, isMarkdown: boolean): string | null {
+function formatPastedCode(pasted: string, before: string, isMarkdown: boolean): string | null {
   const code = pasted.replaceAll('\r\n', '\n').trimEnd();
   const isInFence = (before.match(/^```/gm)?.length ?? 0) % 2 === 1;
   if (!isPseudocode(code) || (isMarkdown && isInFence)) return null;

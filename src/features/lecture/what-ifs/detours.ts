@@ -67,7 +67,7 @@ export async function goToWhatIf(whatIf: ClassWhatIf): Promise<void> {
   state.setNotice({ kind: 'info', text: getLectureTexts(state.language).lectures.answerFirst, holds });
 }
 
-function* simulateTo(timeline: Timeline, steps: number): Work<void> {
+function* simulateTo(timeline: Timeline, steps: number): Work {
   while (timeline.extendTo({ steps, maxSteps: STEPS_PER_BUDGET_CHECK }) > 0) yield;
 }
 
@@ -76,7 +76,10 @@ export async function openWhatIf(whatIf: ClassWhatIf, mode: 'play' | 'end'): Pro
   const navigation = beginNavigation();
   const prepared = await loadWithRetry('scene', () => prepareScenario(validateScenario(whatIf.scenario)));
   const { language, setNotice, reviseRun, play } = appStore.getState();
-  if (!prepared.ok) return setNotice({ kind: 'problem', text: prepared.error.map(formatScenarioProblem).join(' ') });
+  if (!prepared.ok) {
+    setNotice({ kind: 'problem', text: prepared.error.map(formatScenarioProblem).join(' ') });
+    return;
+  }
 
   const timeline = createTimeline(prepared.value);
   await runWork(simulateTo(timeline, whatIf.endStep));
