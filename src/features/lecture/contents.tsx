@@ -1,6 +1,7 @@
 import './lectures.css';
 import { type CSSProperties, useSyncExternalStore } from 'react';
 import { CardMenu } from '#features/learn/card-menu.tsx';
+import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { Button } from '#page/controls/button.tsx';
 import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
@@ -8,6 +9,7 @@ import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getActiveLecture, getOriginalPosition, openItem } from '#page/scene/playlist.ts';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
+import { getCurrentRun } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -35,6 +37,8 @@ async function read({ item, index, progress }: Row, whatIf?: ClassWhatIf): Promi
   if (getOriginalPosition(state, state.view)?.index !== index) {
     await openItem({ item, index });
     if (whatIf === undefined && progress?.isDone === false && progress.stop > 0) seekToStop(progress.stop - 1);
+  } else if (getCurrentRun(state).kind === 'whatIf') {
+    returnToOriginal();
   } else if (whatIf === undefined && state.cursor.step === 0 && progress?.isDone === false && progress.stop > 0) {
     seekToStop(progress.stop - 1);
   }
@@ -67,7 +71,9 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
   const rows = lecture.list.map((item, index): Row => ({ item, index, progress: all[keys[index] ?? ''] }));
   const doneCount = rows.filter(({ progress }) => progress?.isDone).length;
   const hasBegun = rows.some(({ progress }) => progress !== undefined && (progress.isDone || progress.stop > 0));
-  const next = rows.find(({ progress }) => progress?.isDone !== true) ?? rows[0];
+  const unread = rows.filter(({ progress }) => progress?.isDone !== true);
+  // A student who has skipped ahead goes on from there.
+  const next = unread.find(({ index }) => hasContinue && index >= (openIndex ?? 0)) ?? unread[0] ?? rows[0];
   const slides = lecture.list.filter(({ slide }) => slide !== undefined).length;
   const whatIfs = lecture.list.flatMap((item) => item.whatIfs ?? []).length;
   const offersContinue = hasContinue || (hasBegun && doneCount < rows.length && next?.index !== openIndex);
@@ -106,7 +112,7 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
       </ol>
       {offersContinue && next !== undefined && (
         <Button variant={hasContinue ? 'primary' : 'secondary'} onClick={() => void read(next)}>
-          {hasBegun ? scenePlayback.goOn : scenePlayback.start}
+          {hasBegun || next.index > 0 ? scenePlayback.goOn : scenePlayback.start}
         </Button>
       )}
     </nav>

@@ -18,7 +18,7 @@ export const requests = {
   inFact: 'In fact: {fact}.',
   /** What a what-if has changed. */
   changes: {
-    none: 'Nothing changed for the clients.',
+    none: 'So far, every request has the same result as without the change.',
     ending: '{client} sent {command} and {belief}; without the change, it {before}',
     later: '{client} sent {command} and {belief}, later than without the change',
     added: 'Only in this what-if, {client} sent {command} and {belief}',

@@ -14,7 +14,7 @@ export const requests = {
   sentence: '{client} 发送了 {command}，{belief}。',
   inFact: '实际情况：{fact}。',
   changes: {
-    none: '对客户端来说，什么都没有变。',
+    none: '到目前为止，各个请求的结果都没有不同。',
     ending: '{client} 发送了 {command}，{belief}；如果没有这个改动，它{before}',
     later: '{client} 发送了 {command}，{belief}，但比没有这个改动时晚',
     added: '因为这个改动，{client} 发送了 {command}，{belief}',

@@ -64,6 +64,7 @@ it('keeps several lectures, and a copy of a ready-made one has its plan', async 
   await renderRoute('teach');
   await settle();
   await click(`${lectures.editCopy}: ${lectures.readyMade['short-lecture'].title}`);
+  await expect.poll(() => app().route).toBeNull();
 
   expect(listOwnLectures().map(({ title }) => title)).toEqual([lectures.readyMade['short-lecture'].title, 'Week 1']);
   expect([savedItems(), countMinutes(), app().route]).toEqual([NAMED_PLAYLISTS['short-lecture'], 45, null]);

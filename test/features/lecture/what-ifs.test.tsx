@@ -49,7 +49,7 @@ async function improvise(
   await settle();
   expect([app().notice, app().dialog]).toEqual([null, null]);
   exitPresentationMode();
-  await settle();
+  await expect.poll(() => app().notice, { timeout: 5000 }).not.toBeNull();
 }
 
 /** Returns the link to a lecture that has kept one of two what-ifs. */
@@ -71,9 +71,8 @@ it('lets two what-ifs wait under their stops, and only a kept one leaves the bro
   expect([app().notice?.text, savedItems()]).toEqual([lectures.waiting(2), LIST]);
 
   app().notice?.action?.run();
-  await expect.poll(() => app().sceneEditor).toBeDefined();
+  await expect.poll(() => app().source.kind).toBe('classWhatIf');
   render(<EditorScreen />);
-  await click(/^What if you crash S1/);
   await userEvent.type(screen.getByRole('textbox', { name: author.whatIfFields.outcome }), ' Mine.');
   await click(`${author.keep}: What if you crash S1?`);
   expect(savedItems()[0]).toMatchObject({
@@ -127,6 +126,9 @@ it('opens the contents for a student, stores no lecture, and plays the what-if f
   );
   expect(screen.queryByText(/crash S2/)).toBeNull();
   await click('What if you crash S1?');
+  expect(serverUpStates()[0]).toBe(true);
+  act(() => app().play());
+  act(() => playUntilPaused());
   expect(serverUpStates()[0]).toBe(false);
   expect(document.querySelector('.headline')).toHaveTextContent(outcome.slice(0, 12));
 
@@ -208,4 +210,30 @@ it('never leaves F5 to the browser in front of a class', async () => {
   expect([press('F5'), press('Esc'), press('F5'), app().view.mode]).toEqual([true, true, true, 'presentation']);
   startPresenting('speaker');
   expect([press('F5'), app().view.mode]).toEqual([true, 'speaker']);
+});
+
+it('belongs to the stop at which it was made, also if that reveals an earlier answer', async () => {
+  await editCopy({ title: 'Mine', list: [scene('first-election')] });
+  await openLecture(toLecture(saved()));
+  startPresenting('presentation');
+  seekToStop(1);
+  submitGuess(1, 0);
+  seekToStop(2);
+  applyActions({ do: 'crash', server: 1 });
+  await expect.poll(() => savedEntry().waiting).toMatchObject([{ stop: 3 }]);
+});
+
+it('pauses at its outcome after an interruption, and the scene’s row in the contents leaves it', async () => {
+  await openUrlHash(await keepOne(0));
+  render(<Contents />);
+  await click('What if you crash S1?');
+  await expect.poll(() => app().source.kind).toBe('classWhatIf');
+  act(() => app().pause());
+  const { startStep, endStep } = at(savedItems()[0]?.whatIfs ?? [], 0);
+  expect(app().cursor.step).toBe(startStep);
+
+  act(() => app().play());
+  expect(app().playUntil?.step).toBe(endStep);
+  await click(/When is a command done/);
+  expect(getCurrentRun(app()).kind).toBe('scene');
 });

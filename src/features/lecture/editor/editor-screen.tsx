@@ -6,6 +6,7 @@ import { usePlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { openShare } from '#page/sharing/open-share.ts';
 import { RouteLink } from '#page/shell/top-bar.tsx';
 import { useAppState } from '#page/store/hooks.ts';
+import { hasUnsavedWork, subscribeToUnsavedWork } from '#page/store/persisted-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
@@ -83,6 +84,7 @@ function LectureBar({ lecture: saved }: { readonly lecture: SavedLecture }) {
         onChange={({ target }) => writeLectureTitle(target.value)}
       />
       {!isEmpty && <span role="status">{author.minutes(minutes)}</span>}
+      {!isEmpty && <SavedNote />}
     </>
   );
 
@@ -122,4 +124,11 @@ function SceneBar() {
       </div>
     </ScreenBar>
   );
+}
+
+/** If saving fails, the page's own warning takes its place. */
+function SavedNote() {
+  const { author } = useFeatureTexts(getLectureTexts);
+  const isUnsaved = useSyncExternalStore(subscribeToUnsavedWork, hasUnsavedWork);
+  return !isUnsaved && <span className="editor-saved">{author.saved}</span>;
 }

@@ -1,5 +1,6 @@
 /** The editor's actions that the rest of the page can start. Loading them also starts saving the open scene. */
 
+export { openWhatIf } from '../what-ifs/detours.ts';
 export {
   addToLecture,
   deleteLecture,

@@ -129,12 +129,12 @@ const Tile = memo(function Tile({ lectureId, entry, number, minutes, stopCount, 
   if (stopCount !== undefined && to !== undefined && to - from + 1 < stopCount)
     details.push(author.someStops(to - from + 1, stopCount));
   if (questions === false) details.push(author.noQuestions);
-  if (whatIfs.length > 0) details.push(author.whatIfCount(whatIfs.length));
 
   let flag: string | null = null;
   if (gaps.includes('momentLost') || whatIfs.some(({ stopLost }) => stopLost)) flag = author.momentLost;
   else if (gaps.length > 0) flag = author.unfinished;
   else if (waiting.length > 0) flag = author.toReview(waiting.length);
+  else if (whatIfs.length > 0) flag = author.whatIfCount(whatIfs.length);
 
   return (
     <li style={shift === undefined ? undefined : { translate: `${shift}px` }}>

@@ -94,6 +94,7 @@ export function Outline({ lecture, entry }: Props) {
             </li>
           ))}
         </ol>
+        {entry !== undefined && shown.length > 2 && <p className="author-hint">{author.howToShorten}</p>}
       </div>
       <ValidationErrorList problems={problems} />
       {isScene && (
@@ -370,10 +371,10 @@ function WhatIfRow({ entry, whatIf }: { readonly entry: LectureEntry; readonly w
             {author.keep}
           </Button>
         )}
+        <small>{isWaiting ? author.fromClass : author.isKept}</small>
         <Button variant="quiet" aria-label={name(author.discard)} onClick={discard}>
           {author.discard}
         </Button>
-        <small>{isWaiting ? author.fromClass : author.isKept}</small>
       </p>
     </div>
   );

@@ -9,12 +9,13 @@ import { withDetour } from '#page/store/branches/branching.ts';
 import { getCurrentRun, hasStops } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { createInitialSnapshot, createTimeline } from '#page/store/new-place.ts';
+import { watchStore } from '#page/store/page-store.ts';
 import { STEPS_PER_BUDGET_CHECK } from '#page/store/playback/playhead.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { toSceneStopIndex } from '#page/store/scene/stop-selection.ts';
-import { appStore, waitForSeekToFinish } from '#page/store/store.ts';
+import { appStore, currentTimeline, waitForSeekToFinish } from '#page/store/store.ts';
 import type { AppState, RunCursor } from '#page/store/types.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import type { ClassWhatIf } from '#scenario/library/playlist.ts';
@@ -23,6 +24,7 @@ import { validateScenario } from '#scenario/validate.ts';
 import { runWork } from '#scheduler/run-work.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getLectureTexts } from '../texts/index.ts';
+import { getOpenWhatIf } from './open-what-if.ts';
 
 /** Offers and plays the what-ifs that a lecture has kept. None is shown before its stop's question is answered. */
 
@@ -90,16 +92,22 @@ export async function openWhatIf(whatIf: ClassWhatIf, mode: 'play' | 'end'): Pro
     return { step, atUs: timeline.index.atUs(step) };
   };
   const end = toCursor(whatIf.endStep);
-  const plays = mode === 'play' && whatIf.startStep < end.step && !appStore.playhead.reducedMotion();
   const { id, title, outcome } = whatIf;
   const { shell, lectures } = getLectureTexts(language);
   const name = title || lectures.untitledWhatIf;
   const source = { kind: 'classWhatIf', id, title, outcome, endStep: end.step } as const;
   const detour = createInitialSnapshot({ ...prepared.value, title: name }, source, shell, timeline);
-  const cursor = plays ? toCursor(whatIf.startStep) : end;
+  const cursor = mode === 'play' ? toCursor(whatIf.startStep) : end;
 
   reviseRun((_, now) => withDetour(now, { ...detour, cursor }, name), false);
-  if (!plays) return;
-  play();
-  schedulePause(end);
+  if (cursor.step < end.step && !appStore.playhead.reducedMotion()) play();
 }
+
+// Playback pauses at the outcome, however it was started.
+watchStore(appStore, (state, before) => {
+  const step = state.playing && !before.playing ? getOpenWhatIf(state)?.endStep : undefined;
+  if (step === undefined || state.cursor.step >= step) return;
+
+  const { steps, index } = currentTimeline(state);
+  if (step <= steps) schedulePause({ step, atUs: index.atUs(step) });
+});

@@ -60,14 +60,19 @@ export function recordWhatIf(state: AppState): Promise<void> {
   return recorder().queue;
 }
 
-/** After a presentation, says that what-ifs are waiting. */
-export async function announceWhatIfs(): Promise<void> {
+/** After a presentation, says that what-ifs are waiting. Once the user's own lecture has ended, it shows them. */
+export async function announceWhatIfs(isOver: boolean): Promise<void> {
   await recorder().queue;
   const state = appStore.getState();
   const saved = findSavedLecture(recorder().lectureId);
   if (saved === undefined || countWaitingWhatIfs(saved) === 0 || isPresentationMode(state)) return;
 
   recorder().lectureId = undefined;
+  if (isOver && saved.borrowedFrom === undefined) {
+    reviewWhatIfs(saved);
+    return;
+  }
+
   const { lectures } = getLectureTexts(state.language);
   const action = { label: lectures.review, run: () => reviewWhatIfs(saved) };
   state.setNotice({ kind: 'info', text: lectures.waiting(countWaitingWhatIfs(saved)), action });
@@ -136,12 +141,12 @@ function findStartStep(state: AppState, original: Branch): number {
   return findForkStep(state, original) || currentTimeline(state).index.stepAt(original.cursor.atUs);
 }
 
-/** Returns the number of the stop that the what-if has left. An answer belongs to the stop of its question. */
+/** Returns the number of the stop that the what-if has left. An answer between stops belongs to its question. */
 function findLeftStop(state: AppState, original: Branch): number {
   const scene = { ...state, ...withCurrentBranch(state, original.id), playing: false };
   const finder = getStopFinder(scene);
   const stopIndex =
-    getActiveQuestion(scene)?.stopIndex ?? finder.at(scene.cursor) ?? finder.nearest(scene.cursor, -1)?.stopIndex;
+    finder.at(scene.cursor) ?? getActiveQuestion(scene)?.stopIndex ?? finder.nearest(scene.cursor, -1)?.stopIndex;
   return toSceneStopIndex(scene, stopIndex ?? -1) + 1;
 }
 

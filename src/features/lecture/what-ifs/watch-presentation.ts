@@ -32,5 +32,5 @@ watchStore(appStore, (state, before) => {
 
   if (!hasEnded || !presentation().hasWhatIfs) return;
   presentation().hasWhatIfs = false;
-  void loadWithRetry('rest', recorder.load).then(({ announceWhatIfs }) => announceWhatIfs());
+  void loadWithRetry('rest', recorder.load).then(({ announceWhatIfs }) => announceWhatIfs(before.isAtClosingScreen));
 });
