@@ -29,7 +29,7 @@ export function Card({ ref, request, className = '', ...props }: Props) {
   useDismissal(ref);
   useExpiry(request);
 
-  // Submenus, paging and a history that arrives later all change the card's size.
+  // Submenus, paging and a history that arrives later all change the card's size, and the window's may change too.
   useLayoutEffect(() => {
     const card = ref.current;
     if (card === null) return;
@@ -37,6 +37,7 @@ export function Card({ ref, request, className = '', ...props }: Props) {
 
     const observer = new ResizeObserver(() => position(card, request));
     observer.observe(card);
+    observer.observe(document.documentElement);
     return () => observer.disconnect();
   }, [ref, request]);
 

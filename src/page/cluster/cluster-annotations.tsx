@@ -7,7 +7,7 @@ import type { buildHostFigure, ClusterDrawContext } from '#picture/cluster/hosts
 import { SvgMarks } from '#picture/svg/drawing.tsx';
 import type { RenderedStep } from '../hooks/displayed-step.ts';
 import { useSelectableProps } from '../input/pointing.ts';
-import { showsRequestRows, showsVotersAsSeats } from '../logs/table-layers.ts';
+import { showsVotersAsSeats } from '../logs/table-layers.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { getTopic, narrator } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -56,7 +56,6 @@ export default function ClusterAnnotations({
     layer,
     selected,
     omitsConfigurations: useAppState(showsVotersAsSeats),
-    omitsClientStatus: useAppState(showsRequestRows),
     majorities: focus?.majorities.map(({ servers, label }) => ({ servers, label: localize(label) })) ?? [],
   });
   useLayoutEffect(() => parts.setLayout(context, annotations.taken, layer, focus));

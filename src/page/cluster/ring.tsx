@@ -14,6 +14,7 @@ import { listFormerMembers } from '#timeline/removed-servers.ts';
 import type { RenderedStep } from '../hooks/displayed-step.ts';
 import { findSelectionForElement } from '../input/pointing.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
+import { showsRequestRows } from '../logs/table-layers.ts';
 import { getHiddenValues, type StopFocus } from '../scene/focus.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
@@ -60,9 +61,10 @@ export function ClusterRing({ drawn, layout, parts, isDragging = false, focus = 
   const hidden = useAppState(getHiddenValues);
   const removedKey = listFormerMembers(drawn.world).join();
   const removed = useMemo(() => (removedKey === '' ? [] : removedKey.split(',').map(Number)), [removedKey]);
+  const showsClientState = useAppState(showsRequestRows);
   const context = useMemo(
-    (): ClusterDrawContext => ({ layout, spec, name, texts, hidden, removed }),
-    [layout, spec, name, texts, hidden, removed],
+    (): ClusterDrawContext => ({ layout, spec, name, texts, hidden, removed, showsClientState }),
+    [layout, spec, name, texts, hidden, removed, showsClientState],
   );
 
   const ring = useRegroupingMotion(layout, isDragging);

@@ -3,6 +3,7 @@ import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
+import { getRequestDemand } from '#picture/requests/row-count.ts';
 import { areLogsPremise, findPremises } from '#story/moment/premises.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
@@ -19,7 +20,7 @@ import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
 import { isScriptPresented } from '../store/script/script.ts';
-import { appStore } from '../store/store.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { resizeViewport } from '../store/view/page-actions.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
@@ -97,6 +98,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     hasReceivedNotes: hasReceivedNotes(state),
     isPlainRun: isPlainRun(state),
     rows: listLogRows(getWorldAtCursor(state)).length,
+    requestDemand: getRequestDemand(currentTimeline(state).spec),
     isSlide: getOpenSlide(state) !== null,
     isScriptOpen: state.scriptDraft !== null,
     isAwaitingAnswer: isAwaitingAnswer(state),

@@ -6,6 +6,7 @@ import type { Size } from '#picture/layout/point.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
 import { drawLogs, flattenLogsDrawing, omitColumns } from '#picture/logs/logs.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
+import { getRequestDemand } from '#picture/requests/row-count.ts';
 import { PAGE_PAINT } from '#picture/svg/page-paint.ts';
 import { markToSvg } from '#picture/svg/svg.ts';
 import type { Layout } from '../layout/layout.ts';
@@ -32,7 +33,11 @@ export function drawPreviewTable(input: FigureInput, whole: Size, options: Table
   const { screen, stage, ringRegion, omits, fullestWorld } = options;
   const world = input.timeline.worldAt(input.step);
   const rows = listLogRows(world).length;
-  const reserve = reserveRequestRows(whole, rows, { stage, isDebugging: false });
+  const reserve = reserveRequestRows(whole, rows, {
+    stage,
+    isDebugging: false,
+    requestDemand: getRequestDemand(input.timeline.spec),
+  });
   const region = { ...whole, height: whole.height - reserve.height };
   const zoom = getTableZoom(region, rows, { stage, screen, isBesideRing: ringRegion !== null });
   const size = shrink(region, zoom);

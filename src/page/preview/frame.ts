@@ -1,5 +1,6 @@
 import { escapeHtml } from '#base/escape-html.ts';
 import type { Size } from '#picture/layout/point.ts';
+import type { RequestDemand } from '#picture/requests/row-count.ts';
 import { SVG_PATTERN_DEFS } from '#picture/svg/page-paint.ts';
 import type { NoteMark } from '#scenario/links/link-screen.ts';
 import { choosePaneForMark, fitPicture, splitPicture } from '../layout/picture-split.ts';
@@ -28,6 +29,7 @@ export interface PreviewContent {
   readonly notes: PreviewNotes | null;
   readonly isReader: boolean;
   readonly rows: number;
+  readonly requestDemand?: RequestDemand;
   /** How a scene divides the screen. Null in free play. */
   readonly stage: Stage | null;
   /** Set for a scene with questions. On a spacious screen its words get a column, and the drawings divide the rest. */
@@ -74,14 +76,17 @@ function measure(element: Element): Size {
   return { width: element.clientWidth, height: element.clientHeight };
 }
 
-function dividePicture(preview: HTMLElement, { preferredSizes, notes, rows, stage }: PreviewContent): void {
+function dividePicture(
+  preview: HTMLElement,
+  { preferredSizes, notes, rows, stage, requestDemand }: PreviewContent,
+): void {
   const picture = preview.querySelector<HTMLElement>('.frame-picture');
   if (picture === null) return;
 
   const space = measure(picture);
   const { direction, share } =
     preferredSizes === null || picture.matches('.fitted-picture')
-      ? fitPicture(space, rows, { stage, isDebugging: false })
+      ? fitPicture(space, rows, { stage, isDebugging: false, requestDemand })
       : splitPicture(space, ...preferredSizes);
   picture.dataset['direction'] = direction;
   if (share !== null) return picture.style.setProperty('--share', `${100 * share}%`);

@@ -3,6 +3,7 @@
 import { createFigureInput } from '#picture/figure-input.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
 import { formatNotRaftWarning } from '#picture/not-raft.ts';
+import { getRequestDemand } from '#picture/requests/row-count.ts';
 import { type PageLink, parseLink } from '#scenario/links/link.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
@@ -60,6 +61,7 @@ async function previewRunLink(): Promise<void> {
     notes: notes?.preview ?? null,
     isReader,
     rows: listLogRows(timeline.worldAt(step)).length,
+    requestDemand: getRequestDemand(timeline.spec),
     stage: null,
     preferredSizes: null,
     drawRing: (region) => drawPreviewRing(input, region),

@@ -1,4 +1,5 @@
 import { type CSSProperties, Fragment, useId, useMemo, useState } from 'react';
+import { clamp } from '#base/clamp.ts';
 import { usToMs } from '#base/time.ts';
 import { isClientOrder } from '#engine/cluster/types.ts';
 import { layOutPins, type PinExtent, type PinGroup } from '#picture/layout/pins.ts';
@@ -34,9 +35,9 @@ const MAX_SCENE_PINS = 9;
 
 const TICK_WIDTH = 7;
 
-type LabelledPin = Pin & PinExtent & { readonly label: string; readonly isTick?: true };
+type LabelledPin = Pin & PinExtent & { readonly label: string; readonly isTick?: true; readonly isNamed?: boolean };
 
-/** A client's command is a tick, since the rows of requests name it. Those too close together for that keep their labels. */
+/** A client's command is a tick rather than a flag. Those too close together for that keep their labels. */
 function layOutTicks(pins: readonly LabelledPin[], width: number): PinGroup<LabelledPin>[] {
   const commands = pins.filter(
     ({ actions: [{ action, place, partOf }] }) =>
@@ -48,6 +49,28 @@ function layOutTicks(pins: readonly LabelledPin[], width: number): PinGroup<Labe
 
 function measureLabel(label: string): number {
   return estimateTextWidth(label, FONT_SIZE) + PADDING;
+}
+
+/** A tick's label is centred on it. */
+function getTickLabelLeft({ x, label }: LabelledPin, rowWidth: number): number {
+  return clamp(x - measureLabel(label) / 2, 0, rowWidth - measureLabel(label));
+}
+
+/** Names the ticks whose label touches neither a flag nor the label before it. */
+function nameTicks(
+  ticks: readonly PinGroup<LabelledPin>[],
+  flags: readonly PinGroup<LabelledPin>[],
+  rowWidth: number,
+): PinGroup<LabelledPin>[] {
+  let freeFrom = 0;
+  const nameTick = (pin: LabelledPin): LabelledPin => {
+    const left = getTickLabelLeft(pin, rowWidth);
+    const right = left + measureLabel(pin.label);
+    const isNamed = left >= freeFrom && flags.every((flag) => flag.left + flag.width <= left || right <= flag.left);
+    if (isNamed) freeFrom = right;
+    return { ...pin, isNamed };
+  };
+  return ticks.map((tick) => ({ ...tick, pins: tick.pins.map(nameTick) }));
 }
 
 function getPinLabel({ actions: [{ action, place, partOf }] }: Pin, name: HostNamer, texts: Texts): string {
@@ -86,8 +109,9 @@ export default function Pins({ pins, span, width }: Props) {
     const flags = sorted.filter(({ id }) => !tickIds.has(id));
 
     const laidOut = layOutPins(flags, width, measureCount);
-    if (!isScene || flags.length <= MAX_SCENE_PINS) return [...ticks, ...laidOut];
-    return [...ticks, { pins: flags, left: laidOut[0]?.left ?? 0, width: measureCount(flags) }];
+    const isFolded = isScene && flags.length > MAX_SCENE_PINS;
+    const shown = isFolded ? [{ pins: flags, left: laidOut[0]?.left ?? 0, width: measureCount(flags) }] : laidOut;
+    return [...nameTicks(ticks, shown, width), ...shown];
   }, [pins, dragged, span, width, texts, name, isScene]);
 
   const renderPin = (pin: LabelledPin, left: number, row = 0) => {
@@ -99,14 +123,13 @@ export default function Pins({ pins, span, width }: Props) {
     const isSteering = placed.partOf !== undefined;
     const style = { left, width: pin.width, '--stem': `${pin.x - left}px`, '--row': row } as CSSProperties;
     const labelWidth = measureLabel(pin.label);
-    // A tick shows its label while it is pointed at.
-    const labelLeft = Math.min(left, width - labelWidth);
+    const labelLeft = pin.isTick === true ? getTickLabelLeft(pin, width) : left;
     const element = (
       <Fragment key={pin.id}>
         <div
           className={lapse === undefined ? 'pin' : 'pin lapsed'}
           style={style}
-          data-tick={pin.isTick}
+          data-tick={pin.isTick && (pin.isNamed === true ? 'named' : 'bare')}
           role="slider"
           tabIndex={0}
           title={`${description}, ${time}\n${isSteering ? texts.pins.steering.help : texts.pins.help}`}

@@ -78,8 +78,6 @@ export interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
   readonly majorities?: readonly LabelledMajority[];
   /** Leaves out each server's list of members, because tallies beside the cluster show the voters. */
   readonly omitsConfigurations?: boolean;
-  /** Leaves out what each client is waiting for, because the rows of requests stand beside the cluster. */
-  readonly omitsClientStatus?: boolean;
 }
 
 interface ClusterAnnotations {
@@ -137,7 +135,7 @@ function layOutAnnotations(
   const earlySubjectLines = crowding === 'subjectFirst' ? addOverlay(layer?.addMarks) : null;
 
   // Votes and a client's status must stay next to their host, so they are placed first.
-  const labelled = highlights.omitsClientStatus === true ? hosts.filter(isServerHost) : hosts;
+  const labelled = context.showsClientState === true ? hosts.filter(isServerHost) : hosts;
   addAnchoredLabels(annotations, labelled, world, context);
 
   // Add permanent annotations next, so that they keep their position while others come and go.

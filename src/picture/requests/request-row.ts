@@ -31,6 +31,8 @@ export interface RequestRow {
   readonly factTone: Tone;
   /** Whether the fact adds nothing to what the client was told. */
   readonly isAsTold: boolean;
+  /** Whether that is so, or else the request has been under way for no longer than any takes. */
+  readonly isRoutine: boolean;
   /** The whole row, for a screen reader. */
   readonly sentence: string;
   readonly interval: RequestInterval;
@@ -51,6 +53,8 @@ interface RequestInterval {
 export type RequestInput = Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts' | 'hidden'>;
 
 export const HIDDEN_CELL = '?';
+/** A healthy cluster answers within this many heartbeat intervals. */
+const ROUTINE_HEARTBEATS = 2;
 
 export function toRequestRow(outcome: RequestOutcome, input: RequestInput): RequestRow {
   const { timeline, step, hidden, name, texts } = input;
@@ -72,6 +76,7 @@ export function toRequestRow(outcome: RequestOutcome, input: RequestInput): Requ
     facts: [],
     factTone: 'quiet',
     isAsTold: false,
+    isRoutine: false,
     sentence: beliefSentence,
     interval: {
       fromUs: toUs(sentStep),
@@ -92,13 +97,17 @@ export function toRequestRow(outcome: RequestOutcome, input: RequestInput): Requ
   if (hidesFacts(input)) return believed;
 
   const isAsTold = harm === null && told.kind === 'result' && (fact.kind === 'committed' || fact.kind === 'read');
+  const factTone = getFactTone(outcome, isAsTold);
+  const isYoung =
+    told.kind === 'waiting' && toUs(step) - toUs(sentStep) <= ROUTINE_HEARTBEATS * timeline.spec.heartbeatUs;
   return {
     ...believed,
     entry: entry && { term: entry.term, look: getEntryLook(outcome) },
     answerTone: getAnswerTone(outcome, harm !== null),
     facts: listFactPhrases(outcome, input),
-    factTone: getFactTone(outcome, isAsTold),
+    factTone,
     isAsTold,
+    isRoutine: isAsTold || (isYoung && factTone === 'plain'),
     sentence: beliefSentence + texts.betweenSentences + factSentence,
     interval: {
       ...believed.interval,

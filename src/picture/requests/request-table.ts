@@ -46,15 +46,15 @@ const TOP_MARGIN = 3;
 const STACKED_ROW_HEIGHT = 44;
 const STACKED_LINE_OFFSET = 9;
 
-/** Draws the requests that matter most at a moment, in at most `limit` rows. With one, it is a single line. */
+/** Draws the requests that matter most at a moment, in at most `limit` rows. A single one is a line. */
 export function drawRequests(input: RequestInput, width: number, limit: number, hasLink: boolean): RequestsDrawing {
-  const { count, outcomes, isOrdinary } = chooseRequests(input.timeline, input.step, limit, hidesFacts(input));
+  const { count, outcomes } = chooseRequests(input.timeline, input.step, limit, hidesFacts(input));
   const rows = outcomes.map((outcome) => toRequestRow(outcome, input));
   const [first] = rows;
   if (first === undefined) return { marks: [], rows: [], height: 0, link: null };
 
   const isLinked = hasLink && count > rows.length;
-  if (isOrdinary || limit === 1) {
+  if (rows.length === 1) {
     const link = isLinked
       ? drawLink(count, { x: width / 2, y: 0, width: width / 2, height: REQUEST_HEIGHTS.line }, input)
       : null;
@@ -88,7 +88,7 @@ function getClientName({ client }: Pick<RequestRow, 'client'>, { name }: Request
   return truncateWithEllipsis(name(client), MAX_NAME_LETTERS);
 }
 
-/** Draws "C1 [x=7] is waiting", and what has happened in fact. */
+/** Draws "C1 [x=7] is waiting", and what has happened in fact unless that is routine. */
 function drawLine(row: RequestRow, width: number, right: number, input: RequestInput): Omit<RequestsDrawing, 'link'> {
   const { requests } = input.texts;
   const { line: height } = REQUEST_HEIGHTS;
@@ -116,12 +116,11 @@ function drawLine(row: RequestRow, width: number, right: number, input: RequestI
 /** Returns the whole sentence if it fits, and otherwise its labels. */
 function wordLine(row: RequestRow, width: number, { texts }: RequestInput): Record<'belief' | 'fact', string> {
   const { line } = texts.requests;
-  const { facts } = row;
+  const facts = row.isRoutine ? [] : row.facts;
   const [longestFact] = facts;
   const belief = row.belief === '' ? '' : fillTemplate(line.and, row);
   const fact = longestFact === undefined ? '' : fillTemplate(line.inFact, { fact: longestFact });
   if (measureWords(belief + fact) + GAP / 2 <= width) return { belief, fact };
-  if (row.isAsTold && measureWords(belief) <= width) return { belief, fact: '' };
 
   const shortestFactWidth = Math.min(width / 2, measureWords(facts.at(-1) ?? ''));
   const label = fitPhrase([row.shortBelief], width - shortestFactWidth - GAP / 2);

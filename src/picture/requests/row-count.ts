@@ -1,4 +1,7 @@
-import type { World } from '#engine/cluster/types.ts';
+import { clamp } from '#base/clamp.ts';
+import { weakMemoize } from '#base/memoize.ts';
+import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
+import { type ClusterSpec, isClientOrder, type World } from '#engine/cluster/types.ts';
 import { listClients } from '#engine/safety/history.ts';
 
 export const MAX_REQUEST_ROWS = 3;
@@ -14,6 +17,32 @@ export function countRequestRows({ hosts }: World): number {
   );
   return Math.min(calls.length, isAboutClients ? MAX_REQUEST_ROWS : 1);
 }
+
+/** How many rows a run's requests may take from the ring and the table, and how many they can use if the room is free. */
+export interface RequestDemand {
+  readonly needed: number;
+  readonly useful: number;
+}
+
+/**
+ * A run needs several rows if its requests can go wrong or come from several clients. This follows from its actions and
+ * from no moment, so that the picture moves when the user acts, and never on a step.
+ */
+export const getRequestDemand = weakMemoize((spec: ClusterSpec): RequestDemand => {
+  const senders = new Set<number>();
+  let count = 0;
+  let hasFaults = !hasUnchangedRules(spec) || spec.links.some(({ lossPpm, cut }) => lossPpm > 0 || cut);
+  for (const { action, place } of spec.actions) {
+    if (action.do !== 'tell') hasFaults ||= action.do !== 'fireTimer';
+    else if (isClientOrder(action.order)) {
+      senders.add(action.address);
+      count += 'repeat' in place ? MAX_REQUEST_ROWS : 1;
+    }
+  }
+
+  const useful = clamp(count, 1, MAX_REQUEST_ROWS);
+  return { useful, needed: hasFaults || senders.size > 1 ? useful : 1 };
+});
 
 /** The heights of the parts of the table of requests, and of the single line that stands for it. */
 export const REQUEST_HEIGHTS = { header: 24, row: 24, line: 30 };

@@ -15,8 +15,6 @@ export interface ShownRequests {
   readonly count: number;
   /** In the order of sending. */
   readonly outcomes: readonly RequestOutcome[];
-  /** Whether nothing has gone wrong and the newest request overlaps no other. Only that one is shown then. */
-  readonly isOrdinary: boolean;
 }
 
 /** The order in which requests get a row. */
@@ -50,18 +48,15 @@ export function chooseRequests(timeline: Timeline, step: number, limit: number, 
 
   const ranked = [...candidates.values()].sort(compareByRank);
   const newest = candidates.get(latest.at(-1)?.sentStep ?? -1)?.outcome;
-  if (newest === undefined) return { count, outcomes: [], isOrdinary: true };
+  if (newest === undefined) return { count, outcomes: [] };
 
   const others = ranked.map(({ outcome }) => outcome).filter((outcome) => outcome !== newest);
-  const overlapsNewest = ({ finished }: ClientCall): boolean => (finished?.finishedStep ?? Infinity) > newest.sentStep;
-  const isOrdinary = ranked.every(({ rank }) => rank >= Rank.waiting) && !others.some(overlapsNewest);
-  if (isOrdinary) return { count, outcomes: [newest], isOrdinary };
 
   // The newest request is what the user has just done, so old trouble must not keep it out of sight for good.
   const isNews = ({ outcome, rank }: Candidate): boolean =>
     outcome === newest || (rank < Rank.waiting && getLastChangeStep(outcome) > newest.sentStep);
   const outcomes = limit > 1 ? [...others.slice(0, limit - 1), newest] : [ranked.find(isNews)?.outcome ?? newest];
-  return { count, outcomes: outcomes.sort(compareBySending), isOrdinary };
+  return { count, outcomes: outcomes.sort(compareBySending) };
 }
 
 function getRank({ told, fact, harm }: RequestOutcome, hidesFacts: boolean): number {

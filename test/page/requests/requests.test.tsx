@@ -11,9 +11,10 @@ import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { hasMoment } from '#page/scene/note-moments.ts';
 import { writeNote } from '#page/sharing/share-draft.ts';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
+import { getRequestDemand } from '#picture/requests/row-count.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { en } from '../../english.ts';
-import { readLink } from '../../story/link-runs.ts';
+import { playLink, readLink } from '../../story/link-runs.ts';
 import { STALE_READ } from '../../story/requests/stale-read.ts';
 import { patternOf } from '../../text-patterns.ts';
 import { app, factTypesAtCursor, mountLazyComponents, openRun, seekToMs, timeline } from '../page.tsx';
@@ -46,6 +47,7 @@ it('shows a write that still waits and the two requests that have ended since, i
   await mountLazyComponents();
   expect(readRows()).toMatchSnapshot();
   expect(document.querySelector('.client-words')).toBeNull();
+  expect(document.querySelector('.client-node')).toHaveTextContent(en.marks.waiting);
 });
 
 it('keeps the table in place from one line to three rows', () => {
@@ -55,7 +57,7 @@ it('keeps the table in place from one line to three rows', () => {
   ];
   seekToMs(100);
   const before = measure();
-  seekToMs(600);
+  seekToMs(250);
   expect([readRows().length, measure()]).toEqual([1, before]);
   seekToMs(1300);
   expect([readRows().length, measure()]).toEqual([3, before]);
@@ -67,7 +69,23 @@ it.each([
   ['a small phone', 344, 182, 1],
   ['a sideways phone', 396, 122, 0],
 ])('reserves what fits on %s', (_, width, height, rows) => {
-  expect(reserveRequestRows({ width, height }, 5, { stage: null, isDebugging: false }).rows).toBe(rows);
+  expect(
+    reserveRequestRows({ width, height }, 5, {
+      stage: null,
+      isDebugging: false,
+      requestDemand: { needed: 3, useful: 3 },
+    }).rows,
+  ).toBe(rows);
+});
+
+it('gives a run without faults several rows only out of room that the table cannot use', () => {
+  const { spec } = playLink('do=set-x-1@400ms,set-x-2@500ms,set-x-3@600ms', 0);
+  const layout = { stage: null, isDebugging: false, requestDemand: getRequestDemand(spec) };
+  const sizes = [
+    { width: 648, height: 486 },
+    { width: 931, height: 736 },
+  ];
+  expect(sizes.map((size) => reserveRequestRows(size, 5, layout).rows)).toEqual([1, 3]);
 });
 
 it('makes the steps that decided a request the notes of a link, and keeps a note of the user’s', async () => {

@@ -61,8 +61,8 @@ describe('the choice of rows', () => {
       formatRequestLabel(operation),
     );
 
-  it('is the newest request alone while all is ordinary', () => {
-    expect([choose(100, 3), choose(450, 3), choose(600, 3)]).toEqual([[], ['x=7'], ['x=7']]);
+  it('is the newest requests while all is ordinary', () => {
+    expect([choose(100, 3), choose(450, 1), choose(600, 2)]).toEqual([[], ['x=7'], ['y=2', 'x=7']]);
   });
 
   it('has a request that still waits after two later ones have ended', () => {
@@ -79,6 +79,6 @@ describe('the choice of rows', () => {
   });
 
   it('does not show by its choice what a question hides', () => {
-    expect(choose(2000, 3, true)).toEqual(['z=2']);
+    expect(choose(2000, 2, true)).toEqual(['z=1', 'z=2']);
   });
 });
