@@ -22,10 +22,11 @@ import { createCommandContext, type UiCommand } from '../store/command.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { hasSceneWork } from '../store/scene/edited-scene.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
-import { useSceneTextLocalizer, useTexts } from '../store/texts.ts';
+import { useFeatureTexts, useSceneTextLocalizer, useTexts } from '../store/texts.ts';
 import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 import { closeRoute } from '../store/view/route.ts';
 import { describeSettingChanges } from './setting-changes.ts';
+import { getDialogTexts } from './texts/index.ts';
 
 const GROUPS = {
   cluster: ['servers', 'clients', 'load', 'seed'],
@@ -70,8 +71,8 @@ interface FormProps {
 }
 
 function useLabels() {
-  const { settings } = useTexts().dialogs;
-  return { ...settings, ...settings.switches };
+  const { settings, settingsHelp } = useFeatureTexts(getDialogTexts).dialogs;
+  return { ...settings, ...settingsHelp, ...settings.switches };
 }
 
 /** Dialog for the cluster's size, timing, network and rules. Applying it edits a script, or opens a what-if. */
@@ -133,7 +134,7 @@ function NewClusters() {
     if (!hasSceneWork(store) || isPresentationMode(store)) return;
 
     const action = { label: context.texts.menus.work, run: () => openDialog({ kind: 'work' }) };
-    store.setNotice({ kind: 'info', text: context.texts.dialogs.work.sceneIsKept, action });
+    store.setNotice({ kind: 'info', text: getDialogTexts(store.language).dialogs.work.sceneIsKept, action });
   };
 
   return (
@@ -258,7 +259,7 @@ interface BrokenProps {
 type GroupName = keyof typeof BROKEN_RULE_GROUPS;
 
 function BrokenRules(props: BrokenProps) {
-  const labels = useTexts().dialogs.settings;
+  const labels = useLabels();
   return (
     <fieldset className="window-group not-raft">
       <legend>{labels.broken}</legend>

@@ -25,9 +25,10 @@ import {
   savedScenes,
   savedScripts,
 } from '../store/saved-work.ts';
-import { useTexts } from '../store/texts.ts';
+import { useFeatureTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeRoute } from '../store/view/route.ts';
+import { getDialogTexts } from './texts/index.ts';
 
 const FILE_NAMES = {
   programs: 'raft.py',
@@ -126,7 +127,7 @@ function useRows(pieces: readonly ListedPiece[], remove: Remove): Row[] {
 
 /** Lists what the user has written in this browser. */
 export default function WorkDialog() {
-  const { menus, dialogs, missing } = useTexts();
+  const { menus, dialogs, missing } = useFeatureTexts(getDialogTexts);
   const programs = useSyncExternalStore(savedPrograms.subscribe, savedPrograms.get);
   const scripts = useSyncExternalStore(savedScripts.subscribe, savedScripts.get);
   const scenes = useSyncExternalStore(savedScenes.subscribe, savedScenes.get);
@@ -158,7 +159,7 @@ export default function WorkDialog() {
 }
 
 function PieceList({ kind, pieces }: { readonly kind: WorkKind; readonly pieces: readonly ListedPiece[] }) {
-  const { work } = useTexts().dialogs;
+  const { work } = useFeatureTexts(getDialogTexts).dialogs;
   const rows = useRows(pieces, (piece) => removePiece(kind, piece));
   if (rows.length === 0) return null;
 
@@ -178,7 +179,7 @@ function PieceList({ kind, pieces }: { readonly kind: WorkKind; readonly pieces:
 }
 
 function EarlierVersions({ kind, piece }: { readonly kind: keyof typeof PIECE_LISTS; readonly piece: ListedPiece }) {
-  const { work } = useTexts().dialogs;
+  const { work } = useFeatureTexts(getDialogTexts).dialogs;
   const { earlier = [] } = piece;
   const rows = useRows(earlier, ({ text }) => removeVersion(kind, piece, text));
   if (rows.length === 0) return null;
@@ -202,7 +203,7 @@ interface VersionRowProps {
 }
 
 function VersionRow({ kind, owner, row: { piece, isDeleted, toggle } }: VersionRowProps) {
-  const { work } = useTexts().dialogs;
+  const { work } = useFeatureTexts(getDialogTexts).dialogs;
   const language = useAppState((state) => state.language);
   const { text, title, savedAtMs } = piece;
   const dates = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' });

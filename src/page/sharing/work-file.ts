@@ -1,4 +1,4 @@
-import { getTexts } from '#texts/index.ts';
+import { getDialogTexts } from '../dialogs/texts/index.ts';
 import { WORK_KINDS } from '../store/persisted-work.ts';
 import { appStore } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
@@ -28,7 +28,7 @@ export function isWorkFile(text: string): boolean {
 /** Adds a file's work to this browser's. Returns a message, and changes nothing, if any of it is unreadable. */
 export function addWorkFile(text: string): string | null {
   const { language, setNotice } = appStore.getState();
-  const { dialogs, menus } = getTexts(language);
+  const { dialogs, menus } = getDialogTexts(language);
   const merges = prepareMerges(text);
   if (merges === null) return dialogs.work.unreadableFile;
 

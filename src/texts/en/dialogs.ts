@@ -22,9 +22,6 @@ export const dialogs = {
   newClusters: { messyLogs: 'Divergent logs', cluster: (servers: number) => `${servers} servers` },
   settings: {
     title: 'Cluster settings',
-    about: 'Your actions are replayed with these settings, as a what-if. The current run is kept.',
-    aboutScript:
-      'The number of servers and the rules are written into your script. If you change any other setting, a what-if starts instead.',
     cluster: 'Cluster',
     servers: 'Servers',
     clients: 'Clients',
@@ -42,12 +39,6 @@ export const dialogs = {
     rules: 'Rules',
     preset: 'Preset',
     more: 'More settings: clients, disks, membership, reads, snapshots',
-    etcdDifferences:
-      'The real etcd behaves differently. Its followers forward writes, and a leader with a stalled disk is replaced. It refuses to add a voter if that would break the quorum, and uses a configuration only once it is applied. Its defaults are a heartbeat every 100 ms and an election timeout of 1,000 ms; this preset leaves the timers as they are.',
-    safeguards: {
-      single: 'Without this, single-server changes can lose a committed entry.',
-      lease: 'Without this, a lease can give a stale answer.',
-    },
     ownChoice: 'custom',
     /** Labels of the switches, in the order of raft/switches.ts. */
     switches: {
@@ -91,7 +82,6 @@ export const dialogs = {
     frozen: 'All timers are frozen until you fire one',
     hold: 'Every message is held until it is released',
     broken: 'Not Raft: rules broken on purpose',
-    brokenAbout: 'Each option describes what can go wrong. Broken rules are listed in the link and the title.',
     brokenGroups: {
       elections: 'Elections',
       replication: 'Log replication',
@@ -147,28 +137,6 @@ export const dialogs = {
     noneBefore: 'No breakpoint was hit before this point.',
   },
 
-  work: {
-    about: 'What you write is kept here, in this browser only.',
-    programs: 'Programs',
-    scripts: 'Scripts',
-    scenes: 'Scenes',
-    rules: 'Rules',
-    playlists: 'Earlier lectures',
-    notes: 'Unsent notes',
-    untitled: 'Untitled',
-    earlier: (count: number) => `Earlier versions (${count})`,
-    versionLimit: (count: number) => `Once a program has ${count} earlier versions, a new one replaces the oldest.`,
-    oldestDeleted: (title: string) => `The oldest version of “${title}” has been deleted.`,
-    saveOldest: 'Save it as a file',
-    download: 'Save file',
-    delete: 'Delete',
-    undo: 'Undo',
-    sceneIsKept: 'This is a new cluster. The scene that you were writing is kept in Your work.',
-    aboutFile: 'The file also has your lectures and your progress. Opening it adds its work to this browser’s.',
-    fileAdded: 'The file’s work and progress have been added to this browser.',
-    unreadableFile:
-      'This file of work is damaged, or is from a newer version of Raftlight. Nothing was added. Save it again, or open it in that version.',
-  },
   leftOutActions: {
     notice: (count: number) => `This what-if leaves out ${count} later ${count === 1 ? 'action' : 'actions'}.`,
     keep: (count: number): string => (count === 1 ? 'Keep it' : 'Keep them'),

@@ -27,8 +27,8 @@ import { appStore, capturePlace, openPlace } from '#page/store/store.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { getStops, type StopJson } from '#scenario/types.ts';
-import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
+import { en } from '../../english.ts';
 import {
   app,
   applyActions,

@@ -26,7 +26,7 @@ import {
   saveScript,
 } from '#page/store/saved-work.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
-import { en } from '#texts/en/index.ts';
+import { en } from '../../english.ts';
 import { app, applyActions, openDefaultRun } from '../page.tsx';
 import { startTestPage } from '../test-page.ts';
 

@@ -1,3 +1,4 @@
+import { getDialogTexts } from '#page/dialogs/texts/index.ts';
 import { getStorageKey } from '#page/store/persisted.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import {
@@ -13,7 +14,6 @@ import {
 import { sessionValue } from '#page/store/session-value.ts';
 import { appStore } from '#page/store/store.ts';
 import { onPageStart } from '#scheduler/page-lifetime.ts';
-import { getTexts } from '#texts/index.ts';
 
 /**
  * The one owner of each program's text: its record in "Your work". Editors and runs, in any tab, follow the record, and
@@ -77,7 +77,7 @@ function deleteOldestVersion(id: string, title: string): void {
   deleteEarlierVersion(savedPrograms, id, oldest.text);
 
   const { language, setNotice } = appStore.getState();
-  const { dialogs, betweenSentences } = getTexts(language);
+  const { dialogs, betweenSentences } = getDialogTexts(language);
   const { oldestDeleted, versionLimit, saveOldest, untitled } = dialogs.work;
   const save = async (): Promise<void> => {
     const { downloadFile } = await loadWithRetry('rest', () => import('#page/sharing/save-file.ts'));

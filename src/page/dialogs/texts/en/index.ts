@@ -4,6 +4,40 @@ import { eventWords } from '#texts/en/event-words.ts';
 /** The texts that only the dialogs of this folder read, and that load with them. */
 export const messages = {
   dialogs: {
+    settingsHelp: {
+      about: 'Your actions are replayed with these settings, as a what-if. The current run is kept.',
+      aboutScript:
+        'The number of servers and the rules are written into your script. If you change any other setting, a what-if starts instead.',
+      etcdDifferences:
+        'The real etcd behaves differently. Its followers forward writes, and a leader with a stalled disk is replaced. It refuses to add a voter if that would break the quorum, and uses a configuration only once it is applied. Its defaults are a heartbeat every 100 ms and an election timeout of 1,000 ms; this preset leaves the timers as they are.',
+      safeguards: {
+        single: 'Without this, single-server changes can lose a committed entry.',
+        lease: 'Without this, a lease can give a stale answer.',
+      },
+      brokenAbout: 'Each option describes what can go wrong. Broken rules are listed in the link and the title.',
+    },
+    work: {
+      about: 'What you write is kept here, in this browser only.',
+      programs: 'Programs',
+      scripts: 'Scripts',
+      scenes: 'Scenes',
+      rules: 'Rules',
+      playlists: 'Earlier lectures',
+      notes: 'Unsent notes',
+      untitled: 'Untitled',
+      earlier: (count: number) => `Earlier versions (${count})`,
+      versionLimit: (count: number) => `Once a program has ${count} earlier versions, a new one replaces the oldest.`,
+      oldestDeleted: (title: string) => `The oldest version of “${title}” has been deleted.`,
+      saveOldest: 'Save it as a file',
+      download: 'Save file',
+      delete: 'Delete',
+      undo: 'Undo',
+      sceneIsKept: 'This is a new cluster. The scene that you were writing is kept in Your work.',
+      aboutFile: 'The file also has your lectures and your progress. Opening it adds its work to this browser’s.',
+      fileAdded: 'The file’s work and progress have been added to this browser.',
+      unreadableFile:
+        'This file of work is damaged, or is from a newer version of Raftlight. Nothing was added. Save it again, or open it in that version.',
+    },
     command: {
       title: 'Send a command',
       from: 'From',

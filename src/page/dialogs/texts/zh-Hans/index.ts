@@ -4,6 +4,39 @@ import type { messages as english } from '../en/index.ts';
 
 export const messages: typeof english = {
   dialogs: {
+    settingsHelp: {
+      about: '您的操作将按新设置重新推演，成为一个假设。现在这次运行仍然保留。',
+      aboutScript: '服务器数量和规则会写入您的脚本。如果更改了其他设置，则改为开始一个假设。',
+      etcdDifferences:
+        '真实的 etcd 有所不同。它的跟随者会转发写请求，磁盘卡住的领导者会被替换。它拒绝会使集群失去多数派的新投票者，并且配置在应用之后才生效。它默认每 100 ms 发送一次心跳，选举超时为 1,000 ms；这个预设不改变定时器。',
+      safeguards: {
+        single: '不勾选这一项，单服务器变更可能丢失已提交的条目。',
+        lease: '不勾选这一项，租约可能给出陈旧的应答。',
+      },
+      brokenAbout: '每一条都注明哪个保证因此失效。链接和标题会写明它。',
+    },
+    work: {
+      about: '您编写的内容保存在这里，仅限当前浏览器。',
+      programs: '程序',
+      scripts: '脚本',
+      scenes: '场景',
+      rules: '规则',
+      playlists: '以前的讲座',
+      notes: '未发送的留言',
+      untitled: '未命名',
+      earlier: (count) => `较早的版本（${count}）`,
+      versionLimit: (count) => `程序有 ${count} 个较早的版本后，新版本会替换最早的版本。`,
+      oldestDeleted: (title) => `“${title}”最早的版本已被删除。`,
+      saveOldest: '把它保存为文件',
+      download: '保存文件',
+      delete: '删除',
+      undo: '撤销',
+      sceneIsKept: '这是一个新集群。您正在编写的场景保存在“您的作品”中。',
+      aboutFile: '文件还包含您的讲座和学习进度。打开它，其中的作品会加入当前浏览器。',
+      fileAdded: '文件中的作品和进度已加入当前浏览器。',
+      unreadableFile:
+        '这个作品文件已损坏，或来自较新版本的 Raftlight。没有加入任何内容。请重新保存，或用那个版本打开。',
+    },
     command: {
       title: '发送命令',
       from: '由',
