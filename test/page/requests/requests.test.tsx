@@ -11,6 +11,7 @@ import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { hasMoment } from '#page/scene/note-moments.ts';
 import { writeNote } from '#page/sharing/share-draft.ts';
 import { DialogHost } from '#page/shell/dialog-host.tsx';
+import { appStore } from '#page/store/store.ts';
 import { getRequestDemand } from '#picture/requests/row-count.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { en } from '../../english.ts';
@@ -26,6 +27,7 @@ const { requests, requestCard } = en;
 
 beforeEach(async () => {
   openRun(readLink(STALE_READ));
+  appStore.setState({ firstVisit: false });
   seekToMs(1223);
   render(
     <>
