@@ -11,7 +11,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
-import { listProgressKeys, recordProgress } from './progress.ts';
+import { listProgressKeys, recordProgress } from './item-progress.ts';
 import { findSavedLecture, lectureStore } from './saved-lectures.ts';
 import { getLectureTexts } from './texts/index.ts';
 import { withEditor } from './with-editor.ts';

@@ -128,7 +128,7 @@ it('opens the contents for a student, stores no lecture, and plays the what-if f
   await click('What if you crash S1?');
   expect(serverUpStates()[0]).toBe(true);
   act(() => app().play());
-  act(() => playUntilPaused());
+  playUntilPaused();
   expect(serverUpStates()[0]).toBe(false);
   expect(document.querySelector('.headline')).toHaveTextContent(outcome.slice(0, 12));
 
