@@ -130,6 +130,7 @@ test.describe('in a browser whose language has a decimal comma', () => {
     await page
       .getByRole('button', { name: `${en.topbar.share}: ${lectures.readyMade['short-lecture'].title}` })
       .click();
+    await page.locator('dialog summary').first().waitFor();
     for (const row of await page.locator('dialog summary').all()) await row.click();
     const [head] = String((await save(page, en.quiz.saveCsv)).bytes).split(/\r?\n/);
     expect(head).toMatch(/^[^,]+;[^,]+$/);
