@@ -3,8 +3,10 @@ import { afterAll, expect, it } from 'vitest';
 import { countRepeatedCommands } from '#engine/safety/outcomes/repeated-commands.ts';
 import { listAllowedHarms } from '#story/commands/harms.ts';
 import { listRequestOutcomes, type RequestOutcome } from '#story/commands/outcome.ts';
+import type { Timeline } from '#timeline/timeline.ts';
 import { firstSeed, HAS_FULL_SAMPLES, sampleSize } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
+import { playLink } from '../link-runs.ts';
 import { createRequestScenario, RUN_LENGTH_MS } from './random-runs.ts';
 import { ReferenceModel, type Sighting } from './reference.ts';
 
@@ -63,9 +65,8 @@ function findMismatch(outcome: RequestOutcome, truth: Sighting, hasSnapshots: bo
 const SEEDS = Array.from({ length: sampleSize(2, 300, 12) }, (_, offset) => firstSeed() + offset);
 const seen = new Set<string>();
 
-it.each(SEEDS)('agrees with the reference on every request at every event of run %i', (seed) => {
-  // The timeline knows its future, and the reference does not.
-  const timeline = runTimeline(createRequestScenario(seed), { atUs: RUN_LENGTH_MS * 1000 });
+/** The timeline knows its future, and the reference does not. */
+function compareWithReference(timeline: Timeline): void {
   const { spec } = timeline;
   const reference = new ReferenceModel(spec);
   const predictions = new Map<string, readonly [RequestOutcome, isCommitted: boolean]>();
@@ -107,7 +108,18 @@ it.each(SEEDS)('agrees with the reference on every request at every event of run
     if (later !== undefined && isCommitted) expect(later.kind === 'client' && later.operation).toBe(operation);
     if (!isCommitted) expect(later).not.toBe(entry?.command);
   }
-  expect(reference.sightings.size).toBeGreaterThan(3);
+}
+
+it.each(SEEDS)('agrees with the reference on every request at every event of run %i', (seed) => {
+  const timeline = runTimeline(createRequestScenario(seed), { atUs: RUN_LENGTH_MS * 1000 });
+  expect(listRequestOutcomes(timeline, timeline.steps).length).toBeGreaterThan(3);
+  compareWithReference(timeline);
+});
+
+it('agrees on a false failure, which random runs do not reach', () => {
+  const actions = 'set-x-1@400ms,cut-off-S1@430ms,set-y-2@1000ms,heal@1100ms';
+  compareWithReference(playLink(`servers=3&break=failWhenDeposed&do=${actions}`));
+  expect(seen).toContain('falseFailure');
 });
 
 afterAll(() => {

@@ -46,11 +46,6 @@ export function createRequestScenario(seed: number): object {
     const at = pickTime();
     actions.push({ at, do: 'crash', server }, { at: at + random.between(20, 400), do: 'restart', server });
   }
-  // The leader gets no replies, and is deposed with an entry open that the others have.
-  if (broken === 'failWhenDeposed') {
-    actions.push({ at: 100, do: 'submit', client: 'C1', server: 'S1', command: 'set x 0' });
-    actions.push({ at: 135, do: 'partition', groups: [['S1'], servers.slice(1)] }, { at: 500, do: 'healAll' });
-  }
   actions.push({ at: pickTime(), do: 'retry', client: random.pick(clients) });
 
   return {
