@@ -7,6 +7,7 @@ import { en as core } from '#languages/script/texts/english.ts';
 import { messages as diagramTexts } from '#page/diagrams/texts/en/index.ts';
 import { messages as dialogTexts } from '#page/dialogs/texts/en/index.ts';
 import { messages as requestTexts } from '#page/requests/texts/en/index.ts';
+import { messages as sharingTexts } from '#page/sharing/texts/en/index.ts';
 import { mergeTexts } from '#texts/texts.ts';
 
 /** The English texts of the core and of the features that fill its panes. */
@@ -14,6 +15,7 @@ export const en = mergeTexts(core, {
   ...diagramTexts,
   ...dialogTexts,
   ...requestTexts,
+  ...sharingTexts,
   ...debuggerTexts,
   ...editorTexts,
   ...whyNotTexts,

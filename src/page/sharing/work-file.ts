@@ -1,8 +1,8 @@
-import { getDialogTexts } from '../dialogs/texts/index.ts';
 import { WORK_KINDS } from '../store/persisted-work.ts';
 import { appStore } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { downloadFile } from './save-file.ts';
+import { getSharingTexts } from './texts/index.ts';
 
 /** A file with all of the user's work and progress. Each kind is the text that the browser's storage has for it. */
 
@@ -28,13 +28,13 @@ export function isWorkFile(text: string): boolean {
 /** Adds a file's work to this browser's. Returns a message, and changes nothing, if any of it is unreadable. */
 export function addWorkFile(text: string): string | null {
   const { language, setNotice } = appStore.getState();
-  const { dialogs, menus } = getDialogTexts(language);
+  const { workFile, menus } = getSharingTexts(language);
   const merges = prepareMerges(text);
-  if (merges === null) return dialogs.work.unreadableFile;
+  if (merges === null) return workFile.unreadableFile;
 
   for (const merge of merges) merge();
   const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
-  setNotice({ kind: 'info', text: dialogs.work.fileAdded, action });
+  setNotice({ kind: 'info', text: workFile.fileAdded, action });
   return null;
 }
 

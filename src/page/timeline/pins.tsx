@@ -73,6 +73,25 @@ function nameTicks(
   return ticks.map((tick) => ({ ...tick, pins: tick.pins.map(nameTick) }));
 }
 
+/** Lays out the ticks, and the flags or counts of the other pins. */
+function groupPins(
+  labelled: readonly LabelledPin[],
+  width: number,
+  isScene: boolean,
+  texts: Texts,
+): PinGroup<LabelledPin>[] {
+  const measureCount = (merged: readonly LabelledPin[]): number => measureLabel(texts.pins.several(merged.length));
+  const sorted = labelled.toSorted((a, b) => a.x - b.x);
+  const ticks = layOutTicks(sorted, width);
+  const tickIds = new Set(ticks.map((tick) => tick.pins[0]?.id));
+  const flags = sorted.filter(({ id }) => !tickIds.has(id));
+
+  const laidOut = layOutPins(flags, width, measureCount);
+  const isFolded = isScene && flags.length > MAX_SCENE_PINS;
+  const shown = isFolded ? [{ pins: flags, left: laidOut[0]?.left ?? 0, width: measureCount(flags) }] : laidOut;
+  return [...nameTicks(ticks, shown, width), ...shown];
+}
+
 function getPinLabel({ actions: [{ action, place, partOf }] }: Pin, name: HostNamer, texts: Texts): string {
   const whole =
     partOf === undefined ? getShortActionLabel(action, name, texts) : describeSteering(partOf, name, texts, 'label');
@@ -102,16 +121,7 @@ export default function Pins({ pins, span, width }: Props) {
       const label = getPinLabel(pin, name, texts);
       return { ...pin, atUs, label, x: (atUs / span) * width, width: measureLabel(label) };
     });
-    const measureCount = (merged: readonly LabelledPin[]): number => measureLabel(texts.pins.several(merged.length));
-    const sorted = labelled.toSorted((a, b) => a.x - b.x);
-    const ticks = layOutTicks(sorted, width);
-    const tickIds = new Set(ticks.map((tick) => tick.pins[0]?.id));
-    const flags = sorted.filter(({ id }) => !tickIds.has(id));
-
-    const laidOut = layOutPins(flags, width, measureCount);
-    const isFolded = isScene && flags.length > MAX_SCENE_PINS;
-    const shown = isFolded ? [{ pins: flags, left: laidOut[0]?.left ?? 0, width: measureCount(flags) }] : laidOut;
-    return [...nameTicks(ticks, shown, width), ...shown];
+    return groupPins(labelled, width, isScene, texts);
   }, [pins, dragged, span, width, texts, name, isScene]);
 
   const renderPin = (pin: LabelledPin, left: number, row = 0) => {

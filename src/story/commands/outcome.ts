@@ -75,7 +75,7 @@ interface Facts {
   unread: object;
 }
 
-export type RequestHarm = TaggedUnion<'kind', Harms>;
+type RequestHarm = TaggedUnion<'kind', Harms>;
 
 interface Harms {
   /** `missed` had ended before the read was sent, and showed a newer value. */

@@ -165,7 +165,7 @@ it.each([
   '{ "raftlightWork": 2, "work": { "scripts": "[\\"S1 wins\\"]" } }',
   '{ "raftlightWork": 1, "work": { "scripts',
 ])('adds nothing from the file %s', async (text) => {
-  expect(await openFile(text)).toEqual({ kind: 'problem', message: work.unreadableFile });
+  expect(await openFile(text)).toEqual({ kind: 'problem', message: en.workFile.unreadableFile });
   expect(savedScripts.get()).toEqual([]);
 });
 

@@ -34,9 +34,6 @@ export const messages = {
       undo: 'Undo',
       sceneIsKept: 'This is a new cluster. The scene that you were writing is kept in Your work.',
       aboutFile: 'The file also has your lectures and your progress. Opening it adds its work to this browser’s.',
-      fileAdded: 'The file’s work and progress have been added to this browser.',
-      unreadableFile:
-        'This file of work is damaged, or is from a newer version of Raftlight. Nothing was added. Save it again, or open it in that version.',
     },
     command: {
       title: 'Send a command',

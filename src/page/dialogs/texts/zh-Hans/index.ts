@@ -33,9 +33,6 @@ export const messages: typeof english = {
       undo: '撤销',
       sceneIsKept: '这是一个新集群。您正在编写的场景保存在“您的作品”中。',
       aboutFile: '文件还包含您的讲座和学习进度。打开它，其中的作品会加入当前浏览器。',
-      fileAdded: '文件中的作品和进度已加入当前浏览器。',
-      unreadableFile:
-        '这个作品文件已损坏，或来自较新版本的 Raftlight。没有加入任何内容。请重新保存，或用那个版本打开。',
     },
     command: {
       title: '发送命令',
