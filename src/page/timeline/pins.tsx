@@ -99,6 +99,13 @@ function getPinLabel({ actions: [{ action, place, partOf }] }: Pin, name: HostNa
   return 'repeat' in place ? `${short} ↻` : short;
 }
 
+function describePins(pins: readonly Pin[], name: HostNamer, texts: Texts): string {
+  return pins
+    .slice(0, MAX_FANNED_PINS)
+    .map(({ actions }) => describePlacedAction(actions[0], name, texts))
+    .join('\n');
+}
+
 interface Props {
   readonly pins: readonly Pin[];
   readonly span: number;
@@ -192,10 +199,7 @@ export default function Pins({ pins, span, width }: Props) {
         key={`count ${first.id}`}
         className="pin pin-count"
         style={{ left, width: labelWidth, '--stem': `${first.x - left}px` } as CSSProperties}
-        title={members
-          .slice(0, MAX_FANNED_PINS)
-          .map(({ actions }) => describePlacedAction(actions[0], name, texts))
-          .join('\n')}
+        title={describePins(members, name, texts)}
         aria-expanded={isFanned}
         onFocus={() => setFocusedId(null)}
         onClick={() => {

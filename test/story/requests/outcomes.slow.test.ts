@@ -41,13 +41,13 @@ function listPossibleHarms(truth: Sighting, isGone: boolean): (string | undefine
   return isAnswerWrong ? ['wrong'] : [undefined];
 }
 
-/** Returns the first part of an outcome that the reference contradicts, or null. */
-function findMismatch(outcome: RequestOutcome, truth: Sighting, hasSnapshots: boolean, isRaft: boolean): string | null {
-  const { told, fact, harm, entry, runSteps } = outcome;
+function findFactMismatch(
+  { fact, entry }: RequestOutcome,
+  truth: Sighting,
+  hasSnapshots: boolean,
+  isRaft: boolean,
+): string | null {
   const isGone = fact.kind === 'overwritten' || fact.kind === 'erased';
-  if (outcome.sentStep !== truth.sentStep || outcome.client !== truth.client) return 'sending';
-  if (told.kind !== getExpectedAnswer(truth)) return 'answer';
-  if (told.kind === 'result' && !isDeepStrictEqual(told.result, truth.ending?.result)) return 'result';
   if (!listPossibleFacts(truth).includes(fact.kind)) return 'fact';
   if (isRaft && truth.isApplied && (isGone || fact.kind === 'stored')) return 'commit';
   if (fact.kind === 'committed' && fact.isKnown !== truth.isApplied) return 'knowledge of the commit';
@@ -55,6 +55,18 @@ function findMismatch(outcome: RequestOutcome, truth: Sighting, hasSnapshots: bo
   if (fact.kind === 'stored' && fact.holders !== truth.copies.get(`${entry?.index}/${entry?.term}`)) return 'holders';
   if (isGone && fact.step !== truth.vanishedStep) return 'step of the erasure';
   if (fact.kind === 'readAnswered' && truth.servedSteps.length === 0) return 'reply';
+  return null;
+}
+
+/** Returns the first part of an outcome that the reference contradicts, or null. */
+function findMismatch(outcome: RequestOutcome, truth: Sighting, hasSnapshots: boolean, isRaft: boolean): string | null {
+  const { told, fact, harm, entry, runSteps } = outcome;
+  const isGone = fact.kind === 'overwritten' || fact.kind === 'erased';
+  if (outcome.sentStep !== truth.sentStep || outcome.client !== truth.client) return 'sending';
+  if (told.kind !== getExpectedAnswer(truth)) return 'answer';
+  if (told.kind === 'result' && !isDeepStrictEqual(told.result, truth.ending?.result)) return 'result';
+  const wrongFact = findFactMismatch(outcome, truth, hasSnapshots, isRaft);
+  if (wrongFact !== null) return wrongFact;
   if (!listPossibleHarms(truth, isGone).includes(harm?.kind)) return 'harm';
   if (harm?.kind === 'stale' && (harm.missed?.finished?.finishedStep ?? 0) > truth.sentStep) return 'missed write';
 
