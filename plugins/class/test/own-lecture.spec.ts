@@ -42,6 +42,7 @@ async function prepareLecture(page: Page): Promise<{ readonly link: string; read
     .locator('.live-foot')
     .getByRole('button', { name: startingWith(en.actionBar.crash('S{any}')) })
     .click({ timeout: 60_000 });
+  await page.locator('.transport-play').click();
   await button(page, lectureTexts.author.askHere).click();
   await expect(page.getByLabel(lectureTexts.author.question, { exact: true })).toBeFocused();
   await page.keyboard.type(`${QUESTION}\n${CHOICES[0]}\n${CHOICES[1]}`);
