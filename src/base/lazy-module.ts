@@ -71,7 +71,7 @@ export function lazyModule<Module>(
  */
 interface Port<Module> extends LazyModule<Module> {
   readonly provide: (importModule: () => Promise<Module>) => void;
-  /** False in a build without the module. What needs it must then be hidden or refused. */
+  /** False where the entry point has no use for the module, as the command line has none for the page's texts. */
   readonly isProvided: () => boolean;
 }
 

@@ -37,11 +37,6 @@ export interface Interpreter {
 /** Most runs have no edited code, so this loads when a scenario first needs it. */
 export const interpreterPort = createPort<Interpreter>('interpreter');
 
-export const NO_INTERPRETER_PROBLEM: ScenarioProblem = {
-  path: 'code',
-  message: 'this build of Raftlight cannot run edited code; open it in the full version',
-};
-
 /** Compiles the scenario's code, which must be valid. Returns an empty object if there is none. */
 export function toServerProgram({ code, raft = {} }: Pick<Scenario, 'code' | 'raft'>): {
   readonly code?: ServerProgram;

@@ -3,7 +3,6 @@ import { formatSceneRef, type Playlist, type SceneRef, type StopSelection } from
 import { getStops } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts, type Language } from '#texts/index.ts';
-import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { getStopSelection, withAllStops } from '../store/scene/stop-selection.ts';
@@ -43,7 +42,7 @@ export async function loadSceneStops(ref: SceneRef): Promise<SceneStops> {
     (await import('#scenario/library/scene.ts')).loadPlaylistScene(ref),
   );
   let loaded: SceneStops = { stops: [], about: undefined };
-  if (found.ok && (found.value.script === undefined || findScriptRefusal(appStore.getState().language) === null)) {
+  if (found.ok) {
     await loadScriptStops(found.value);
     loaded = { stops: listScenarioStops(found.value), about: found.value.about };
   }

@@ -20,7 +20,6 @@ import type { Scenario } from '#scenario/types.ts';
 import { getCurrentRun, type RunState } from '../store/current-run.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { pickPlaylist } from '../store/place.ts';
-import { findScriptRefusal } from '../store/ports.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { toItemOrigin } from '../store/scene/stop-selection.ts';
 import { appStore } from '../store/store.ts';
@@ -152,14 +151,9 @@ export async function openItem({ item, index }: ItemTarget, onOpened?: () => voi
   const loading = import('#scenario/library/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(item));
   const found = await withLoadError('scene', loading);
 
-  const { language, setNotice } = appStore.getState();
-  const refusal = found.ok && found.value.script !== undefined ? findScriptRefusal(language) : null;
-  const showStart = found.ok && refusal === null ? await prepareItemStart(item, found.value) : undefined;
+  const { setNotice } = appStore.getState();
+  const showStart = found.ok ? await prepareItemStart(item, found.value) : undefined;
   if (navigation.isSuperseded()) return;
-  if (refusal !== null) {
-    setNotice({ kind: 'problem', text: refusal });
-    return;
-  }
 
   if (found.ok) openTool('scene', { scenario: found.value, source: toItemOrigin(item) });
   else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });

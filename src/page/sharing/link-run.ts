@@ -14,15 +14,14 @@ import { loadScriptStops } from '../scene/script-stops.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
 import { withBranchName } from '../store/branches/branching.ts';
 import { createToolPlace } from '../store/new-place.ts';
-import { findScriptRefusal } from '../store/ports.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { getStopSelection, toItemOrigin } from '../store/scene/stop-selection.ts';
 import type { Place, ScenarioOrigin } from '../store/types.ts';
+import { findInvalidQuestion } from './invalid-question.ts';
 import { branchFromOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
 import type { ReadContext } from './link-parts.ts';
 import type { LinkGoal } from './link-position.ts';
-import { findScenarioRefusal } from './scenario-refusal.ts';
 import { revealsSecretRule } from './secret-rules.ts';
 
 /** Reads the run of each kind of link into a fresh place, before its moment has been simulated. */
@@ -54,8 +53,6 @@ async function readSceneLink(link: SceneLink, context: ReadContext): Promise<Res
   const variant = await resolveLinkVariant(link);
   const scene = await loadSceneScenario(link.scene, variant);
   if (!scene.ok) return fail(scene.error.map(formatScenarioProblem).join(' '));
-  const refusal = scene.value.script === undefined ? null : findScriptRefusal(page.language);
-  if (refusal !== null) return fail(refusal);
 
   const item = withSelection({ id: link.scene, variant }, getLinkedItem(link)?.selection ?? {});
   const place = createToolPlace(page, 'link', { scenario: scene.value, source: toItemOrigin(item) });
@@ -90,7 +87,7 @@ function getOrigin({ scenario, screen, details }: Extract<PageLink, RunLink>): S
 async function* readRunLink(link: RunLink, context: ReadContext): Reading<LinkedRun> {
   const { page, report, cause } = context;
   const { scenario, position, fingerprint } = link;
-  const refusal = yield* findScenarioRefusal(scenario, page.language);
+  const refusal = yield* findInvalidQuestion(scenario, page.language);
   if (refusal !== null) return fail(refusal);
   if (link.choicesDiffer === true) report({ kind: 'differs', step: position.step, cause });
 
@@ -119,7 +116,7 @@ async function* readOriginal(
   if (original === undefined) return null;
 
   const loaded = original === 'damaged' ? original : yield* loadOriginal(scenario, original);
-  if (typeof loaded === 'string' || (yield* findScenarioRefusal(loaded.scenario, page.language)) !== null) {
+  if (typeof loaded === 'string' || (yield* findInvalidQuestion(loaded.scenario, page.language)) !== null) {
     report({ kind: loaded === 'differs' && cause === 'correction' ? 'originalCorrected' : 'badOriginal' });
     return null;
   }
@@ -160,9 +157,6 @@ async function readHandwrittenRun(
 ): Promise<Result<LinkedRun | null, string>> {
   const { page } = context;
   if (script !== undefined) {
-    const refusal = findScriptRefusal(page.language);
-    if (refusal !== null) return fail(refusal);
-
     // The caller retries a link whose files fail to load.
     const { readScript } = await scriptReaderPort.load();
     const run = await readScript(script, { kind: 'link' }, page);

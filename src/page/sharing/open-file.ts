@@ -18,13 +18,12 @@ import { getFeatures } from '../store/feature.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { createToolPlace } from '../store/new-place.ts';
 import { clampCursorToRun } from '../store/playback/playhead.ts';
-import { findScriptRefusal } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 import type { Place, ScenarioOrigin } from '../store/types.ts';
 import { showContents } from '../store/view/view-actions.ts';
+import { findInvalidQuestion } from './invalid-question.ts';
 import { type OpenLinkResult, SUPERSEDED } from './link-result.ts';
-import { findScenarioRefusal } from './scenario-refusal.ts';
 import { addWorkFile, isWorkFile } from './work-file.ts';
 
 /** Larger files are rejected without being read. */
@@ -59,9 +58,6 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   // An image or an archive has enough words in it to pass for a script.
   const isBinary = text.includes('\0');
   if (!isBinary && isScript(text, file.name)) {
-    const refusal = findScriptRefusal(language);
-    if (refusal !== null) return { kind: 'problem', message: refusal };
-
     const { readScript } = await loadWithRetry('file', scriptReaderPort.load);
     const run = await readScript(text, source, appStore.getState());
     if (!run.ok) return { kind: 'problem', message: run.error };
@@ -82,7 +78,7 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   const ofCode = listCodeWarnings(scenario);
   const warnings = [...read.value.warnings, ...ofCode.warnings, ...ofCode.notes, ...read.value.notes];
 
-  const problem = await runWork(findScenarioRefusal(scenario, language));
+  const problem = await runWork(findInvalidQuestion(scenario, language));
   if (problem !== null) return { kind: 'problem', message: problem };
   if (!navigation.open(withScriptInSight(createToolPlace(appStore.getState(), 'scene', { scenario, source }))))
     return SUPERSEDED;

@@ -3,7 +3,7 @@ import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { createPort } from '#base/lazy-module.ts';
 import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { getTexts, type Language } from '#texts/index.ts';
+import type { Language } from '#texts/index.ts';
 import type { StepDecision } from '#timeline/decisions.ts';
 import type { LineTarget } from '#timeline/line-target.ts';
 import type { UiCommand } from './command-types.ts';
@@ -58,8 +58,3 @@ export interface ScriptRuntime {
 }
 
 export const scriptRuntimePort = createPort<ScriptRuntime>('script runtime');
-
-/** Says why a build without scripts does not open one. Null in any other build. */
-export function findScriptRefusal(language: Language): string | null {
-  return scriptRuntimePort.isProvided() ? null : getTexts(language).missing.scripts;
-}

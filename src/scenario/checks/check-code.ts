@@ -1,5 +1,5 @@
 import { fail } from '#base/result.ts';
-import { interpreterPort, NO_INTERPRETER_PROBLEM } from '../code.ts';
+import { interpreterPort } from '../code.ts';
 import { scheduledActionsFromJson } from '../json/action-json.ts';
 import type { ScenarioWithWarnings } from '../parse.ts';
 import { MAX_PROBLEMS, type ScenarioProblem } from '../problem.ts';
@@ -13,7 +13,6 @@ import type { ParsedScenario } from '../validate.ts';
 /** Loads what a scenario needs in order to run, and checks its code. */
 export async function prepareScenario(parsed: ParsedScenario): Promise<ParsedScenario> {
   if (!parsed.ok) return parsed;
-  if (parsed.value.code !== undefined && !interpreterPort.isProvided()) return fail([NO_INTERPRETER_PROBLEM]);
 
   await loadProtocol(parsed.value);
   return checkCode(parsed);

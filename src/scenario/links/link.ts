@@ -8,7 +8,6 @@ import { type AsyncWork, runToCompletionAsync, type Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '../checks/check-code.ts';
-import { NO_INTERPRETER_PROBLEM } from '../code.ts';
 import { canonicalScenario } from '../format.ts';
 import { formatLecture, type Lecture, lectureToJson, type PlaylistItem } from '../library/playlist.ts';
 import { SLIDE_SCENARIO } from '../library/slide.ts';
@@ -368,10 +367,7 @@ async function inflatePayload(received: string, compression: Compression): Promi
   if (!inflated.ok) return failWithLinkProblem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
 
   const json = await unpackLinkedCode(readJson(inflated.value));
-  if (json.ok) return json;
-  return json.error === 'noInterpreter'
-    ? fail({ kind: 'scenario', message: formatScenarioProblem(NO_INTERPRETER_PROBLEM) })
-    : failWithLinkProblem(json.error);
+  return json.ok ? json : failWithLinkProblem(json.error);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { fail, ok, type Result } from '#base/result.ts';
+import { ok, type Result } from '#base/result.ts';
 import { interpreterPort } from '../code.ts';
 
 /** Converts between a scenario's `code`, which is a whole program, and the short form that links hold. */
@@ -43,10 +43,8 @@ export async function withPackedCode(part: object): Promise<object> {
 }
 
 /** Restores the programs in freshly parsed JSON, in place. */
-export async function unpackLinkedCode(part: unknown): Promise<Result<unknown, 'newer' | 'foreign' | 'noInterpreter'>> {
+export async function unpackLinkedCode(part: unknown): Promise<Result<unknown, 'newer' | 'foreign'>> {
   for (const holder of findCodeHolders(part)) {
-    if (!interpreterPort.isProvided()) return fail('noInterpreter');
-
     const text = (await interpreterPort.load()).unpackCode(holder['code']);
     if (!text.ok) return text;
     holder['code'] = text.value;

@@ -172,7 +172,6 @@ export const missing = {
   kept: 'If that does not help, reload the page. You will not lose anything.',
   broken: 'Something went wrong while displaying this part.',
   redraw: 'Try again',
-  scripts: 'This build of Raftlight cannot play scripts. Open this one in the full version.',
   notSaved: 'Your work could not be saved: the browser’s storage is full or blocked.',
   saveWork: 'Save all as a file',
 };

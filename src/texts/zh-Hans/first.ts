@@ -162,7 +162,6 @@ export const missing: Texts['missing'] = {
   kept: '如果重试无效，请重新加载页面，什么都不会丢失。',
   broken: '绘制这一部分时出了错。',
   redraw: '重新绘制',
-  scripts: '这个 Raftlight 版本不能运行脚本。请在完整版中打开它。',
   notSaved: '无法保存您的作品：浏览器的存储已满或被禁用。',
   saveWork: '全部保存为文件',
 };

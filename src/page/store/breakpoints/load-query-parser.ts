@@ -6,7 +6,7 @@ export const queryParser = lazyModule(() => import('./parse-queries.ts'));
 
 /** A line breakpoint needs the listing, for which a place without breakpoints should not wait. */
 export async function loadQueryParser() {
-  const load = () => Promise.all([queryParser.load(), lineBreakpointsPort.isProvided() && lineBreakpointsPort.load()]);
+  const load = () => Promise.all([queryParser.load(), lineBreakpointsPort.load()]);
   const [parser] = await loadWithRetry('rest', load);
   return parser;
 }
